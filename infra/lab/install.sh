@@ -1,33 +1,22 @@
 #!/bin/bash
-# install.sh: installs everything that start.sh needs, only from the machine's own Debian mirror. The first run takes
-# about 9 minutes on 2 cores, mostly for the Go build; later runs take a second. If it is interrupted, run it again: it
+# install.sh: installs everything that start.sh needs, from Debian's packages and conda-forge. The first run takes
+# about 3 minutes on 2 cores; later runs take a second. If it is interrupted, run it again: it
 # continues, because every result is only moved to its place when it is complete.
 set -eu
 . "$(dirname "$0")/common.sh"
 "$HERE/check.sh"
 lock
-STAGES=11
+STAGES=10
 mkdir -p "$L"/{src,log,etc,pki,run,img,nfs,sbin,home,cni/net.d,apt/lists/partial,apt/cache/archives/partial}
 cd "$L"
 
 install_packages() {
-  local wanted=(golang-1.19-go gcc libc6-dev make rsync dpkg-dev etcd-server containerd runc containernetworking-plugins
+  local wanted=(gcc libc6-dev etcd-server containerd runc containernetworking-plugins
     mmdebstrap iptables nftables conntrack ethtool socat iproute2 openssl procps util-linux debian-archive-keyring
     nfs-ganesha nfs-ganesha-vfs rpcbind libnfs-dev libnfs-utils libfuse3-dev fuse3 pkg-config ca-certificates)
   command -v python3 > /dev/null || wanted+=(python3)
   command -v kubectl > /dev/null || wanted+=(kubernetes-client)
   "$HERE/packages.sh" "${wanted[@]}"
-}
-
-fetch_source() {
-  ls src/kubernetes_*.dsc > /dev/null 2>&1 && return 0
-  debian_sources deb-src "$L/apt/parts"
-  local apt=(nice apt-get -qq -o Dir::Etc::sourcelist=/dev/null -o "Dir::Etc::sourceparts=$L/apt/parts"
-    -o "Dir::State::lists=$L/apt/lists" -o "Dir::Cache=$L/apt/cache" -o APT::Sandbox::User=root)
-  rm -rf src/new && mkdir -p src/new
-  "${apt[@]}" update
-  (cd src/new && "${apt[@]}" source --download-only kubernetes)
-  mv src/new/*.tar.* src/ && mv src/new/*.dsc src/ # the .dsc last, because it marks the source as complete
 }
 
 # creates an image with one layer; OUT is only written when it is complete
@@ -40,9 +29,8 @@ make_image() { # OUT ROOTFS CONFIG-JSON NAME
 make_pause_image() {
   [ -s img/pause.tar ] && return 0
   rm -rf img/pause && mkdir -p img/pause
-  tar -xf src/kubernetes_*.orig.tar.* -C img/pause --strip-components=4 --wildcards '*/build/pause/linux/pause.c'
   mkdir img/pause/rootfs
-  gcc -Os -static -DVERSION=v3.4 -o img/pause/rootfs/pause img/pause/pause.c
+  gcc -Os -static -o img/pause/rootfs/pause "$HERE/pause.c"
   strip img/pause/rootfs/pause
   tar -C img/pause/rootfs --owner=0 --group=0 -cf img/pause/rootfs.tar pause
   make_image img/pause.tar img/pause/rootfs.tar \
@@ -137,10 +125,8 @@ write_configuration() {
 stage "Debian packages"
 install_packages
 "$HERE/check.sh" # again, because some checks need packages that were just installed
-stage "source of Kubernetes"
-fetch_source
 stage "Kubernetes server programs"
-"$HERE/build-kubernetes.sh"
+"$HERE/kubernetes.sh"
 stage "pause image"
 make_pause_image
 stage "image $REDIS_IMAGE"

@@ -1,7 +1,8 @@
 #!/bin/bash
 # servers.sh: unpacks and runs newer servers with their own libc, without changing the system.
 #   servers.sh get                       downloads Redis 8.0 and Valkey 9 (sid), Redis 8.6 (experimental): 20 MB, once
-#   servers.sh run VERSION PROGRAM ...   VERSION: system, 8.0, 8.6, valkey; PROGRAM: redis-server, redis-cli, ...
+#                                        With micromamba, also Valkey 9.1.0, whose atomic migrations may fail
+#   servers.sh run VERSION PROGRAM ...   VERSION: system, 8.0, 8.6, valkey, valkey-9.1.0; PROGRAM: redis-server, ...
 # Debian's newer suites contain the exact versions: see `run VERSION redis-server --version`.
 set -eu
 . "$(dirname "$0")/common.sh"
@@ -42,6 +43,8 @@ get() {
   apt_get update
   unpack sid "${libraries[@]}" valkey-server valkey-tools redis-server/sid redis-tools/sid
   unpack experimental redis-server/experimental redis-tools/experimental
+  ! command -v micromamba > /dev/null || micromamba create -y -q -p "$S/valkey-9.1.0" -c conda-forge \
+    valkey-server=9.1.0 > /dev/null || rm -rf "$S/valkey-9.1.0"
   touch "$S/whole"
 }
 
@@ -53,7 +56,8 @@ run() {
     8.0) ;;
     8.6) root=$S/experimental ;;
     valkey) program=${program/redis/valkey} ;;
-    *) refuse RI6005 2 "the version is $version, but only system, 8.0, 8.6 and valkey exist. Use one of these." ;;
+    valkey-9.1.0) exec "$S/$version/bin/${program/redis/valkey}" "$@" ;;
+    *) refuse RI6005 2 "the version is $version, but only system, 8.0, 8.6, valkey and valkey-9.1.0 exist. Use one." ;;
   esac
   exec "$S/sid/usr/lib64/ld-linux-x86-64.so.2" --library-path "$S/sid/usr/lib/x86_64-linux-gnu" --argv0 "$program" \
     "$root/usr/bin/$program" "$@"
@@ -62,5 +66,5 @@ run() {
 case ${1:-} in
   get) get ;;
   run) shift; run "$@" ;;
-  *) sed -n 2,5p "$0" >&2; exit 2 ;;
+  *) sed -n 2,6p "$0" >&2; exit 2 ;;
 esac

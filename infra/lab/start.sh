@@ -1,5 +1,5 @@
 #!/bin/bash
-# start.sh: starts the lab, a single-node Kubernetes 1.20.2 in the network namespace "k8s". Running parts aren't
+# start.sh: starts the lab, a single-node Kubernetes in the network namespace "k8s". Running parts aren't
 # restarted. The kubeconfig for this machine is $LAB_HOME/kubeconfig (https://127.0.0.1:6443).
 set -eu
 . "$(dirname "$0")/common.sh"
@@ -141,16 +141,19 @@ start_control_plane() {
   wait_for 60 "the API server" $IN_NETNS kubectl --kubeconfig etc/admin-ns.kubeconfig get --raw /readyz
   run_in_lab kube-controller-manager bin/kube-controller-manager --kubeconfig=etc/kcm.kubeconfig \
     --root-ca-file=pki/ca.crt --service-account-private-key-file=pki/sa.key --use-service-account-credentials \
-    --cluster-cidr=$POD_NET --leader-elect=false --bind-address=127.0.0.1 --port=0
+    --cluster-cidr=$POD_NET --leader-elect=false --bind-address=127.0.0.1
   run_in_lab kube-scheduler bin/kube-scheduler --kubeconfig=etc/scheduler.kubeconfig --leader-elect=false \
-    --bind-address=127.0.0.1 --port=0
+    --bind-address=127.0.0.1
 }
 
 start_node() {
   local socket=unix://$L/run/containerd.sock
+  local old=
+  case $(bin/kubelet --version) in *" v1.20."*) old=--container-runtime=remote ;; esac
+  # shellcheck disable=SC2086 # $old is a flag or nothing
   # sbin comes first because of the mount in it
   run_in_lab kubelet env "PATH=$L/sbin:$PATH" bin/kubelet --config=etc/kubelet.yaml \
-    --kubeconfig=etc/kubelet.kubeconfig --container-runtime=remote --container-runtime-endpoint="$socket" \
+    --kubeconfig=etc/kubelet.kubeconfig $old --container-runtime-endpoint="$socket" \
     --image-service-endpoint="$socket" --hostname-override=lab-node --node-ip=$NODE_IP --root-dir="$L/kubelet" \
     --cert-dir="$L/pki"
   run_in_lab kube-proxy bin/kube-proxy --config=etc/proxy.yaml

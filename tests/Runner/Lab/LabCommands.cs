@@ -19,7 +19,7 @@ internal static class LabCommands
 
     private static Command Up(IAnsiConsole console)
     {
-        var command = new Command("up", "Make the lab where there is none (about 9 minutes, once) and start it.");
+        var command = new Command("up", "Make the lab where there is none (4 to 9 minutes, once) and start it.");
         command.SetAction((_, token) => LabProgress.ShowAsync(console, LabScripts.UpAsync, token));
         return command;
     }

@@ -1,12 +1,38 @@
 #!/bin/bash
-# build-kubernetes.sh: builds the five server programs of Kubernetes from Debian's source, without CGO, into
-# $LAB_HOME/bin. Existing programs aren't built again. If it is interrupted, the next run continues with Go's build
-# cache.
+# kubernetes.sh: puts the five server programs of Kubernetes into $LAB_HOME/bin. With micromamba, they are the current
+# ones from conda-forge, in seconds. Without it, they are built from Debian's source (1.20), without CGO, in 7 minutes.
+# Existing programs aren't replaced. If the build is interrupted, the next run continues with Go's build cache.
 set -eu
 . "$(dirname "$0")/common.sh"
 programs=(kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet)
 tree=$L/src/tree
 mkdir -p "$L"/{bin,home,log}
+[ ! -L "$L/bin/kubelet" ] || exit 0 # installed from conda-forge
+
+install_current() {
+  local try program
+  for try in 1 2 3; do
+    rm -rf "$L/conda"
+    micromamba create -y -q -p "$L/conda" -c conda-forge kubernetes-server=1.34 kubernetes-node=1.34 \
+      > "$L/log/kubernetes.log" 2>&1 && break
+    [ "$try" -lt 3 ] || return 1
+    sleep 5
+  done
+  for program in "${programs[@]}"; do ln -sf "$L/conda/bin/$program" "$L/bin/"; done
+}
+
+if command -v micromamba > /dev/null && install_current; then exit 0; fi
+
+fetch_source() {
+  ls "$L"/src/kubernetes_*.dsc > /dev/null 2>&1 && return 0
+  debian_sources deb-src "$L/apt/parts"
+  local apt=(nice apt-get -qq -o Dir::Etc::sourcelist=/dev/null -o "Dir::Etc::sourceparts=$L/apt/parts"
+    -o "Dir::State::lists=$L/apt/lists" -o "Dir::Cache=$L/apt/cache" -o APT::Sandbox::User=root)
+  rm -rf "$L/src/new" && mkdir -p "$L/src/new"
+  "${apt[@]}" update
+  (cd "$L/src/new" && "${apt[@]}" source --download-only kubernetes)
+  mv "$L"/src/new/*.tar.* "$L/src/" && mv "$L"/src/new/*.dsc "$L/src/" # the .dsc last, it marks the source as complete
+}
 
 # If the patches have changed, all programs are built again.
 built=$(cat "$HERE"/*.patch | cksum)
@@ -24,6 +50,8 @@ KUBE_GIT_VERSION='v1.20.2'
 KUBE_GIT_MAJOR='1'
 KUBE_GIT_MINOR='20'
 V
+"$HERE/packages.sh" golang-1.19-go make rsync dpkg-dev
+fetch_source
 export PATH=/usr/lib/go-1.19/bin:$PATH HOME=$L/home GOCACHE=$L/gocache GOPROXY=off GOFLAGS='' CGO_ENABLED=0
 export KUBE_GIT_VERSION_FILE=$L/gitver
 step() { printf 'lab:   %ds: %s\n' "$SECONDS" "$*"; }
