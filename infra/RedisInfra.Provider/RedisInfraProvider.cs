@@ -7,6 +7,7 @@ using RedisInfra.Provider.Files;
 using RedisInfra.Provider.Monitoring;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Ring;
+using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Secrets;
 using RedisInfra.Provider.Sentinel;
 using RedisInfra.Provider.Shared;
@@ -56,6 +57,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new MonitoringObjectsResource(environment, log),
             new ZookeeperDrainResource(environment, log),
             new ZookeeperTopologyResource(environment, log),
+            new RolloutResource(environment, log),
             new VolumeExpansionResource(environment, log, openVolumes ?? VolumeClaims.OpenAsync),
         ];
         _drift = new DriftCheck(environment, log);

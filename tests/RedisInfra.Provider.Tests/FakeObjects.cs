@@ -50,8 +50,19 @@ internal sealed class FakeObjects : IKubernetesObjects
     {
         Assert.Contains(value.ServedAs, Served);
         Standing.Remove(value.Words);
+        Deleted?.Invoke(value);
         return Task.CompletedTask;
     }
+
+    /// <summary>What a controller does after an object has been deleted.</summary>
+    public Action<ObjectText>? Deleted { get; set; }
+
+    /// <summary>The reason why an object never becomes ready; null when it does.</summary>
+    public Func<JsonObject, Exception?> WhyNotReady { get; set; } = _ => null;
+
+    public Task WaitAsync(
+        JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken) =>
+        WhyNotReady(value) is { } why ? Task.FromException(why) : Task.CompletedTask;
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 }

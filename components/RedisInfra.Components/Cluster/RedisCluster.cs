@@ -33,7 +33,7 @@ public sealed class RedisCluster : ComponentResource
         {
             Logins = Logins.Of(
                 scope, Labels.Text(Labels.Selector(name)), [OwnUser.Admin, OwnUser.Replica, .. scope.ExporterUser],
-                users.Lines, args.OwnUsersRevision,
+                users.Lines, [(LiveSettings.File, LiveSettings.Of(scope.Namespace, args))], args.OwnUsersRevision,
                 tls: ServerTls.Of(
                     scope, args.Tls, args.ClusterDomain,
                     [scope.Layout.ServiceName, $"*.{scope.Layout.HeadlessName}"], external.Hosts),
@@ -52,7 +52,8 @@ public sealed class RedisCluster : ComponentResource
             ]);
         ClusterServices.Protect(scope);
         var service = ClusterServices.Client(scope, workloads);
-        var topology = ClusterActions.Topology(scope, sets, drain, [headless, service, .. workloads]);
+        var rollout = Rollout.Of(scope, "rollout", sets, workloads);
+        var topology = ClusterActions.Topology(scope, sets, drain, headless, service, rollout);
         MonitoringWatch.OfServers(
             scope,
             new Monitored(

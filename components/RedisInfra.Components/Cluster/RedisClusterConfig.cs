@@ -33,7 +33,7 @@ internal static class RedisClusterConfig
         conf.Line("repl-diskless-sync-delay", "0");
         conf.Line("repl-backlog-size", "16mb");
 
-        conf.Memory(values.Memory, values.MaxMemoryPercent, values.MaxMemoryPolicy);
+        conf.Memory(values.Memory, values.MaxMemoryPercent);
         conf.Persistence(spec.Storage, spec.Persistence);
 
         conf.Section("The time that a stopping master waits for lagging replicas.");

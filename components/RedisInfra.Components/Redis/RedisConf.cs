@@ -25,12 +25,11 @@ internal sealed class RedisConf
         Line("protected-mode", "no");
     }
 
-    public void Memory(Quantity limit, int percent, string policy)
+    public void Memory(Quantity limit, int percent)
     {
         Section($"Memory: {percent} % of the limit of {limit}.");
         // Integer arithmetic gives the same result on every machine.
         Line("maxmemory", (long)((Int128)limit.Bytes * percent / 100));
-        Line("maxmemory-policy", policy);
     }
 
     public void Persistence(RedisStorage storage, RedisPersistence persistence)

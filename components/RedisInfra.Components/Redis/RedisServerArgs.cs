@@ -71,7 +71,10 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// <value>None unless set: connections aren't encrypted.</value>
     public RedisTlsArgs? Tls { get; set; }
 
-    /// <summary>Additional directives of redis.conf. Directives that the component sets itself are refused.</summary>
+    /// <summary>
+    /// Additional directives of redis.conf. Most change without a restart. Directives that the component sets itself
+    /// are refused.
+    /// </summary>
     /// <value>Directives with their values; none unless set.</value>
     public InputMap<string> Config { get; set; } = new();
 

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 
 /// <summary>The values of redis.conf that can be outputs of other resources, and the modules.</summary>
 internal sealed record ServerConfigValues(
-    Quantity Memory, int MaxMemoryPercent, string MaxMemoryPolicy, ImmutableDictionary<string, string> Extra,
+    Quantity Memory, int MaxMemoryPercent, ImmutableDictionary<string, string> Extra,
     IReadOnlyList<RedisModule> Modules);
 
 /// <summary>The redis.conf of a server without replication.</summary>
@@ -20,7 +20,7 @@ internal static class ServerConfig
     {
         var conf = new RedisConf();
         conf.Network();
-        conf.Memory(values.Memory, values.MaxMemoryPercent, values.MaxMemoryPolicy);
+        conf.Memory(values.Memory, values.MaxMemoryPercent);
         conf.Persistence(storage, persistence);
         conf.Declared(values.Extra, values.Modules);
         conf.Section("The password, in a file that start.sh writes into memory.");
@@ -38,9 +38,8 @@ internal static class ServerConfig
     {
         var percent = server.MaxMemoryPercent ?? server.Persistence.MaxMemoryPercent;
         return Output.Tuple(
-                accepted, server.Resources.Memory.ToOutput(), percent.ToOutput(), server.MaxMemoryPolicy.ToOutput(),
-                server.Config.ToOutput())
+                accepted, server.Resources.Memory.ToOutput(), percent.ToOutput(), server.Config.ToOutput())
             .Apply(values => new ServerConfigValues(
-                values.Item2, values.Item3, values.Item4, values.Item5, server.Modules));
+                values.Item2, values.Item3, LiveSettings.Others(values.Item4), server.Modules));
     }
 }

@@ -184,7 +184,7 @@ public sealed class RedisSentinel : ComponentResource
             scope, "sentinel-budget", layout.SentinelName, Labels.OfSentinel(name), Labels.SentinelSelector(name));
         return new SentinelTopology(
             scope.ChildName("topology"), SentinelActions.Args(scope, memberSet.Digest, sentinelSet.Digest),
-            scope.Child(members, sentinels));
+            scope.Child(Rollout.Of(scope, "rollout", [memberSet, sentinelSet], members, sentinels)));
     }
 
     private static ConfigMap Set(RedisSentinelScope scope)

@@ -30,7 +30,7 @@ internal static class SentinelConfigs
         conf.Line("min-replicas-to-write", minReplicasToWrite);
         conf.Line("min-replicas-max-lag", SentinelDefaults.MaxLagSeconds);
 
-        conf.Memory(values.Memory, values.MaxMemoryPercent, values.MaxMemoryPolicy);
+        conf.Memory(values.Memory, values.MaxMemoryPercent);
         conf.Persistence(storage, persistence);
         conf.Section("The time that a stopping master waits for lagging replicas.");
         conf.Line("shutdown-timeout", ServerDefaults.ShutdownSeconds);

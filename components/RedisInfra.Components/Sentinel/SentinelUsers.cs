@@ -31,7 +31,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         return new SentinelUsers(members, sentinels, Logins.Of(
             scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent),
             [OwnUser.Admin, OwnUser.Replica, OwnUser.Sentinel, .. proxy, .. scope.ExporterUser], members.Lines,
-            args.OwnUsersRevision, lines,
+            [(LiveSettings.File, LiveSettings.Of(scope.Namespace, args))], args.OwnUsersRevision, lines,
             tls: ServerTls.Of(
                 scope, args.Tls, args.ClusterDomain,
                 [

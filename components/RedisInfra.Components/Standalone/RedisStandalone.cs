@@ -35,7 +35,7 @@ public sealed class RedisStandalone : ComponentResource
         {
             Logins = Logins.Of(
                 scope, Labels.Text(spec.Selector), [OwnUser.Admin, .. scope.ExporterUser], users.Lines,
-                args.OwnUsersRevision,
+                [(LiveSettings.File, LiveSettings.Of(scope.Namespace, args))], args.OwnUsersRevision,
                 tls: ServerTls.Of(scope, args.Tls, "cluster.local", [spec.ServiceName, $"*.{spec.NodesName}"])),
         };
         var config = VersionedConfig.Of(

@@ -15,7 +15,7 @@ internal static class ShardWorkloads
             scope, args, TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(Selector(scope, ring)), config, [data],
             server);
         MonitoringParts.AddTo(scope, args.ImagePullPolicy, spec, server);
-        spec.Volumes.Add(scope.Logins.OfServers(OwnUser.Admin));
+        spec.Volumes.Add((scope.Logins with { Settings = TwemproxyUsers.SettingsOf(ring) }).OfServers(OwnUser.Admin));
         var labels = Labels.Of(scope.Name, Labels.NodeComponent, pool: ring.Spec.Name);
         return new ServerSet(
             scope, ring.Spec.Name, ring.WorkloadName, labels, Selector(scope, ring), scope.Layout.ShardsName,

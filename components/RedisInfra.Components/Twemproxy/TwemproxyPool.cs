@@ -141,12 +141,9 @@ public sealed class TwemproxyPool : ComponentResource
             var config = TwemproxyConfiguration.OfShards(scope, ring);
             var set = ShardWorkloads.Of(scope, ring, config);
             args.Workloads.Add(set.Digest);
-            shards =
-            [
-                ShardWorkloads.Declare(
-                    scope, ring, set, drain,
-                    [config.Files, scope.Logins.Secret, account, names]),
-            ];
+            var servers = ShardWorkloads.Declare(
+                scope, ring, set, drain, [config.Files, scope.Logins.Secret, account, names]);
+            shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", [set], servers)];
         }
 
         return new RingTopology(scope.ChildName($"{ring.Spec.Name}-topology"), args, scope.Child([.. shards]));

@@ -103,7 +103,10 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// <value>A policy of redis.conf; noeviction unless set: writes fail, and no key is evicted.</value>
     public Input<string> MaxMemoryPolicy { get; set; } = "noeviction";
 
-    /// <summary>Additional directives of redis.conf. Directives that the component sets itself are refused.</summary>
+    /// <summary>
+    /// Additional directives of redis.conf. Most change without a restart. Directives that the component sets itself
+    /// are refused.
+    /// </summary>
     /// <value>Directives with their values; none unless set.</value>
     public InputMap<string> Config { get; set; } = new();
 

@@ -21,7 +21,10 @@ internal static class TwemproxyUsers
             Labels.Text(
                 replicated.Select(shard => shard.Pod).Prepend(scope.Name), Labels.NodeComponent,
                 Labels.SentinelComponent, Labels.ProxyComponent),
-            [OwnUser.Admin, OwnUser.Proxy, .. ofReplicas, .. scope.ExporterUser], lines, args.OwnUsersRevision,
+            [OwnUser.Admin, OwnUser.Proxy, .. ofReplicas, .. scope.ExporterUser], lines,
+            scope.Layout.Rings.Select(ring => (
+                SettingsOf(ring), LiveSettings.Of(scope.Namespace, scope.ArgsOf(ring)))),
+            args.OwnUsersRevision,
             replicated.Count == 0 ? null : lines,
             new ProxyLogins(
                 Output.Tuple(auth.Password, Inputs.Text(args.PreviousPassword)).Apply(both =>
@@ -29,4 +32,7 @@ internal static class TwemproxyUsers
                 ServerTls.Of(scope, args.Tls, args.ClusterDomain, [scope.Layout.ServiceName]),
                 args.Tls is not null || args.PreviousPassword is not null));
     }
+
+    /// <summary>The key of the settings of a ring's servers.</summary>
+    public static string SettingsOf(RingLayout ring) => $"{ring.Spec.Name}-{LiveSettings.File}";
 }

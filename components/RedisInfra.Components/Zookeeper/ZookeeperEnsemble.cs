@@ -47,7 +47,8 @@ public sealed class ZookeeperEnsemble : ComponentResource
         var declared = Action(scope, auth);
         declared.Workloads.Add(set.Digest);
         var topology = new ZookeeperTopology(
-            scope.ChildName("topology"), declared, scope.Child(servers, founded));
+            scope.ChildName("topology"), declared,
+            scope.Child(Rollout.Of(scope, "rollout", [set], servers), founded));
         var service = ZookeeperServices.Client(scope, topology);
         ZookeeperServices.Each(scope, topology);
         if (args.Monitoring is { } monitoring)

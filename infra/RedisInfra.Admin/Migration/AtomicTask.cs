@@ -243,9 +243,10 @@ internal sealed class AtomicTask(
 
     /// <summary>
     /// The error for a failed migration. It is repeated a few times, because a node may be about to be failed over.
-    /// Another method is never used instead: the user who chose this one must learn why it fails.
+    /// Then <see cref="Rebalancer"/> uses windows, unless the user has chosen this method and must learn why it fails.
     /// </summary>
-    private MoveTroubleException Failed(string why) => new(why, isFinal: context.Failures.Add() >= MaxFailures);
+    private MoveTroubleException Failed(string why) =>
+        new(why, isFinal: context.Failures.Add() >= MaxFailures && context.Options.Method is not null);
 
     /// <summary>Counts the keys that have arrived, for progress.</summary>
     private async Task CountAsync(long keys)

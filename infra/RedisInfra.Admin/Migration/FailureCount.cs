@@ -5,6 +5,9 @@ internal sealed class FailureCount
 {
     private int _count;
 
+    /// <summary>Their number.</summary>
+    public int Value => Volatile.Read(ref _count);
+
     /// <summary>Adds a failure and returns their number.</summary>
     public int Add() => Interlocked.Increment(ref _count);
 

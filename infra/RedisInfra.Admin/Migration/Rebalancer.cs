@@ -16,6 +16,12 @@ namespace RedisInfra.Admin.Migration;
 public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptions? options = null)
 {
     private const int MaxRoundsWithoutSlots = 200;
+
+    /// <summary>
+    /// Consecutive failures of atomic migrations after which windows are used. Some versions of Valkey always fail
+    /// while clients write much to the moving slots.
+    /// </summary>
+    private const int MaxAtomicFailures = 4;
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(200);
     private static readonly string[] s_accessErrors = ["NOAUTH", "WRONGPASS", "NOPERM"];
     private readonly MoveOptions _options = options ?? new MoveOptions();
@@ -26,6 +32,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     private readonly MoveClaim _nodes = nodes as MoveClaim ?? new MoveClaim(nodes,
         $"Redis Cluster \"{request.Desired.Name}\"", request.Members, options, options?.Say);
     private readonly bool _isOwn = nodes is not MoveClaim;
+    private MigrationMethod? _method = options?.Method;
     private bool _isSearched;
     private string? _said;
 
@@ -125,6 +132,12 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             catch (Exception exception) when (IsTrouble(exception))
             {
                 trouble = exception.Message;
+                if (_method is null && context.Failures.Value >= MaxAtomicFailures)
+                {
+                    _method = MigrationMethod.Windows;
+                    trouble += $". The servers' own migration failed {MaxAtomicFailures} times, so slots now move with "
+                        + "MIGRATE, which is slower";
+                }
             }
             Say(context, trouble);
             var done = context.Tally.Done().Sum(move => move.Slots.Count);
@@ -140,7 +153,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         ObservedCluster observed, CancellationToken cancellationToken)
     {
         var counts = await OpenSlotReader.ReadAsync(_nodes, observed, cancellationToken);
-        var asked = _options.Method is { } method ? request with { Method = method } : request;
+        var asked = _method is { } method ? request with { Method = method } : request;
         // Measuring asks for every slot, but isn't needed to find out whether there is anything to do.
         var first = RebalancePlanner.Plan(observed, ClusterLoad.Empty, counts, asked);
         if (first is RebalanceResult.NotReady)

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Cli.Previews;
 
@@ -18,7 +19,9 @@ internal static partial class PreviewEffects
     public static IReadOnlyList<PreviewEffect> In(JsonNode document)
     {
         List<PlannedStep> steps = [.. Items(document["steps"]).Select(json => new PlannedStep(json))];
-        PreviewEffect[] restarts = [.. RestartsIn(steps)];
+        var orders = OrdersIn(document, steps);
+        PreviewEffect[] restarts = [.. RestartsIn(steps, orders)];
+        restarts = [.. restarts, .. LateRestartsIn(orders, restarts)];
         var all = MessagesIn(document, steps, restarts).Concat(restarts).Concat(RemovalsIn(steps))
             .Concat(ReplacementsIn(steps)).Distinct();
         return
@@ -38,8 +41,19 @@ internal static partial class PreviewEffects
     [GeneratedRegex(@"^RI\d{4} .*?: ")]
     private static partial Regex Code();
 
+    /// <summary>The order in which pods restart, by deployment, as Rollout reports it.</summary>
+    private static ILookup<string, string> OrdersIn(JsonNode document, List<PlannedStep> steps) => (
+        from message in Items(document["diagnostics"])
+        let text = ((string?)message["message"] ?? "").Trim()
+        where text.StartsWith(RolloutPlan.OrderMark, StringComparison.Ordinal)
+        let step = steps.FirstOrDefault(step => step.Urn == (string?)message["urn"])
+        where step is not null
+        select (step.Deployment, Order: text[RolloutPlan.OrderMark.Length..]))
+        .Distinct().ToLookup(one => one.Deployment, one => one.Order);
+
     /// <summary>Pods restart when the template of their workload changes.</summary>
-    private static IEnumerable<PreviewEffect> RestartsIn(IEnumerable<PlannedStep> steps) =>
+    private static IEnumerable<PreviewEffect> RestartsIn(
+        List<PlannedStep> steps, ILookup<string, string> orders) =>
         from step in steps
         where step.Type is "kubernetes:apps/v1:StatefulSet" or "kubernetes:apps/v1:Deployment"
             && step is { Old: not null, New: not null }
@@ -53,7 +67,18 @@ internal static partial class PreviewEffects
         select new PreviewEffect(
             EffectKind.Restart, workloads.Key,
             (pods == 0 ? "its pods restart" : $"{Amounts.Count(pods, "pod")} {(pods == 1 ? "restarts" : "restart")}")
-            + $", because of {string.Join(", ", reasons)}");
+            + $", because of {string.Join(", ", reasons)}"
+            + string.Concat(orders[workloads.Key].Select(order => $"; one after another: {order}")));
+
+    /// <summary>Restarts of an interrupted update, and of pods whose template somebody else has changed.</summary>
+    private static IEnumerable<PreviewEffect> LateRestartsIn(
+        ILookup<string, string> orders, PreviewEffect[] restarts) =>
+        from deployment in orders
+        where restarts.All(restart => restart.Deployment != deployment.Key)
+        from order in deployment
+        select new PreviewEffect(
+            EffectKind.Restart, deployment.Key,
+            $"pods restart that an earlier change hasn't reached, one after another: {order}");
 
     /// <summary>What the provider reports about existing deployments, and warnings about lost keys.</summary>
     private static IEnumerable<PreviewEffect> MessagesIn(

@@ -33,6 +33,10 @@ public static class ReadinessRules
         _ => ReadinessState.Ready,
     };
 
+    /// <summary>Whether the controller has seen the last change, so that the status describes it.</summary>
+    public static bool IsObserved(JsonObject o) =>
+        o.At("status", "observedGeneration").Number() >= o.At("metadata", "generation").Number();
+
     private static string Group(JsonObject o) =>
         o.ApiVersion() is var v && v.Contains('/') ? v[..v.IndexOf('/')] : "";
 

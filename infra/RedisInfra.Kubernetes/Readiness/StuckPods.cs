@@ -4,12 +4,15 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Kubernetes.Readiness;
 
 /// <summary>
-/// Finds pods that can't start, for which the update of their StatefulSet may wait forever: an ordered set waits for
-/// every pod, and a new pod of another one may need the broken ones (Kubernetes, "Forced rollback"). Pure.
+/// Finds pods that don't become ready with their old template. The update of their StatefulSet waits until all pods are
+/// ready, so it would wait forever (Kubernetes, "Forced rollback"). Pure.
 /// </summary>
 public static class StuckPods
 {
     private static readonly TimeSpan s_atOnce = TimeSpan.FromSeconds(2);
+
+    /// <summary>The time that a pod gets to become ready if a restart could cost something.</summary>
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
 
     /// <summary>The StatefulSet that created the pod; null when none did.</summary>
     public static string? SetOf(JsonObject pod) => pod.At("metadata", "ownerReferences").Items()
@@ -22,16 +25,24 @@ public static class StuckPods
     /// <param name="pod">The pod.</param>
     /// <param name="set">Its StatefulSet.</param>
     /// <param name="events">The namespace's events.</param>
-    public static NotReadyReason? WhyReplaced(JsonObject pod, JsonObject set, IReadOnlyList<JsonObject> events)
+    /// <param name="waited">The time since the StatefulSet has another revision.</param>
+    public static NotReadyReason? WhyReplaced(
+        JsonObject pod, JsonObject set, IReadOnlyList<JsonObject> events, TimeSpan waited)
     {
-        var revision = set.At("status", "updateRevision").Text();
-        var isSeen = set.At("status", "observedGeneration").Number() >= set.At("metadata", "generation").Number();
-        if (!isSeen || pod.At("metadata", "labels", "controller-revision-hash").Text() == revision || MayHoldData(pod))
+        if (!IsOutdated(pod, set))
             return null;
-
-        // A failing probe doesn't count: it also fails while a server loads its data.
-        return PodDiagnosis.Diagnose(pod, events).FirstOrDefault(reason => reason.Kind != ReasonKind.Probe);
+        // A failing probe alone doesn't count at first: it also fails while a server loads its data.
+        var reason = PodDiagnosis.Diagnose(pod, events).FirstOrDefault(found => found.Kind != ReasonKind.Probe);
+        if (waited > s_patience)
+            return reason ?? (MayHoldData(pod) ? null : new(ReasonKind.Probe, pod.Name(), "it runs, but isn't ready"));
+        return MayHoldData(pod) ? null : reason;
     }
+
+    /// <summary>Whether the pod has another template than its StatefulSet.</summary>
+    public static bool IsOutdated(JsonObject pod, JsonObject set) =>
+        ReadinessRules.IsObserved(set) && pod.At("metadata", "deletionTimestamp") is null
+        && pod.At("metadata", "labels", "controller-revision-hash").Text()
+            != set.At("status", "updateRevision").Text();
 
     // Data in the pod itself counts if clients could write it: if the pod has been ready.
     private static bool MayHoldData(JsonObject pod) =>

@@ -13,7 +13,7 @@ internal static class WorkloadRules
         var wanted = o.At("spec", "replicas").Number(1);
         var pods = Owned(related.Pods, o.Uid());
         var ready = o.At("status", "readyReplicas").Number();
-        if (!IsObserved(o))
+        if (!ReadinessRules.IsObserved(o))
             return Waiting("the controller hasn't seen it yet", wanted, pods, related.Events, Refusals(o, related));
 
         var strategy = o.At("spec", "updateStrategy");
@@ -66,7 +66,7 @@ internal static class WorkloadRules
         var refusals = (IEnumerable<JsonObject>)(current is null ? [o] : [o, current]);
         List<NotReadyReason> reasons = [.. refusals.Select(r => r.Condition("ReplicaFailure"))
             .Where(c => c?["status"].Text() == "True").Take(1).Select(c => Refused(o.Name(), c!["message"].Text()))];
-        if (!IsObserved(o))
+        if (!ReadinessRules.IsObserved(o))
             return Waiting("the controller hasn't seen it yet", wanted, pods, related.Events, reasons);
 
         var progressing = o.Condition("Progressing");
@@ -97,9 +97,6 @@ internal static class WorkloadRules
             string.Join("; ", named.Prepend(count).Prepend(first).Where(t => t != "")),
             [.. more, .. waiting.SelectMany(p => PodDiagnosis.Diagnose(p, events))]);
     }
-
-    private static bool IsObserved(JsonObject o) =>
-        o.At("status", "observedGeneration").Number() >= o.At("metadata", "generation").Number();
 
     private static List<JsonObject> Owned(IReadOnlyList<JsonObject> objects, string uid) =>
         [.. objects.Where(x => x.IsOwnedBy(uid))];

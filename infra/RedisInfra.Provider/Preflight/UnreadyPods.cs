@@ -43,6 +43,7 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
         var ct = environment.EngineGone;
         var start = environment.Time.GetTimestamp();
         var left = names.ToHashSet(StringComparer.Ordinal);
+        var outdated = new Dictionary<string, long>(StringComparer.Ordinal);
         try
         {
             await using var objects = await environment.OpenObjects(settings, ct);
@@ -58,7 +59,8 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
                         left.Remove(pod.Name());
                     }
                     else if (sets.FirstOrDefault(one => one.Name() == StuckPods.SetOf(pod)) is { } set
-                        && StuckPods.WhyReplaced(pod, set, events) is { } why)
+                        && StuckPods.IsOutdated(pod, set)
+                        && StuckPods.WhyReplaced(pod, set, events, Waited(pod.Uid())) is { } why)
                     {
                         await ReplaceAsync(urn, objects, settings, why, ct);
                     }
@@ -78,6 +80,12 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
                 $"that failed: {exception.Message.TrimEnd('.')}",
                 "If the update waits for one of them, delete it with kubectl delete pod: its claims stay",
                 Severity.Warning).ToString());
+        }
+
+        TimeSpan Waited(string pod)
+        {
+            outdated.TryAdd(pod, environment.Time.GetTimestamp());
+            return environment.Time.GetElapsedTime(outdated[pod]);
         }
     }
 

@@ -33,7 +33,7 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
             pod => !IsMounted(pod) && IsServer(pod), (pod, token) => RunAsync(pod, command, token), cancellationToken);
     }
 
-    /// <summary>Asks running servers whether they accept the users whose rules have changed.</summary>
+    /// <summary>Asks running servers whether they accept the users and settings that have changed.</summary>
     /// <param name="now">The current content of the Secret.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>The answer of Redis if it refuses one; otherwise null, also if no server answers.</returns>
@@ -44,14 +44,34 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
         {
             var rules = AclLines.NewRules(now.Users.GetValueOrDefault(file, ""), lines);
             var ofSentinels = file.StartsWith("sentinel", StringComparison.Ordinal);
-            foreach (var pod in running.Where(pod => rules != "" && pod.Container == "sentinel" == ofSentinels))
-            {
-                var answer = await RunAsync(pod, ["sh", Script, "check", rules], cancellationToken);
-                if (answer.Code == PodAnswer.Refused)
-                    return answer.Said;
-                if (answer.Code == PodAnswer.Done)
-                    break;
-            }
+            var servers = running.Where(pod => rules != "" && pod.Container == "sentinel" == ofSentinels);
+            if (await RefusalAsync(servers, "check", rules, cancellationToken) is { } refusal)
+                return $"user {refusal}";
+        }
+
+        foreach (var (file, lines) in inputs.Content.Files.Where(file => file.Key.EndsWith("settings")))
+        {
+            var old = now.Files.GetValueOrDefault(file, "").Split('\n');
+            var changed = string.Join('\n', lines.Split('\n').Except(old));
+            var servers = running.Where(pod => changed != "" && pod.Container == "redis");
+            if (await RefusalAsync(servers, "try", changed, cancellationToken) is { } refusal)
+                return refusal;
+        }
+
+        return null;
+    }
+
+    /// <summary>The answer of the first server that answers, if it refuses the lines; otherwise null.</summary>
+    private async Task<string?> RefusalAsync(
+        IEnumerable<PodState> servers, string verb, string lines, CancellationToken cancellationToken)
+    {
+        foreach (var pod in servers)
+        {
+            var answer = await RunAsync(pod, ["sh", Script, verb, lines], cancellationToken);
+            if (answer.Code == PodAnswer.Refused)
+                return answer.Said;
+            if (answer.Code == PodAnswer.Done)
+                break;
         }
 
         return null;

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Secrets;
 internal sealed class PodSecretResource(ProviderEnvironment environment, EngineLog log)
     : Resource<PodSecretInputs>(PodSecretInputs.Schema)
 {
-    private const string Progress = "running pods get the new users, passwords and certificates";
+    private const string Progress = "running pods get the new users, certificates and settings";
 
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
@@ -86,8 +86,8 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
         });
 
     /// <summary>
-    /// Has a running server check the users before anything is written: with a user that Redis refuses, no server would
-    /// start any more.
+    /// Has a running server check users and settings before anything is written: with one that Redis refuses, no server
+    /// would start any more.
     /// </summary>
     private static async Task CheckAsync(
         PodSecretInputs inputs, PodLogins logins, PodSecretContent now, CancellationToken cancellationToken)
@@ -95,8 +95,8 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
         if (await logins.CheckAsync(now, cancellationToken) is { } refusal)
         {
             throw new DiagnosticException(new Diagnostic(
-                "RI4642", inputs.Where, $"Redis refuses a user: {refusal}",
-                "servers with this user wouldn't start", "Correct its rules. Nothing was changed"));
+                "RI4642", inputs.Where, $"Redis refuses {refusal}",
+                "servers wouldn't start with it", "Correct it. Nothing was changed"));
         }
     }
 
@@ -107,12 +107,12 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
             if (code == PodAnswer.Refused)
             {
                 throw new DiagnosticException(new Diagnostic(
-                    "RI4642", change.Inputs.Where, $"{pod} refuses new users, passwords or certificates: {said}",
+                    "RI4642", change.Inputs.Where, $"{pod} refuses new users, certificates or settings: {said}",
                     "it keeps the old ones", "Correct them and run up again"));
             }
 
             await log.WarnAsync(change.Urn, new Diagnostic(
-                "RI4641", change.Inputs.Where, $"{pod} hasn't confirmed new users, passwords or certificates: {said}",
+                "RI4641", change.Inputs.Where, $"{pod} hasn't confirmed new users, certificates or settings: {said}",
                 "it takes them by itself as soon as it works", "Look at the pod", Severity.Warning).ToString());
         }
     }

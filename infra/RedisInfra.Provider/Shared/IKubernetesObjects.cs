@@ -18,6 +18,11 @@ internal interface IKubernetesObjects : IAsyncDisposable
     /// <summary>Creates the object, or changes it to the declared one.</summary>
     Task ApplyAsync(JsonObject value, CancellationToken cancellationToken);
 
+    /// <summary>Waits until the object is ready.</summary>
+    /// <exception cref="RedisInfra.Kubernetes.Readiness.ReadinessException">It doesn't become ready.</exception>
+    Task WaitAsync(
+        JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken);
+
     /// <summary>Deletes the object, if it exists.</summary>
     Task DeleteAsync(ObjectText value, CancellationToken cancellationToken);
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -27,6 +28,11 @@ internal sealed class KubernetesObjects : IKubernetesObjects
     // All these objects are ours, so a field that somebody has changed by hand is set back.
     public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken) =>
         _client.ApplyAsync(value, new ApplyOptions { Force = true }, cancellationToken);
+
+    public Task WaitAsync(
+        JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken) =>
+        new ReadinessWaiter(_client, new ReadinessOptions { Timeout = timeout }).WaitAsync(
+            value, progress, cancellationToken);
 
     public Task DeleteAsync(ObjectText value, CancellationToken cancellationToken) =>
         _client.DeleteAsync(value.ApiVersion, value.Kind, value.Namespace, value.Name, null, cancellationToken);

@@ -104,13 +104,13 @@ public sealed class ObjectTests(LabCluster lab, LabNamespace ns) : IClassFixture
     [LabFact]
     public async Task ResolveAsync_VersionThatIsNotServed_TakesTheFallbackOrSaysWhatIsServed()
     {
-        var found = await _client.ResolveAsync("policy/v1", "PodDisruptionBudget", ["policy/v1beta1"], default);
-        Assert.Equal("policy/v1beta1", found.ApiVersion);
+        var found = await _client.ResolveAsync("policy/v2", "PodDisruptionBudget", ["policy/v1"], default);
+        Assert.Equal("policy/v1", found.ApiVersion);
         var refused = await Assert.ThrowsAsync<RedisInfra.Model.Diagnostics.DiagnosticException>(
-            () => _client.ResolveAsync("policy/v1", "PodDisruptionBudget", default));
+            () => _client.ResolveAsync("policy/v2", "PodDisruptionBudget", default));
         Assert.Equal(
-            "RI4008 policy/v1/PodDisruptionBudget: an object of this kind is needed, but the cluster serves it "
-            + "only as policy/v1beta1. Install what serves it, use a newer cluster, or write a version that is served.",
+            "RI4008 policy/v2/PodDisruptionBudget: an object of this kind is needed, but the cluster serves it "
+            + "only as policy/v1. Install what serves it, use a newer cluster, or write a version that is served.",
             refused.Message);
     }
 

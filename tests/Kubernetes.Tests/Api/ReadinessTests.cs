@@ -84,7 +84,7 @@ public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputH
         var service = await _client.ApplyAsync(
             Manifests.Parse("""
                 {"apiVersion":"v1","kind":"Service","metadata":{"name":"outside"},
-                 "spec":{"type":"LoadBalancer","ports":[{"port":6379,"protocol":"TCP"}]}}
+                 "spec":{"type":"LoadBalancer","loadBalancerIP":"192.0.2.1","ports":[{"port":6379,"protocol":"TCP"}]}}
                 """), null, default);
         var options = new ReadinessOptions { Timeout = TimeSpan.FromSeconds(20) };
 

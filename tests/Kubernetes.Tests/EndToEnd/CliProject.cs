@@ -15,7 +15,7 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     public const string Deployment = "orders";
 
     /// <summary>The number of resources of the stack that <see cref="Write"/> declares.</summary>
-    public const string Resources = "24";
+    public const string Resources = "25";
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-e2e-").FullName;
     private readonly LabNamespace _namespace = new(lab);
@@ -126,6 +126,10 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     }
 
     public Task<string> KubectlAsync(params string[] arguments) => _namespace.KubectlAsync(arguments);
+
+    /// <summary>The uid of a pod; "" if it doesn't exist.</summary>
+    public Task<string> UidAsync(string pod) =>
+        KubectlAsync("get", "pod", pod, "--ignore-not-found", "-o", "jsonpath={.metadata.uid}");
 
     /// <summary>The address of a Service.</summary>
     public Task<string> AddressAsync(string service) =>

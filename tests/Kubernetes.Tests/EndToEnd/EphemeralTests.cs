@@ -107,7 +107,7 @@ public sealed class EphemeralTests(LabCluster lab) : IAsyncLifetime
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(file, $$"""
             {
-              "apiVersion": "policy/v1beta1", "kind": "Eviction",
+              "apiVersion": "policy/v1", "kind": "Eviction",
               "metadata": { "name": "{{pod.Name}}", "namespace": "{{_project.Namespace}}" }
             }
             """);

@@ -31,7 +31,7 @@ public sealed class HealTests(ScenarioS3 scenario) : IClassFixture<ScenarioS3>
         await scenario.Cluster.IsWholeAsync(s_settling);
         await using var workload = await Workload.StartAsync(scenario.Cluster, keys: 100);
         await workload.HasAllKeysAsync(s_settling);
-        var master = await MasterAsync();
+        var master = (await scenario.Cluster.MastersAsync())[0];
         var before = (await PodsAsync()).Where(pod => pod.Key == master).ToDictionary();
 
         await scenario.Project.KubectlAsync(
@@ -84,18 +84,6 @@ public sealed class HealTests(ScenarioS3 scenario) : IClassFixture<ScenarioS3>
                     && states.All(state => state.Contains("cluster_state:ok", StringComparison.Ordinal));
             },
             s_healing, () => string.Join('\n', states));
-    }
-
-    private async Task<string> MasterAsync()
-    {
-        foreach (var (pod, address) in await scenario.Cluster.AddressesAsync())
-        {
-            var replication = await scenario.Cluster.AskAsync(address, "INFO", "replication");
-            if (replication.Contains("role:master", StringComparison.Ordinal))
-                return pod;
-        }
-
-        throw new InvalidOperationException("no master");
     }
 
     /// <summary>The pods that aren't going and have an address.</summary>

@@ -29,6 +29,19 @@ internal sealed class LiveCluster(CliProject project)
             .ToDictionary(p => (string)p!["metadata"]!["name"]!, p => (string)p!["status"]!["podIP"]!);
     }
 
+    /// <summary>The pods of the masters, in the order of their names.</summary>
+    public async Task<string[]> MastersAsync()
+    {
+        var masters = new List<string>();
+        foreach (var (pod, address) in await AddressesAsync())
+        {
+            if ((await AskAsync(address, "INFO", "replication")).Contains("role:master", StringComparison.Ordinal))
+                masters.Add(pod);
+        }
+
+        return [.. masters.Order(StringComparer.Ordinal)];
+    }
+
     public async Task<string> PasswordAsync()
     {
         if (_password is null)

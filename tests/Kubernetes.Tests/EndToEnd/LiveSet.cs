@@ -53,9 +53,6 @@ internal sealed class LiveSet(CliProject project, string name)
             pod => pod.Uid, pod => (pod.Name, pod.Address, pod.Ready));
     }
 
-    public Task<string> UidAsync(string pod) =>
-        project.KubectlAsync("get", "pod", pod, "-o", "jsonpath={.metadata.uid}");
-
     private async Task<Dictionary<string, string>> RolesAsync()
     {
         var said = new Dictionary<string, string>();

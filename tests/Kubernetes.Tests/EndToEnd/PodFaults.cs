@@ -19,6 +19,9 @@ internal sealed class PodFaults : IAsyncDisposable
         return new PodFaults(() => RunAsync("kill", "-CONT", id));
     }
 
+    /// <summary>Its redis-server ends at once, as when the kernel needs memory.</summary>
+    public static void KillProcess(string uid) => Process.GetProcessById(FindProcess(uid)).Kill();
+
     /// <summary>Its network has no link, as when a cable is pulled: the node's end of it is down.</summary>
     public static async Task<PodFaults> CutLinkAsync(string uid)
     {

@@ -20,12 +20,12 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
     [LabFact]
     public Task MastersProcessStops_AnotherTakesOver_AndItComesBackAsAReplica() => ThroughAsync(
         "the master's process stopped for 30 s", set.ByProxy, MayBeLost,
-        async master => await PodFaults.StopProcessAsync(await set.Live.UidAsync(master)));
+        async master => await PodFaults.StopProcessAsync(await set.Project.UidAsync(master)));
 
     [LabFact]
     public Task MastersLinkIsCut_AnotherTakesOver_AndItComesBackAsAReplica() => ThroughAsync(
         "the master's link cut for 30 s", set.BySentinels, MayBeLost,
-        async master => await PodFaults.CutLinkAsync(await set.Live.UidAsync(master)));
+        async master => await PodFaults.CutLinkAsync(await set.Project.UidAsync(master)));
 
     [LabTheory]
     [Rounds(10)]

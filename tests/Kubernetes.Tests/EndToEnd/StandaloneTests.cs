@@ -55,12 +55,13 @@ public sealed class StandaloneTests(LabCluster lab) : IAsyncLifetime
             await ScenarioRuns.OfAsync("S5", $"the pod of a {workload} deleted", () => DeleteThePodAsync(client));
             await client.WriteAsync("after", Keys, Poll.Healing);
 
-            Write(workload, hz: 20);
+            var old = await PodAsync();
+            Write(workload, memory: 80);
             (await _project.RunAsync("up", "--yes")).Succeeded();
             await Poll.UntilAsync(
-                async () => (await client.AskAsync("INFO", "server"))?.Contains("configured_hz:20") == true
+                async () => (await PodAsync()).Uid != old.Uid
                     && await client.CountAsync("key", Keys) == Keys && await client.CountAsync("after", Keys) == Keys,
-                Poll.Healing, () => "every key, from a pod with the new configuration");
+                Poll.Healing, () => "every key, from a pod with more memory");
         }
 
         (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
@@ -71,7 +72,7 @@ public sealed class StandaloneTests(LabCluster lab) : IAsyncLifetime
         Assert.True(Directory.Exists(Path.Combine(Folder, "appendonlydir")), "the files stay on the server");
     }
 
-    private void Write(string workload, int hz = 10)
+    private void Write(string workload, int memory = 64)
     {
         _workload = workload;
         _project.WriteDeployment(_name, $$"""
@@ -79,9 +80,9 @@ public sealed class StandaloneTests(LabCluster lab) : IAsyncLifetime
             workload: {{workload}}
             storage: { nfs: { server: 10.250.0.2, path: /export, size: 100Mi } }
             persistence: { appendOnly: everysec, snapshots: true }
-            config: { hz: "{{hz}}" }
+            config: { hz: "20" }
             service: { type: NodePort, clientAffinity: 3h }
-            resources: { cpu: 20m, memory: 64Mi }
+            resources: { cpu: 20m, memory: {{memory}}Mi }
             """);
     }
 

@@ -6,7 +6,7 @@ namespace Kubernetes.Tests.EndToEnd;
 public sealed class TakeBackTests(LabCluster lab)
 {
     /// <summary>Only a server that starts finds out that this can't be.</summary>
-    private const string Broken = "config: { maxmemory-samples: \"0\" }";
+    private const string Broken = "config: { tcp-backlog: many }";
     private const int Keys = 100;
     private const int Port = 6379;
 
@@ -21,16 +21,16 @@ public sealed class TakeBackTests(LabCluster lab)
         var before = await project.ObjectsAsync();
 
         project.Write(Broken);
-        (await project.UpAsync()).Failed("maxmemory-samples");
+        (await project.UpAsync()).Failed("tcp-backlog");
         project.Write();
         (await project.RunAsync("up", "--yes")).Succeeded();
 
         await cluster.IsWholeAsync(Poll.Healing);
         Assert.Equal("value", await keys.GetAsync("key"));
-        // One of each shard had been changed.
+        // Only the first one had been changed.
         var after = await project.ObjectsAsync();
         Assert.Empty(before.Keys.Except(after.Keys));
-        Assert.Equal(3, LiveCluster.Pods.Count(pod => before[$"Pod/{pod}"].Uid == after[$"Pod/{pod}"].Uid));
+        Assert.Equal(5, LiveCluster.Pods.Count(pod => before[$"Pod/{pod}"].Uid == after[$"Pod/{pod}"].Uid));
         (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         await StartsAgainAsync(project, LiveCluster.Pods.First());
     }
@@ -46,7 +46,7 @@ public sealed class TakeBackTests(LabCluster lab)
             await client.WriteAsync("key", Keys, Poll.Healing);
 
         Write(project, Broken);
-        (await project.UpAsync()).Failed("maxmemory-samples");
+        (await project.UpAsync()).Failed("tcp-backlog");
         Write(project);
         (await project.RunAsync("up", "--yes")).Succeeded();
 

@@ -84,9 +84,10 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
         await workload.GoesOnAsync(Poll.Healing);
         foreach (var pod in LiveCluster.Pods)
         {
-            var old = await UidAsync(pod);
+            var old = await Project.UidAsync(pod);
             await Project.KubectlAsync("delete", "pod", pod, "--wait=false");
-            await Poll.UntilAsync(async () => await UidAsync(pod) is { Length: > 0 } uid && uid != old, Poll.Healing,
+            await Poll.UntilAsync(
+                async () => await Project.UidAsync(pod) is { Length: > 0 } uid && uid != old, Poll.Healing,
                 () => $"another {pod}");
             await Cluster.IsWholeAsync(Poll.Healing);
             await workload.GoesOnAsync(Poll.Healing);
@@ -99,7 +100,7 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
     public async Task Up_ChangedConfig_RollsWithoutLosingAnAcknowledgedKey()
     {
         await Cluster.IsWholeAsync(Poll.Healing);
-        Project.Write("config: { maxmemory-samples: \"7\" }");
+        Project.Write("config: { tcp-backlog: \"500\" }");
         (await Project.RunAsync("preview")).Succeeded().Says(
             "redisinfra:index:PodFiles orders-config update", "kubernetes:apps/v1:StatefulSet orders-shard-0 update",
             "kubernetes:apps/v1:StatefulSet orders-shard-1 update",
@@ -123,11 +124,30 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
 
         foreach (var address in (await Cluster.AddressesAsync()).Values)
         {
-            var reply = await Cluster.ReplyAsync(address, "CONFIG", "GET", "maxmemory-samples");
-            Assert.Equal("7", reply.Items[1].Text);
+            var reply = await Cluster.ReplyAsync(address, "CONFIG", "GET", "tcp-backlog");
+            Assert.Equal("500", reply.Items[1].Text);
         }
 
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded().Says(Unchanged);
+    }
+
+    [LabFact]
+    public async Task Up_SettingThatServersTakeUp_RestartsNothing()
+    {
+        await Cluster.IsWholeAsync(Poll.Healing);
+        var before = await Project.ObjectsAsync();
+        Project.Write("config: { maxmemory-samples: \"7\" }");
+        (await Project.UpAsync()).Succeeded();
+
+        var after = await Project.ObjectsAsync();
+        foreach (var (pod, address) in await Cluster.AddressesAsync())
+        {
+            Assert.Equal(before[$"Pod/{pod}"].Uid, after[$"Pod/{pod}"].Uid);
+            Assert.Equal("7", (await Cluster.ReplyAsync(address, "CONFIG", "GET", "maxmemory-samples")).Items[1].Text);
+        }
+
+        Project.Write("config: { maxmemory-samples: \"0\" }");
+        (await Project.UpAsync()).Failed("RI4642", "Redis refuses maxmemory-samples 0: ERR CONFIG SET failed");
     }
 
     /// <summary>Objects with their versions: those whose state others note in them, or those that nobody else
@@ -137,9 +157,6 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
         .. (await Project.ObjectsAsync()).Where(o => s_withStatus.Contains(o.Key.Split('/')[0]) == haveStatus)
             .Select(o => $"{o.Key} {o.Value.Uid} {o.Value.Version}").Order(StringComparer.Ordinal),
     ];
-
-    private async Task<string> UidAsync(string pod) => await Project.KubectlAsync(
-        "get", "pod", pod, "--ignore-not-found", "-o", "jsonpath={.metadata.uid}");
 
     /// <summary>How far each member's data and slot map have changed: any write moves the first.</summary>
     private async Task<string[]> WritesAsync() =>

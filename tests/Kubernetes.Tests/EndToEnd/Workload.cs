@@ -19,6 +19,7 @@ internal sealed class Workload : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly ConcurrentDictionary<int, string> _owners = new();
     private readonly int[] _acknowledged = new int[Writers];
+    private readonly TimeSpan[] _longest = new TimeSpan[Writers];
     private readonly Task _writing;
     private readonly SemaphoreSlim _refreshing = new(1, 1);
     private string[] _addresses;
@@ -33,6 +34,14 @@ internal sealed class Workload : IAsyncDisposable
     }
 
     public int Acknowledged => _acknowledged.Sum();
+
+    /// <summary>The longest time from the first try of a write to its acknowledgement, since the last call.</summary>
+    public TimeSpan TakeLongest()
+    {
+        var longest = _longest.Max();
+        Array.Clear(_longest);
+        return longest;
+    }
 
     /// <summary>Starts it.</summary>
     /// <param name="cluster">Where it writes.</param>
@@ -81,10 +90,15 @@ internal sealed class Workload : IAsyncDisposable
         await using var client = new Client(this);
         for (var number = 1; !_stopping.IsCancellationRequested; number++)
         {
+            var began = Stopwatch.GetTimestamp();
             if (await client.TryAsync("SET", Key(writer, number), $"{number}") is null)
             {
                 return; // stopped before it was acknowledged
             }
+
+            var took = Stopwatch.GetElapsedTime(began);
+            if (took > _longest[writer])
+                _longest[writer] = took;
 
             Volatile.Write(ref _acknowledged[writer], number);
         }

@@ -61,12 +61,30 @@ public sealed class ZookeeperTlsTests(LabCluster lab)
     {
         var tls = new TlsSettings { CaCertificate = await project.OutputAsync("caCertificates", Name) };
         using var deadline = new CancellationTokenSource(Poll.Healing);
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        await socket.ConnectAsync(await project.AddressAsync(Name), TlsPort, deadline.Token);
+        using var client = await ConnectAsync(await project.AddressAsync(Name), deadline.Token);
         await using var stream = await tls.WrapAsync(
-            new NetworkStream(socket), $"{Name}.{project.Namespace}.svc", deadline.Token);
+            client.GetStream(), $"{Name}.{project.Namespace}.svc", deadline.Token);
         await stream.WriteAsync(Encoding.ASCII.GetBytes("srvr"), deadline.Token);
         using var reader = new StreamReader(stream);
         return await reader.ReadToEndAsync(deadline.Token);
+    }
+
+    /// <summary>Kubernetes takes about a second to forward a new port.</summary>
+    private static async Task<TcpClient> ConnectAsync(string address, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var client = new TcpClient();
+            try
+            {
+                await client.ConnectAsync(address, TlsPort, cancellationToken);
+                return client;
+            }
+            catch (SocketException)
+            {
+                client.Dispose();
+                await Task.Delay(100, cancellationToken);
+            }
+        }
     }
 }

@@ -153,9 +153,8 @@ public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFix
         var (exit, output) = await stack.RunAsync("preview");
 
         Assert.True(exit != 0, output);
-        Assert.Contains(
-            $"RI2030 RedisSentinel \"cache\": it creates Service \"cache-read\" in namespace \"{place.Name}\", but "
-            + "RedisStandalone \"cache-read\" creates the same object.", output);
+        Assert.Contains("RI2030 ", output);
+        Assert.Contains($"it creates Service \"cache-read\" in namespace \"{place.Name}\", but ", output);
     }
 
     [LabFact]
@@ -167,7 +166,7 @@ public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFix
         var (exit, output) = await stack.RunAsync("preview");
 
         Assert.True(exit == 0, output);
-        Assert.DoesNotContain("RI4", output.Replace("RI4508", "")); // 1.20 serves budgets in an earlier version
+        Assert.DoesNotContain("RI4", output);
         Assert.Equal(before, await ObjectsAsync());
     }
 

@@ -1,5 +1,4 @@
-using System.Diagnostics;
-using System.Text;
+using System.Text.Json.Nodes;
 
 namespace Kubernetes.Tests.Preflight;
 
@@ -64,23 +63,15 @@ internal sealed class RestrictedUser : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    /// <summary>A controller makes the account's token some moments later.</summary>
+    /// <summary>Not with kubectl create token, which Debian's kubectl doesn't know.</summary>
     private async Task<string> TokenAsync()
     {
-        var start = Stopwatch.GetTimestamp();
-        while (true)
-        {
-            var name = await _place.KubectlAsync("get", "serviceaccount", "few", "-o", "jsonpath={.secrets[0].name}");
-            if (name.Length > 0)
-            {
-                var encoded = await _place.KubectlAsync("get", "secret", name, "-o", "jsonpath={.data.token}");
-                if (encoded.Length > 0)
-                    return Encoding.UTF8.GetString(Convert.FromBase64String(encoded));
-            }
-
-            Assert.True(Stopwatch.GetElapsedTime(start) < TimeSpan.FromSeconds(30), "no token was made");
-            await Task.Delay(100);
-        }
+        var request = Path.Combine(_folder, "token.json");
+        await File.WriteAllTextAsync(
+            request, """{"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest","spec":{}}""");
+        var path = $"/api/v1/namespaces/{_place.Name}/serviceaccounts/few/token";
+        var reply = await _place.KubectlAsync("create", "--raw", path, "-f", request);
+        return (string)JsonNode.Parse(reply)!["status"]!["token"]!;
     }
 
     private async Task ConfigureAsync(string[] arguments)

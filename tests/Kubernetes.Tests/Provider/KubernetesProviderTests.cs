@@ -126,19 +126,6 @@ public sealed class KubernetesProviderTests(LabCluster lab, LabNamespace place)
     }
 
     [LabFact]
-    public async Task PodDisruptionBudget_OnAnOldServer_IsAppliedInItsVersionWithAWarning()
-    {
-        var created = await _provider.CreateAsync(
-            "kubernetes:policy/v1:PodDisruptionBudget",
-            "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: guard}, spec: {maxUnavailable: 1, "
-            + "selector: {matchLabels: {app: x}}}}");
-
-        Assert.Equal("policy/v1", created.Outputs.Text("apiVersion"));
-        Assert.Contains("RI4508", Assert.Single(_provider.Lines));
-        await _provider.DeleteAsync(created);
-    }
-
-    [LabFact]
     public async Task StatefulSet_ThroughItsLife_IsWaitedForEachTime()
     {
         var created = await _provider.CreateAsync(StatefulSet, Set("turning", 1, LabCluster.RedisImage));

@@ -170,23 +170,37 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await cluster.Keys.AssertAllAsync();
     }
 
-    /// <summary>Servers that can't sign in at each other: it says so, and takes no other method.</summary>
+    /// <summary>
+    /// Servers that can't log in to each other. This program can, so it moves the keys, unless the user has chosen a
+    /// method.
+    /// </summary>
     [NewerServersTheory]
-    [InlineData("valkey")]
-    public async Task RunAsync_TheServersTaskFails_SaysWhyAndDoesNotFallBack(string version)
+    [InlineData(null)]
+    [InlineData(MigrationMethod.ValkeyMigrateSlots)]
+    public async Task RunAsync_TheServersTaskFails_SaysWhyAndUsesWindows(MigrationMethod? chosen)
     {
         const string Password = "correct-horse";
-        await using var cluster = await MoveCluster.StartAsync(version: version,
+        await using var cluster = await MoveCluster.StartAsync(version: "valkey",
             access: new ClusterAccess { Password = Password }, extra: ["--requirepass", Password]);
         await cluster.Keys.FillAsync(400);
         var nodes = cluster.Watch();
+        var said = new List<string>();
+        var options = new MoveOptions { Method = chosen, Say = said.Add };
 
-        var stopped = await Assert.ThrowsAsync<MoveStoppedException>(
-            () => cluster.MoveAsync(cluster.Some, new MoveOptions { Timeout = TimeSpan.FromSeconds(20) }, nodes));
+        if (chosen is null)
+        {
+            await cluster.MoveAsync(cluster.Some, options, nodes);
+            Assert.Contains(said, text => text.EndsWith("so slots now move with MIGRATE, which is slower"));
+            await cluster.AssertAtRestAsync();
+        }
+        else
+        {
+            var stopped = await Assert.ThrowsAsync<MoveStoppedException>(
+                () => cluster.MoveAsync(cluster.Some, options, nodes));
+            Assert.Contains("RI3254", stopped.Message);
+            Assert.DoesNotContain(nodes.Sent, sent => sent.Is("CLUSTER", "SETSLOT") || sent.Is("MIGRATE"));
+        }
 
-        output.WriteLine(stopped.Message);
-        Assert.Contains("RI3254", stopped.Message);
-        Assert.DoesNotContain(nodes.Sent, sent => sent.Is("CLUSTER", "SETSLOT") || sent.Is("MIGRATE"));
         await cluster.Keys.AssertAllAsync();
     }
 

@@ -14,8 +14,10 @@ internal static class AccessFiles
     /// <param name="users">The lines of the users of applications.</param>
     /// <param name="own">The component's own users.</param>
     /// <param name="areSentinels">Whether the pods run Sentinels.</param>
+    /// <param name="settings">The lines of the settings.</param>
     /// <returns>The revision.</returns>
-    public static string Write(string folder, string users, OwnUser[] own, bool areSentinels = false)
+    public static string Write(
+        string folder, string users, OwnUser[] own, bool areSentinels = false, string settings = "")
     {
         Directory.CreateDirectory(folder);
         foreach (var user in own)
@@ -28,8 +30,10 @@ internal static class AccessFiles
         File.WriteAllText(Path.Combine(folder, Logins.Users), users + lines);
         foreach (var name in new[] { "ports", "internal" })
             File.WriteAllText(Path.Combine(folder, name), "plain");
+        if (!areSentinels)
+            File.WriteAllText(Path.Combine(folder, LiveSettings.File), settings);
         // The kubelet replaces all files at once; here the revision comes last.
-        var revision = Naming.Digest(users + lines, 16);
+        var revision = Naming.Digest(users + lines + settings, 16);
         File.WriteAllText(Path.Combine(folder, "revision"), revision + "\n");
         return revision;
     }

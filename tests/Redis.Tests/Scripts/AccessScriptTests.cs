@@ -92,6 +92,26 @@ public sealed class AccessScriptTests : IDisposable
         Assert.Equal("PONG", await AskAsync(s_app, "PING"));
     }
 
+    /// <summary>A setting that isn't declared any more gets the value of redis.conf, or the default.</summary>
+    [Fact]
+    public async Task Access_ChangedSettings_AreThoseOfTheRunningServer()
+    {
+        GiveSettings("maxclients 500", "hz 20", "repl-backlog-ttl 60", "notify-keyspace-events KEA");
+        Start();
+        await ReadyAsync();
+        Assert.Equal("20 60 AKE", await SettingsAsync("hz", "repl-backlog-ttl", "notify-keyspace-events"));
+
+        Assert.Equal(1, await AccessAsync("try 'timeout 7\nhz x\n'"));
+        Assert.Contains("hz x: ERR CONFIG SET failed", _pods.Log(_pod));
+        Assert.Equal("0", await SettingsAsync("timeout"));
+        Assert.Equal(0, await AccessAsync(GiveSettings(
+            "hz 30", "notify-keyspace-events \"\"", "client-output-buffer-limit normal 1mb 0 0")));
+
+        Assert.Equal("30 3600 ", await SettingsAsync("hz", "repl-backlog-ttl", "notify-keyspace-events"));
+        Assert.StartsWith("normal 1048576 0 0", await SettingsAsync("client-output-buffer-limit"));
+        Assert.Equal("77", await SettingsAsync("maxclients"));
+    }
+
     /// <summary>The server needs 20 s to load its data, and some time until it listens.</summary>
     [Fact]
     public async Task Access_ServerThatStartsAndLoads_HasTheNewUsers()
@@ -115,12 +135,29 @@ public sealed class AccessScriptTests : IDisposable
     private string Give(params string[] users) => AccessFiles.Write(
         _pods.Access, AccessFiles.Default(s_app.Password) + string.Concat(users), [OwnUser.Admin]);
 
+    private string GiveSettings(params string[] lines) => AccessFiles.Write(
+        _pods.Access, AccessFiles.Default(s_app.Password), [OwnUser.Admin],
+        settings: string.Concat(lines.Select(line => line + "\n")));
+
+    private async Task<string> SettingsAsync(params string[] names)
+    {
+        var values = new List<string>();
+        foreach (var name in names)
+        {
+            var lines = (await AskAsync(("default", s_app.Password), "CONFIG", "GET", name)).Split('\n');
+            values.Add(lines.Length > 1 ? lines[1] : "");
+        }
+
+        return string.Join(' ', values);
+    }
+
     private void Start(RedisPersistence? persistence = null)
     {
         var values = new ServerConfigValues(
-            Quantity.Mebibytes(256), 50, "noeviction", ImmutableDictionary<string, string>.Empty, []);
+            Quantity.Mebibytes(256), 50, ImmutableDictionary<string, string>.Empty, []);
         var conf = ServerConfig.Render(new RedisStorage.Claims(), persistence ?? RedisPersistence.Rdb(), values)
-            + "enable-debug-command yes\nkey-load-delay 2000\nloading-process-events-interval-bytes 1024\n";
+            + "maxclients 77\nenable-debug-command yes\n"
+            + "key-load-delay 2000\nloading-process-events-interval-bytes 1024\n";
         _pods.Start(
             _pod, ServerConfig.Scripts.Append(new("redis.conf", conf)), ImmutableDictionary<string, string>.Empty);
     }

@@ -57,7 +57,7 @@ internal sealed class ClusterPods : IAsyncDisposable
         var spec = RedisClusterSpec.From(
             "cache", new RedisClusterArgs { Persistence = _persistence, Storage = new RedisStorage.Ephemeral() });
         var conf = RedisClusterConfig.Render(spec, s_nodeTimeout, new ServerConfigValues(
-            Quantity.Mebibytes(256), 50, "noeviction", ImmutableDictionary<string, string>.Empty, []));
+            Quantity.Mebibytes(256), 50, ImmutableDictionary<string, string>.Empty, []));
         // Masters see their replicas at the addresses from which those connect.
         conf += $"bind-source-addr {member.Host}\n";
         _pods.Start(

@@ -67,7 +67,7 @@ internal sealed class SetServers : IDisposable
         Member(index), SentinelConfigs.MemberScripts, "redis.conf", SentinelConfigs.Member(
             new RedisStorage.Claims(), _persistence, 1,
             new ServerConfigValues(
-                Quantity.Mebibytes(256), 50, "noeviction", ImmutableDictionary<string, string>.Empty, [])),
+                Quantity.Mebibytes(256), 50, ImmutableDictionary<string, string>.Empty, [])),
         Environment());
 
     public void StartSentinel(int index) => Start(

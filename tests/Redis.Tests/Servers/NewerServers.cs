@@ -13,6 +13,11 @@ public static class NewerServers
         ? null
         : "Redis 8 and Valkey 9 aren't here; infra/lab/servers.sh get (as root, on Debian) unpacks them";
 
+    /// <summary>Why a version can't be run here, or null.</summary>
+    public static string? WhyNot(string? version) => Obstacle
+        ?? (version is null || Directory.Exists(Path.Combine(LabHome(), "servers", version)) ? null
+            : $"{version} isn't here; infra/lab/servers.sh get installs it with micromamba");
+
     private static string LabHome() => Environment.GetEnvironmentVariable("LAB_HOME") is { Length: > 0 } home
         ? home
         : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache", "redisinfra", "lab");

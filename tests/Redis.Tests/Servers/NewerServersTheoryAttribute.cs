@@ -4,5 +4,6 @@ namespace Redis.Tests.Servers;
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class NewerServersTheoryAttribute : TheoryAttribute
 {
-    public NewerServersTheoryAttribute() => Skip = NewerServers.Obstacle;
+    /// <param name="version">A version that only exists where micromamba does; null for the others.</param>
+    public NewerServersTheoryAttribute(string? version = null) => Skip = NewerServers.WhyNot(version);
 }

@@ -1,33 +1,31 @@
+using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 
 namespace RedisInfra.Cli.Tests.Hosts;
 
 public class OfficialHostTests
 {
-    /// <summary>Where Pulumi's packages can't be had, they are all that may be missing.</summary>
-    [Fact]
-    public async Task Solution_ForTheOfficialHost_RestoresButForPulumi()
+    /// <summary>It restores nothing, because many machines can't get these packages.</summary>
+    [Theory]
+    [InlineData("stacks/RedisInfra.Stacks", "Pulumi", "Pulumi.Kubernetes", "Pulumi.Random")]
+    [InlineData("components/RedisInfra.Components", "Pulumi", "Pulumi.Kubernetes", "Pulumi.Random")]
+    [InlineData("infra/RedisInfra.Provider", "Pulumi")]
+    [InlineData("infra/RedisInfra.Cli")]
+    public async Task Project_ForTheOfficialHost_HasItsPackagesInsteadOfTheEmbeddedHost(
+        string folder, params string[] packages)
     {
-        // A folder of its own: what this build and its tests use stays as it is.
-        var artifacts = Directory.CreateTempSubdirectory("redisinfra-official-");
-        try
-        {
-            var lines = new List<string>();
-            var exit = await Child.RunAsync(
-                DotNet.Program,
-                [
-                    "restore", Path.Combine(Repository.Root, "RedisInfra.sln"), "-p:PulumiSdk=official",
-                    "--artifacts-path", artifacts.FullName,
-                ],
-                lines.Add, CancellationToken.None);
-            var errors = lines.Where(line => line.Contains("error", StringComparison.Ordinal)).ToList();
-            Assert.Equal(exit != ExitCodes.Done, errors.Count > 0);
-            Assert.All(errors, error => Assert.Matches(
-                @"error NU110[123]: Unable to find package Pulumi(\.Kubernetes|\.Random)?[. ]", error));
-        }
-        finally
-        {
-            artifacts.Delete(recursive: true);
-        }
+        var project = Directory.GetFiles(Path.Combine(Repository.Root, folder), "*.csproj").Single();
+        var lines = new List<string>();
+        var exit = await Child.RunAsync(
+            DotNet.Program,
+            ["msbuild", project, "-p:PulumiSdk=official", "-getItem:PackageReference,ProjectReference"],
+            lines.Add, CancellationToken.None);
+        Assert.True(exit == ExitCodes.Done, string.Join('\n', lines));
+
+        var items = JsonNode.Parse(string.Concat(lines))!["Items"]!;
+        Assert.Equal(packages, Names("PackageReference").Where(name => name.StartsWith("Pulumi")).Order());
+        Assert.DoesNotContain(Names("ProjectReference"), name => name.Contains("embedded"));
+
+        IEnumerable<string> Names(string kind) => items[kind]!.AsArray().Select(item => (string)item!["Identity"]!);
     }
 }

@@ -31,6 +31,22 @@ public sealed class PreviewEffectsTests
             ["data: orders: 4,096 slots move", "restart: orders: 4 pods restart, because of image"], Lines());
     }
 
+    [Fact]
+    public void In_OrderOfRestarts_IsPartOfTheEffect()
+    {
+        const string Order = "restart order: orders-0-1, orders-0-0 (master)";
+        Say(Add("update", "redisinfra:index:Rollout", "orders-rollout", "{}", "{}"), Order);
+        Assert.Equal(
+            ["restart: orders: pods restart that an earlier change hasn't reached, one after another: orders-0-1, "
+                + "orders-0-0 (master)"],
+            Lines());
+
+        Add("update", "kubernetes:apps/v1:StatefulSet", "orders-0", Set(2, "a"), Set(2, "b"));
+        Assert.Equal(
+            ["restart: orders: 2 pods restart, because of image; one after another: orders-0-1, orders-0-0 (master)"],
+            Lines());
+    }
+
     /// <summary>The official engine reports up to three steps for it.</summary>
     [Fact]
     public void In_Replaced_SaysWhyOnce()

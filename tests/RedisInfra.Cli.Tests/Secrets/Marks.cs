@@ -43,9 +43,12 @@ internal sealed class Marks
         }
     }
 
-    /// <summary>The certificates of twemproxy have a prefix. Without TLS, files for it are empty.</summary>
+    /// <summary>
+    /// Certificates and settings of twemproxy have a prefix. Without TLS, files for it are empty.
+    /// </summary>
     private static bool IsSecret(KeyValuePair<string, JsonNode?> file) =>
-        !s_open.Contains(file.Key.Replace("proxy-", "", StringComparison.Ordinal)) && (string?)file.Value != "";
+        !file.Key.EndsWith("settings", StringComparison.Ordinal)
+        && !s_open.Contains(file.Key.Replace("proxy-", "", StringComparison.Ordinal)) && (string?)file.Value != "";
 
     /// <summary>Looks for secrets in a text.</summary>
     /// <param name="place">The text's name in the result.</param>

@@ -50,6 +50,7 @@ public sealed class RedisClusterTests
                 "cache > redisinfra:index:PodFiles cache-config",
                 "cache > redisinfra:index:PodSecret cache-access",
                 "cache > redisinfra:index:Preflight cache-preflight",
+                "cache > redisinfra:index:Rollout cache-rollout",
                 "cache > redisinfra:index:VolumeExpansion cache-shard-0-volumes",
                 "cache > redisinfra:index:VolumeExpansion cache-shard-1-volumes",
                 "cache > redisinfra:index:VolumeExpansion cache-shard-2-volumes",

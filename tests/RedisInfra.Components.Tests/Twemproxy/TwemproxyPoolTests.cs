@@ -47,6 +47,7 @@ public sealed class TwemproxyPoolTests
                 "cache > redisinfra:index:Preflight cache-preflight",
                 "cache > redisinfra:index:RingDrain cache-alpha-drain",
                 "cache > redisinfra:index:RingTopology cache-alpha-topology",
+                "cache > redisinfra:index:Rollout cache-alpha-rollout",
             ],
             tree.Order(StringComparer.Ordinal));
     }

@@ -11,10 +11,12 @@ public sealed class StuckPodsTests
     private const string Began = "2026-01-01T00:00:00Z";
     private const string Later = "2026-01-01T09:00:00Z";
 
+    private static readonly TimeSpan s_long = TimeSpan.FromMinutes(1);
+
     [Fact]
     public void WhyReplaced_CantStartAndHasAnEarlierRevision_SaysWhy()
     {
-        var why = StuckPods.WhyReplaced(Pod(Loop), Set(), []);
+        var why = StuckPods.WhyReplaced(Pod(Loop), Set(), [], TimeSpan.Zero);
 
         Assert.Equal(ReasonKind.CrashLoop, why?.Kind);
         Assert.Equal("s-0", why?.About);
@@ -22,14 +24,19 @@ public sealed class StuckPodsTests
     }
 
     [Fact]
-    public void WhyReplaced_RunsAndLoadsItsData_IsLeft() => Assert.Null(StuckPods.WhyReplaced(Pod(Running), Set(), []));
+    public void WhyReplaced_RunsButIsNotReady_GetsSomeTimeToLoadItsData()
+    {
+        Assert.Null(StuckPods.WhyReplaced(Pod(Running), Set(), [], TimeSpan.Zero));
+        Assert.Equal("s-0: it runs, but isn't ready", $"{StuckPods.WhyReplaced(Pod(Running), Set(), [], s_long)}");
+        Assert.Null(StuckPods.WhyReplaced(Pod(Running, volume: "emptyDir", since: Later), Set(), [], s_long));
+    }
 
     [Fact]
     public void WhyReplaced_StatefulSetAsItWas_IsLeft()
     {
-        Assert.Null(StuckPods.WhyReplaced(Pod(Loop, "new"), Set(), []));
+        Assert.Null(StuckPods.WhyReplaced(Pod(Loop, "new"), Set(), [], TimeSpan.Zero));
         // Changed, and the controller hasn't seen it.
-        Assert.Null(StuckPods.WhyReplaced(Pod(Loop), Set(observed: 1), []));
+        Assert.Null(StuckPods.WhyReplaced(Pod(Loop), Set(observed: 1), [], TimeSpan.Zero));
     }
 
     /// <summary>A server that served keeps what it has in the pod, also while it can't start again.</summary>
@@ -38,7 +45,8 @@ public sealed class StuckPodsTests
     [InlineData("emptyDir", Later, false)]
     [InlineData("emptyDir", Began, true)]
     public void WhyReplaced_DataOfThePodItself_GoesOnlyWhenItWasNeverReady(string volume, string since, bool goes) =>
-        Assert.Equal(goes, StuckPods.WhyReplaced(Pod(Loop, volume: volume, since: since), Set(), []) is not null);
+        Assert.Equal(
+            goes, StuckPods.WhyReplaced(Pod(Loop, volume: volume, since: since), Set(), [], TimeSpan.Zero) is not null);
 
     private static JsonObject Set(int observed = 2) => JsonNode.Parse($$$"""
         {"metadata":{"name":"s","generation":2},"status":{"observedGeneration":{{{observed}}},"updateRevision":"new"} }

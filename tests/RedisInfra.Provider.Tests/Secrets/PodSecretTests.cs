@@ -146,7 +146,7 @@ public sealed class PodSecretTests
 
         Assert.Equal(s_steps.Select(content => $"cache-0: {content}"), _asked);
         Assert.Equal(
-            "RI4641 Secret \"prod/cache-access\": cache-1 hasn't confirmed new users, passwords or certificates:"
+            "RI4641 Secret \"prod/cache-access\": cache-1 hasn't confirmed new users, certificates or settings:"
             + " Could not connect, but it takes them by itself as soon as it works. Look at the pod.",
             Assert.Single(Warnings));
     }
@@ -185,7 +185,7 @@ public sealed class PodSecretTests
 
         Assert.Equal("user app reset on +nosuch\n", rules);
         Assert.StartsWith(
-            "RI4642 Secret \"prod/cache-access\": Redis refuses a user: app: ERR user app reset on +nosuch",
+            "RI4642 Secret \"prod/cache-access\": Redis refuses user app: ERR user app reset on +nosuch",
             error.Message);
         Assert.Equal("#1, 1", Content());
     }

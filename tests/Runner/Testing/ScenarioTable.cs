@@ -21,7 +21,8 @@ internal static class ScenarioTable
             throw new FormatException($"the file has no place for a table: a line {Begin} and after it a line {End}");
         begin += Begin.Length;
         var rows = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        var older = text[begin..end].Split('\n').Where(row => row.StartsWith("| S", StringComparison.Ordinal));
+        var older = text[begin..end].Split('\n').Where(row =>
+            row.StartsWith("| ", StringComparison.Ordinal) && !row.StartsWith("| |", StringComparison.Ordinal));
         var newer = lines.Select(line => line.Split('\t')).GroupBy(words => (words[0], words[1])).Select(Row);
         foreach (var row in older.Concat(newer))
             rows[KeyOf(row)] = row;

@@ -5,6 +5,7 @@
 #
 # access.sh check LINES: has the server check the rules of users, which are lines of redis.conf without passwords.
 # Changes no user, prints those that Redis refuses, and exits in the same way.
+# access.sh try LINES: the same for settings. Each changes for a moment.
 set -uf
 # shellcheck source=../../Pods/scripts/common.sh
 . /etc/redisinfra/common.sh
@@ -48,6 +49,48 @@ USERS
     exit "$result"
 fi
 
+# FILE NAME: sets value to that of a setting in this file. Fails if the file doesn't have it.
+find_setting() {
+    while read -r word value; do [ "$word" != "$2" ] || return 0; done < "$1"
+    return 1
+}
+
+# VALUE: prints it as one word for CONFIG SET. A value in redis.conf may already be quoted, or be several words.
+as_word() {
+    case $1 in
+        \"*) printf '%s' "$1" ;;
+        *) quote "$1" ;;
+    esac
+}
+
+# The server's answer to CONFIG GET is a line with the name, and one with the value.
+value_in() {
+    case $1 in
+        *"$newline"*) printf '%s' "${1#*"$newline"}" ;;
+    esac
+}
+newline='
+'
+
+if [ "${1:-}" = try ]; then
+    result=0
+    while read -r name value; do
+        [ -n "$name" ] || continue
+        before=$(value_in "$(ask CONFIG GET "$name")")
+        said=$(tell "CONFIG SET $name $(as_word "$value")")
+        result=$?
+        if [ "$result" = 0 ]; then
+            tell "CONFIG SET $name $(quote "$before")"
+            continue
+        fi
+        printf '%s %s: %s\n' "$name" "$value" "$said"
+        [ "$result" = 1 ] || break
+    done <<SETTINGS
+$2
+SETTINGS
+    exit "$result"
+fi
+
 await_revision "${1:-}" || exit 2
 
 # pulse.sh and an update can run this script at the same time.
@@ -60,6 +103,7 @@ done
 trap 'rmdir "$run/access.lock"' EXIT
 
 note_revision "$run/access.new"
+cat "$access/settings" > "$run/settings.new" 2>/dev/null
 take_certificates || :
 transport_state "$port" > "$run/transport.new"
 
@@ -102,10 +146,42 @@ logins() {
     printf 'SENTINEL CONFIG SET sentinel-pass %s\n' "$sentinel"
 }
 
+# NAME: sets value to that of a setting that isn't declared. If redis.conf doesn't have it either, a temporary server
+# knows the default of this version.
+find_default() {
+    ! find_setting /etc/redisinfra/redis.conf "$1" || return 0
+    if [ -z "$model" ]; then
+        redis-server --port 0 --unixsocket "$run/model.sock" --save '' --dir /tmp --logfile /dev/null &
+        model=$!
+    fi
+    until found=$(redis-cli -s "$run/model.sock" CONFIG GET "$1" 2>/dev/null); do
+        kill -0 "$model" 2>/dev/null || return 1
+        sleep 0.1
+    done
+    value=$(value_in "$found")
+}
+
+# Prints the commands for the settings that have changed since they were given to the server.
+settings() {
+    [ "$port" = 6379 ] && [ -e "$run/settings" ] || return 0
+    model=
+    while read -r name wanted; do
+        if ! find_setting "$run/settings" "$name" || [ "$value" != "$wanted" ]; then
+            printf 'CONFIG SET %s %s\n' "$name" "$(as_word "$wanted")"
+        fi
+    done < "$run/settings.new"
+    while read -r name _; do
+        if ! find_setting "$run/settings.new" "$name" && find_default "$name"; then
+            printf 'CONFIG SET %s %s\n' "$name" "$(as_word "$value")"
+        fi
+    done < "$run/settings"
+    [ -z "$model" ] || kill "$model"
+}
+
 names=$(ask ACL USERS) || { printf '%s\n' "$names"; exit 2; }
 is_moved=
 same "$run/transport" "$run/transport.new" || is_moved=yes
-tell "$(users "$names"; logins; [ -z "$is_moved" ] || [ "$port" != 6379 ] || ports)" || exit
+tell "$(users "$names"; logins; settings; [ -z "$is_moved" ] || [ "$port" != 6379 ] || ports)" || exit
 note_login
 
 # Connects a replica outside of a cluster to the port of its master that servers use now.
@@ -170,4 +246,5 @@ if [ -n "$is_moved" ] && [ "$port" != 6379 ]; then
     done
 fi
 mv "$run/transport.new" "$run/transport"
+mv "$run/settings.new" "$run/settings"
 mv "$run/access.new" "$run/access"

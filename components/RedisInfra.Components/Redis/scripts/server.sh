@@ -19,6 +19,8 @@ common_conf() {
     transport 6379
     exporter_socket
     cat "$access/users"
+    cat "$access/settings" > /run/redisinfra/settings
+    cat /run/redisinfra/settings
 }
 
 # Prints the modules in the image, like the start script of the official image, which isn't used here. Declared modules

@@ -134,7 +134,6 @@ files:
 
     # Memory: 65 % of the limit of 512Mi.
     maxmemory 348966092
-    maxmemory-policy noeviction
 
     # Persistence.
     dir /data
@@ -169,6 +168,8 @@ files:
   internal: plain
   ports: plain
   replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
+  settings: |
+    maxmemory-policy noeviction
   tls.crt: ""
   tls.key: ""
 kubernetes: {namespace: default}
@@ -211,6 +212,12 @@ subject: RedisCluster "cache"
 ---
 # RandomPassword cache-own-password
 {length: 32, special: false}
+---
+# Rollout cache-rollout
+deployment: cache
+kubernetes: {namespace: default}
+pods: app.kubernetes.io/instance=cache
+workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -331,6 +338,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: settings, path: settings}
           - {key: external, path: external}
           - {key: admin, path: admin}
           - {key: replica, path: replica}
@@ -342,7 +350,7 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
       - {name: set, configMap: {name: cache-set}}
-  updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
+  updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
       name: data
@@ -424,6 +432,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: settings, path: settings}
           - {key: external, path: external}
           - {key: admin, path: admin}
           - {key: replica, path: replica}
@@ -435,7 +444,7 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
       - {name: set, configMap: {name: cache-set}}
-  updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
+  updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
       name: data
@@ -517,6 +526,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: settings, path: settings}
           - {key: external, path: external}
           - {key: admin, path: admin}
           - {key: replica, path: replica}
@@ -528,7 +538,7 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
       - {name: set, configMap: {name: cache-set}}
-  updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
+  updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
       name: data

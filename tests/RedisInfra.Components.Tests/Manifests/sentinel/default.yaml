@@ -164,7 +164,6 @@ files:
 
     # Memory: 65 % of the limit of 512Mi.
     maxmemory 348966092
-    maxmemory-policy noeviction
 
     # Persistence.
     dir /data
@@ -321,6 +320,8 @@ files:
   proxy: e6c2b3eb33e8350e602c22c025ac5f5a9bcfe3e7495641a81e8c2235b1d4ce59
   replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
   sentinel: e61cb5c178866c284b11040b953dc6e869c2402203803e6b521183e65e4b6991
+  settings: |
+    maxmemory-policy noeviction
   tls.crt: ""
   tls.key: ""
 kubernetes: {namespace: default}
@@ -370,6 +371,12 @@ subject: RedisSentinel "cache"
 ---
 # RandomPassword cache-own-password
 {length: 32, special: false}
+---
+# Rollout cache-rollout
+deployment: cache
+kubernetes: {namespace: default}
+pods: app.kubernetes.io/instance=cache
+workloads: [cache@(digest), cache-sentinel@(digest)]
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -560,6 +567,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: settings, path: settings}
           - {key: admin, path: admin}
           - {key: replica, path: replica}
           - {key: ports, path: ports}
@@ -570,7 +578,7 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
       - {name: set, configMap: {name: cache-set}}
-  updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
+  updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
       name: data
@@ -644,7 +652,7 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
       - {name: set, configMap: {name: cache-set}}
-  updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
+  updateStrategy: {type: OnDelete}
 ---
 # VolumeExpansion cache-member-volumes
 {claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default}, pods: [cache-0, cache-1, cache-2], workload: cache}

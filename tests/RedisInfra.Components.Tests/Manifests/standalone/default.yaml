@@ -34,7 +34,6 @@ files:
 
     # Memory: 65 % of the limit of 512Mi.
     maxmemory 348966092
-    maxmemory-policy noeviction
 
     # Persistence.
     dir /data
@@ -61,6 +60,8 @@ files:
   deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
   internal: plain
   ports: plain
+  settings: |
+    maxmemory-policy noeviction
   tls.crt: ""
   tls.key: ""
 kubernetes: {namespace: default}
@@ -203,6 +204,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: settings, path: settings}
           - {key: admin, path: admin}
           - {key: ports, path: ports}
           - {key: internal, path: internal}

@@ -145,7 +145,6 @@ files:
 
     # Memory: 65 % of the limit of 512Mi.
     maxmemory 348966092
-    maxmemory-policy noeviction
 
     # Persistence.
     dir /data
@@ -213,6 +212,8 @@ files:
   ca.crt: ""
   deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
   internal: plain
+  main-settings: |
+    maxmemory-policy noeviction
   password: (the password)
   ports: plain
   proxy: e6c2b3eb33e8350e602c22c025ac5f5a9bcfe3e7495641a81e8c2235b1d4ce59
@@ -301,6 +302,9 @@ servers:
 - cache-main-2.cache-shards.default.svc.cluster.local.:6379:1 cache-main-2
 username: redisinfra-admin
 workloads: [cache-main@(digest)]
+---
+# Rollout cache-main-rollout
+{deployment: cache, kubernetes: {namespace: default}, pods: app.kubernetes.io/instance=cache, workloads: [cache-main@(digest)]}
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -422,6 +426,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: main-settings, path: settings}
           - {key: admin, path: admin}
           - {key: ports, path: ports}
           - {key: internal, path: internal}
@@ -430,7 +435,7 @@ spec:
           - {key: tls.key, path: tls.key}
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
-  updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
+  updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
       name: data

@@ -111,6 +111,9 @@ subject: ZookeeperEnsemble "zk"
 # RandomPassword zk-auth-password
 {length: 32, special: false}
 ---
+# Rollout zk-rollout
+{deployment: zk, kubernetes: {namespace: default}, pods: app.kubernetes.io/instance=zk, workloads: [zk@(digest)]}
+---
 # Secret zk-auth
 apiVersion: v1
 kind: Secret
@@ -218,7 +221,7 @@ spec:
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - {name: ensemble, configMap: {name: zk-ensemble, optional: false}}
       - {name: founded, configMap: {name: zk-founded, optional: true}}
-  updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
+  updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
       name: data

@@ -1,0 +1,49 @@
+using System.Runtime.CompilerServices;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>
+/// redisinfra:index:Rollout: restarts the pods whose StatefulSet has another template, one after another. Kubernetes
+/// doesn't know which pod is a master, and updates all StatefulSets at the same time.
+/// </summary>
+internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<RolloutInputs>(RolloutInputs.Schema)
+{
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        RolloutInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
+        yield return (await pods.OutdatedAsync([], cancellationToken)).Length > 0 ? Drift.Work : Drift.None;
+    }
+
+    protected override Task PreviewAsync(Change<RolloutInputs> change, CancellationToken cancellationToken)
+    {
+        // Without earlier inputs, the deployment is new, or its last update was made by an earlier version.
+        string[] changed = change.Old is { } old
+            ? [.. change.Inputs.Digests.Except(old.Digests).Select(RolloutInputs.NameIn)] : [];
+        return environment.TryAsync(
+            Timeouts.Preview,
+            async token =>
+            {
+                await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, token);
+                var outdated = await pods.OutdatedAsync(changed, token);
+                if (outdated.Length == 0)
+                    return;
+                var order = await pods.WithRolesAsync(outdated, token);
+                var names = Amounts.List(order.Select(pod => $"{pod}"), RolloutWork.MostNamed);
+                await log.InfoAsync(change.Urn, $"{RolloutPlan.OrderMark}{names}");
+            },
+            why => log.InfoAsync(change.Urn, $"the order in which pods restart is unknown until deployed: {why}"),
+            cancellationToken);
+    }
+
+    protected override async Task RunAsync(Change<RolloutInputs> change, CancellationToken cancellationToken)
+    {
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, either.Token);
+        await new RolloutWork(environment, log, pods, change).RunAsync(either.Token);
+    }
+}

@@ -1,0 +1,61 @@
+using System.Diagnostics;
+using Redis.Tests.Servers;
+using RedisInfra.Admin.Migration;
+using RedisInfra.Model.Slots;
+using Xunit.Abstractions;
+
+namespace Redis.Tests.Migration;
+
+/// <summary>
+/// Valkey 9.0.5 to 9.1.1 can't finish an atomic migration while clients write very much to its slots and io-threads are
+/// on (valkey #4545).
+/// </summary>
+public sealed class HotSlotTests(ITestOutputHelper output)
+{
+    private const string Affected = "valkey-9.1.0";
+
+    [NewerServersTheory(Affected)]
+    [Trait("Category", "Soak")]
+    [InlineData(Affected)]
+    [InlineData("valkey")]
+    public async Task RunAsync_HotSlot_MovesThereAndBack(string version)
+    {
+        await using var cluster = await MoveCluster.StartAsync(
+            version: version, extra: ["--io-threads", "3", "--save", ""]);
+        await cluster.Keys.FillAsync(4000);
+        var said = new List<string>();
+        var options = new MoveOptions { Say = said.Add };
+        var source = cluster.Master(0);
+        using var writers = Write(version, source.Port, await TagAsync(cluster));
+
+        await cluster.MoveAsync(cluster.Out, options);
+        await cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
+        await cluster.MoveAsync(cluster.In, options);
+
+        writers.Kill(entireProcessTree: true);
+        said.ForEach(output.WriteLine);
+        await cluster.AssertAtRestAsync(5461, 5461, 5461, 0);
+        await cluster.Keys.AssertAllAsync();
+    }
+
+    /// <summary>A hash tag whose slot the first master gives to the fourth.</summary>
+    private static async Task<string> TagAsync(MoveCluster cluster)
+    {
+        var last = (await cluster.ViewAsync(cluster.Master(0))).Self.Slots.Last();
+        var number = 0;
+        while (KeySlot.Of($"hot{number}") != last)
+            number++;
+        return $"hot{number}";
+    }
+
+    private static Process Write(string version, int port, string tag)
+    {
+        string[] arguments =
+        [
+            "run", version, "redis-benchmark", "-p", $"{port}", "-P", "32", "-c", "16", "-q", "-n", "1000000000", "-r",
+            "5000", "SET", $"{{{tag}}}:__rand_int__", "value-of-some-length",
+        ];
+        return Process.Start(
+            new ProcessStartInfo(NewerServers.Script, arguments) { RedirectStandardOutput = true })!;
+    }
+}

@@ -1,0 +1,40 @@
+using Redis.Tests.Servers;
+using RedisInfra.Components;
+
+namespace Redis.Tests.Versions;
+
+public sealed class LiveSettingsTests
+{
+    /// <summary>A directive that some version doesn't take up while it runs would need a restart.</summary>
+    [NewerServersTheory]
+    [InlineData(NewerServers.System)]
+    [InlineData("8.0")]
+    [InlineData("8.6")]
+    [InlineData("valkey")]
+    public async Task Names_AreAcceptedByRunningServers(string version)
+    {
+        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        var folder = ServerFolder.Create("redisinfra-settings-");
+        var port = FreePorts.Next();
+        using (var server = RedisServer.Start(version, folder, port, "--port", $"{port}", "--save", ""))
+        {
+            await server.WaitUntilListeningAsync(deadline.Token);
+            var known = 0;
+            foreach (var name in LiveSettings.Names)
+            {
+                var lines = (await RedisCli.RunAsync(deadline.Token, ["-p", $"{port}", "CONFIG", "GET", name]))
+                    .TrimEnd('\n').Split('\n');
+                if (lines[0] != name)
+                    continue;
+                known++;
+                var value = lines.Length > 1 ? lines[1] : "";
+                var reply = await RedisCli.RunAsync(deadline.Token, ["-p", $"{port}", "CONFIG", "SET", name, value]);
+                Assert.Equal($"{name}: OK", $"{name}: {reply.Trim()}");
+            }
+
+            Assert.InRange(known, LiveSettings.Names.Count - 3, LiveSettings.Names.Count);
+        }
+
+        Directory.Delete(folder, recursive: true);
+    }
+}

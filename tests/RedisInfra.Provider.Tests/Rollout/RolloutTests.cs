@@ -1,0 +1,121 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Preflight;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Tests.Rollout;
+
+public sealed class RolloutTests
+{
+    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:Rollout::cache-rollout");
+    private readonly FakeEngine _engine = new();
+    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "apps/v1/StatefulSet" } };
+    private readonly List<string> _restarted = [];
+    private readonly RedisInfraProvider _provider;
+
+    public RolloutTests()
+    {
+        var pods = new FakePods { Exec = (pod, _) => (0, pod is "cache-0-1" or "cache-1-0" ? "master\n0" : "slave\n") };
+        foreach (var pod in (string[])["cache-0-0", "cache-0-1", "cache-1-0", "cache-1-1"])
+        {
+            pods.Running.Add(new PodState(pod, IsRunning: true, IsOver: false) { Container = "redis" });
+            PutPod(pod, "old");
+        }
+
+        PutSet("cache-0", "new");
+        PutSet("cache-1", "new");
+        _cluster.Deleted = pod =>
+        {
+            _restarted.Add(pod.Name);
+            PutPod(pod.Name, "new");
+        };
+        _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
+            new HastyTime(), (_, _) => Task.FromResult<IKubernetesPods>(pods), CancellationToken.None)
+        {
+            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
+        }, (_, _, _) => Task.FromResult(new PreflightFacts()));
+    }
+
+    [Fact]
+    public async Task Update_ChangedTemplates_RestartsReplicasBeforeTheirMaster()
+    {
+        await UpdateAsync();
+
+        Assert.Equal(["cache-0-0", "cache-0-1", "cache-1-1", "cache-1-0"], _restarted);
+        Assert.Contains(_engine.Lines, line => line.Message.StartsWith("4 pods restarted, one after another, in "));
+    }
+
+    [Fact]
+    public async Task Update_PodThatDoesntBecomeReady_StopsAndTheNextOneContinues()
+    {
+        _cluster.WhyNotReady = value => (string?)value["metadata"]!["name"] == "cache-0-1"
+            ? new ReadinessException("ImagePullBackOff", [], isTimeout: false, value) : null;
+
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.StartsWith("RI4670 restart of \"cache\": ", stopped.Message);
+        Assert.Contains("Restarted: cache-0-0. Not restarted: cache-1-1, cache-1-0.", stopped.Message);
+        Assert.Equal(["cache-0-0", "cache-0-1"], _restarted);
+
+        _cluster.WhyNotReady = _ => null;
+        await UpdateAsync();
+
+        Assert.Equal(["cache-0-0", "cache-0-1", "cache-1-1", "cache-1-0"], _restarted);
+    }
+
+    [Fact]
+    public async Task Preview_NamesThePodsInTheirOrder()
+    {
+        PutSet("cache-0", "old");
+        PutSet("cache-1", "old");
+
+        await UpdateAsync(preview: true);
+
+        Assert.Contains(
+            _engine.Lines, line => line.Message == "restart order: cache-1-1, cache-1-0 (master)");
+        Assert.Empty(_restarted);
+    }
+
+    /// <summary>An interrupted update, or a template that somebody has changed.</summary>
+    [Fact]
+    public async Task Diff_PodsWithAnotherTemplate_IsAnUpdate()
+    {
+        Assert.True((await DiffAsync()).Changes);
+
+        await UpdateAsync();
+
+        Assert.False((await DiffAsync()).Changes);
+    }
+
+    private Task<DiffResponse> DiffAsync() => _provider.Diff(
+        new DiffRequest(s_urn, "prod/cache", Inputs("2"), Inputs("2"), [], Inputs("2")), CancellationToken.None);
+
+    private Task UpdateAsync(bool preview = false) => _provider.Update(
+        new UpdateRequest(
+            s_urn, "prod/cache", Inputs("1"), Inputs("2"), TimeSpan.Zero, [], preview, Inputs("1")),
+        CancellationToken.None);
+
+    private static ImmutableDictionary<string, PropertyValue> Inputs(string digest) => Bags.Of(
+        ("deployment", new PropertyValue("cache")), ("kubernetes", Bags.Map(("namespace", new PropertyValue("prod")))),
+        ("pods", new PropertyValue("app.kubernetes.io/instance=cache")),
+        ("workloads", Bags.List(new PropertyValue("cache-0@same"), new PropertyValue($"cache-1@{digest}"))));
+
+    private void PutSet(string name, string revision) => _cluster.Standing[$"StatefulSet prod/{name}"] =
+        JsonNode.Parse($$$"""
+        {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"{{{name}}}","namespace":"prod","generation":1,
+        "labels":{"app.kubernetes.io/instance":"cache"} },"spec":{"replicas":2},
+        "status":{"observedGeneration":1,"updateRevision":"{{{revision}}}","readyReplicas":2} }
+        """)!.AsObject();
+
+    private void PutPod(string name, string revision) => _cluster.Standing[$"Pod prod/{name}"] = JsonNode.Parse($$$"""
+        {"apiVersion":"v1","kind":"Pod","metadata":{"name":"{{{name}}}","namespace":"prod","uid":"{{{Guid.NewGuid()}}}",
+        "labels":{"controller-revision-hash":"{{{revision}}}","app.kubernetes.io/instance":"cache"},
+        "ownerReferences":[{"kind":"StatefulSet","name":"{{{name[..7]}}}"}]},
+        "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]} }
+        """)!.AsObject();
+}
