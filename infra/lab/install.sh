@@ -74,11 +74,12 @@ make_haproxy_image() {
     "Env":["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"]}' "$HAPROXY_IMAGE"
 }
 
-# Only Debian's redis_exporter and its libraries.
+# Only Debian's redis_exporter and its libraries. That of Debian 12 can't read its password again.
 make_exporter_image() {
-  [ -s img/redis-exporter.tar ] && return 0
+  tar -xOf img/redis-exporter.tar manifest.json 2> /dev/null | grep -qF "$EXPORTER_IMAGE" && return 0
   debian_sources deb "$L/apt/image-parts"
-  nice mmdebstrap --quiet --variant=extract --mode=root --include=prometheus-redis-exporter bookworm - \
+  sed -i s/bookworm/trixie/g "$L"/apt/image-parts/*
+  nice mmdebstrap --quiet --variant=extract --mode=root --include=prometheus-redis-exporter trixie - \
     "$L"/apt/image-parts/* > rootfs-exporter.tar.new
   make_image img/redis-exporter.tar rootfs-exporter.tar.new '{"Entrypoint":["/usr/bin/prometheus-redis-exporter"],
     "User":"999:999", "Env":["PATH=/usr/bin"], "ExposedPorts":{"9121/tcp":{}}}' "$EXPORTER_IMAGE"

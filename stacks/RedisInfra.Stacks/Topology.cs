@@ -20,13 +20,11 @@ internal sealed record Topology(
             (name, args) =>
             {
                 var cluster = new RedisCluster(name, args);
-                var way = new Way(
-                    name, cluster.Endpoint, cluster.ConnectionString, Own(args.Tls, cluster.CaCertificate));
-                return args.External is null ? [way]
-                : [
-                    way,
-                    new Way(
-                        $"{name}/external", cluster.ExternalMembers.Apply(members => string.Join(',', members)),
+                return
+                [
+                    new Way(name, cluster.Endpoint, cluster.ConnectionString, Own(args.Tls, cluster.CaCertificate)),
+                    .. Outside(
+                        name, args.External, cluster.ExternalMembers.Apply(members => string.Join(',', members)),
                         cluster.ExternalConnectionString),
                 ];
             }),
@@ -57,6 +55,7 @@ internal sealed record Topology(
                     new Way(name, set.Endpoint, set.ConnectionString, Own(args.Tls, set.CaCertificate)),
                     new Way($"{name}/read", set.ReadEndpoint, null),
                     new Way($"{name}/sentinel", set.SentinelEndpoint, set.SentinelConnectionString),
+                    .. Outside(name, args.External, set.ExternalEndpoint, set.ExternalConnectionString),
                 ];
             }),
         Of<ZookeeperEnsembleArgs>(
@@ -71,6 +70,10 @@ internal sealed record Topology(
                 ];
             }),
     ];
+
+    private static IEnumerable<Way> Outside(
+        string name, RedisExternalArgs? external, Output<string> endpoint, Output<string> connectionString) =>
+        external is null ? [] : [new Way($"{name}/external", endpoint, connectionString)];
 
     private static Output<string>? Own(RedisTlsArgs? tls, Output<string> caCertificate) =>
         tls is { Secret: null } ? caCertificate : null;

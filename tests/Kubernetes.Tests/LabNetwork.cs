@@ -60,6 +60,9 @@ public sealed class LabNetwork(LabCluster lab) : IAsyncLifetime
         Assert.Equal(expected, found);
     }
 
+    /// <summary>Whether a pod of the near namespace can connect to the server.</summary>
+    public async Task<bool> ReachesServerAsync(string pod) => (await ConnectAsync(Near, pod, _server, "6379")).Any();
+
     /// <summary>Tries all ports at the same time, and returns those that answer.</summary>
     private async Task<IEnumerable<string>> ConnectAsync(LabNamespace ns, string pod, string address, string ports)
     {

@@ -44,18 +44,7 @@ internal sealed record ClusterExternal(
     {
         var services = scope.Layout.Members.ToDictionary(
             member => member.Pod, member => Client(scope, args, member, PortsOf(scope).OfService()));
-        var found = new ServiceAddresses(
-            scope.ChildName("addresses"),
-            new ServiceAddressesArgs
-            {
-                Kubernetes = scope.Kubernetes,
-                Services = Output.All(services.Select(service => service.Value.Metadata.Apply(
-                        metadata => KeyValuePair.Create(service.Key, metadata?.Uid ?? ""))))
-                    .Apply(pairs => pairs.ToImmutableDictionary()),
-            },
-            scope.Child([.. services.Values]));
-        // In unit tests of a program, there are no addresses.
-        var addresses = found.Addresses.Apply(all => all.IsDefault ? [] : all);
+        var addresses = ServiceAddresses.Of(scope, services);
         var port = PortsOf(scope).Of(ServerDefaults.Port);
         return new ClusterExternal(
             addresses.Apply(all => string.Concat(all.Select(one => $"{one.Service} {one.Host}\n"))),
@@ -72,10 +61,7 @@ internal sealed record ClusterExternal(
         var lines = new List<Output<string>>();
         foreach (var (member, port) in members)
         {
-            var client = Ports(scope, port).ToList();
-            foreach (var one in client)
-                one.NodePort = one.Port;
-            Client(scope, args, member, client);
+            Client(scope, args, member, args.Published(Ports(scope, port)));
             var service = Inner(scope, member, Ports(scope, port));
             lines.Add(Output.Tuple(host, service.Spec).Apply(
                 pair => $"{member.Pod} {pair.Item1} {pair.Item2?.ClusterIP} {port} {port + 1}\n"));

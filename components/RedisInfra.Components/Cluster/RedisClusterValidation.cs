@@ -49,7 +49,11 @@ internal static class RedisClusterValidation
         });
         ServerRules.Check(args, ManagedDirectives.OfCluster, found);
         ServiceRules.Check("Service", args.Service, found);
-        External(name, args, found);
+        ServiceRules.External(args.External, found, first =>
+        {
+            var spec = RedisClusterSpec.From(name, args);
+            return ClusterExternal.NodePortOf(spec, first, RedisClusterLayout.Of(spec).Members[^1]) + 1;
+        });
         return found;
     }
 
@@ -66,49 +70,5 @@ internal static class RedisClusterValidation
         }
 
         return found;
-    }
-
-    private static void External(string name, RedisClusterArgs args, Violations found)
-    {
-        if (args.External is not { } external)
-            return;
-        ServiceRules.InternalLoadBalancer("External", external.InternalLoadBalancer, external.ServiceType, found);
-        if (external.Type != RedisExternalType.NodePort)
-        {
-            if (external.Host is not null || external.FirstNodePort is not null)
-            {
-                found.Add(
-                    "RI2040", $"External.Type = {external.Type}, and External.Host or External.FirstNodePort is set",
-                    "only node ports need them", "Remove them, or set External.Type to NodePort");
-            }
-
-            return;
-        }
-
-        if (external.Host is null || external.FirstNodePort is not { } first)
-        {
-            found.Add(
-                "RI2041", "External.Type = NodePort without External.Host or External.FirstNodePort",
-                "Redis reports this address to clients", "Set both, for example to \"nodes.example.com\" and 30400");
-            return;
-        }
-
-        found.Check(external.Host, host =>
-        {
-            if (Uri.CheckHostName(host) is not (UriHostNameType.Dns or UriHostNameType.IPv4))
-            {
-                found.Add(
-                    "RI2042", $"External.Host = \"{host}\"", "Redis only accepts DNS names and IPv4 addresses",
-                    "Set it to a name that resolves to all nodes");
-            }
-        });
-        var spec = RedisClusterSpec.From(name, args);
-        var last = ClusterExternal.NodePortOf(spec, first, RedisClusterLayout.Of(spec).Members[^1]) + 1;
-        if (!ServiceRules.IsNodePort(first) || !ServiceRules.IsNodePort(last))
-        {
-            found.Add(
-                "RI2019", $"External.FirstNodePort = {first}, so the last one is {last}",
-                "node ports are 30000 to 32767", "Choose a smaller or larger one");
-        }
     }
 }

@@ -100,6 +100,10 @@ public static class Labels
         return labels;
     }
 
+    /// <summary>The selector of all pods that RedisInfra has deployed.</summary>
+    internal static Dictionary<string, string> OwnSelector() =>
+        new(StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
+
     /// <summary>The selector of the HAProxy pods of <paramref name="instance"/>. It must never change.</summary>
     internal static Dictionary<string, string> HaProxySelector(string instance) => new(StringComparer.Ordinal)
     {

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 internal static class MonitoringParts
 {
     private const string Volume = "socket";
-    private const string Folder = "/run/redisinfra-socket";
+    private const string LoginVolume = "exporter";
 
     /// <summary>
     /// Adds an exporter to the pod of a server, if monitoring is declared. It connects by a socket, so it needs no port
@@ -22,7 +22,8 @@ internal static class MonitoringParts
         if (scope.Monitoring is not { } args)
             return;
         server.VolumeMounts.Add(Mount());
-        pod.Containers.Add(Sidecar(args, scope.Logins, pullPolicy));
+        pod.Containers.Add(Sidecar(args, pullPolicy));
+        pod.Volumes.Add(scope.Logins.OfExporters(LoginVolume));
         pod.Volumes.Add(new VolumeArgs
         {
             Name = Volume,
@@ -31,14 +32,13 @@ internal static class MonitoringParts
     }
 
     /// <summary>The liveness probe that restarts an exporter if it doesn't answer.</summary>
-    public static ProbeArgs Health(int port) =>
-        ContainerParts.Probe("/health", periodSeconds: 10, failureThreshold: 6, port);
+    public static ProbeArgs Health(int port, string path = "/health") =>
+        ContainerParts.Probe(path, periodSeconds: 10, failureThreshold: 6, port);
 
     /// <summary>
-    /// The exporter's container. It has no readiness probe, because a server can serve without it. All its settings are
-    /// environment variables, so that no secret is on a command line.
+    /// The exporter's container. It has no readiness probe, because a server can serve without it.
     /// </summary>
-    private static ContainerArgs Sidecar(MonitoringArgs args, Logins logins, Input<string> pullPolicy) => new()
+    private static ContainerArgs Sidecar(MonitoringArgs args, Input<string> pullPolicy) => new()
     {
         Name = "exporter",
         Image = args.Image,
@@ -46,21 +46,24 @@ internal static class MonitoringParts
         Ports = { ContainerParts.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port) },
         Env =
         {
-            Variable("REDIS_ADDR", $"unix://{Folder}/redis"),
+            Variable("REDIS_ADDR", $"unix://{ExporterLogin.Socket}"),
             Variable("REDIS_USER", OwnUser.Exporter.Name),
-            logins.Variable("REDIS_PASSWORD", OwnUser.Exporter),
+            Variable("REDIS_PASSWORD_FILE", $"{Logins.Folder}/{ExporterLogin.File}"),
+            // Otherwise it logs each time that it reads this file.
+            Variable("REDIS_EXPORTER_LOG_LEVEL", "warn"),
             // The exporter's user has no permission for CONFIG GET, which reveals passwords.
             Variable("REDIS_EXPORTER_CONFIG_COMMAND", "-"),
             // With this endpoint, anyone could send the password to another server.
             Variable("REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT", "true"),
         },
         Resources = ContainerParts.Resources(args.Resources),
-        VolumeMounts = { Mount() },
+        VolumeMounts = { Mount(), Logins.Mount(LoginVolume) },
         SecurityContext = ContainerParts.Restricted(),
-        LivenessProbe = Health(MonitoringDefaults.Port),
+        // This path makes it read its password again, so a new one needs no restart.
+        LivenessProbe = Health(MonitoringDefaults.Port, "/-/reload"),
     };
 
-    private static VolumeMountArgs Mount() => new() { Name = Volume, MountPath = Folder };
+    private static VolumeMountArgs Mount() => new() { Name = Volume, MountPath = ExporterLogin.Folder };
 
     private static EnvVarArgs Variable(string name, string value) => new() { Name = name, Value = value };
 }

@@ -30,7 +30,12 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
     {
         if (!args.NetworkPolicy)
             return;
-        var spec = new NetworkPolicySpecArgs { PodSelector = Select(selector), PolicyTypes = { "Ingress" } };
+        var spec = new NetworkPolicySpecArgs
+        {
+            PodSelector = Select(selector),
+            PolicyTypes = { "Ingress", "Egress" },
+            Egress = { ToOwnPods(), ToNameServers() },
+        };
         foreach (var rule in accepted.OfType<NetworkPolicyIngressRuleArgs>())
             spec.Ingress.Add(rule);
         _ = new NetworkPolicy(
@@ -68,6 +73,23 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
     /// <summary>Connections from Prometheus.</summary>
     public NetworkPolicyIngressRuleArgs? Metrics(params IEnumerable<int> ports) =>
         Rule(ports, args.MetricsClients.Select(Peer));
+
+    /// <summary>Connections to pods of RedisInfra in the same namespace. Their policies decide the rest.</summary>
+    private static NetworkPolicyEgressRuleArgs ToOwnPods() =>
+        new() { To = { new NetworkPolicyPeerArgs { PodSelector = Select(Labels.OwnSelector()) } } };
+
+    /// <summary>DNS at any address, because it may run on the node. OpenShift uses port 5353.</summary>
+    private static NetworkPolicyEgressRuleArgs ToNameServers()
+    {
+        var rule = new NetworkPolicyEgressRuleArgs();
+        foreach (var port in (int[])[53, 5353])
+        {
+            rule.Ports.Add(new NetworkPolicyPortArgs { Port = port, Protocol = "UDP" });
+            rule.Ports.Add(new NetworkPolicyPortArgs { Port = port, Protocol = "TCP" });
+        }
+
+        return rule;
+    }
 
     /// <summary>A rule for these ports. Without sources, it accepts everyone.</summary>
     private static NetworkPolicyIngressRuleArgs? Rule(

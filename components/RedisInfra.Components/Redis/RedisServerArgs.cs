@@ -58,7 +58,7 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     public IReadOnlyList<RedisUserArgs> Users { get; set; } = [];
 
     /// <summary>
-    /// Any text. When it changes, the administrator, the replicas and the Sentinels of this deployment get new
+    /// Any text. When it changes, all users that RedisInfra itself needs in this deployment get new
     /// passwords, for example because one has leaked. Nothing restarts.
     /// </summary>
     /// <value>None unless set.</value>

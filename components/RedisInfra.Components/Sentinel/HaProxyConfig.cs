@@ -15,6 +15,8 @@ internal static class HaProxyConfig
             log stdout format raw local0 notice
             fd-hard-limit 20000
             hard-stop-after 15s
+            # access.sh changes the password and the certificate of the checks through this socket.
+            stats socket /run/redisinfra/haproxy.sock mode 600 level admin
 
         # Names are resolved every second, because the address of a pod changes with every start. IPv6 addresses are
         # used for pods without an IPv4 address.
@@ -64,7 +66,7 @@ internal static class HaProxyConfig
     private static readonly string s_check = $$"""
             option tcp-check
             tcp-check connect default
-            tcp-check send "AUTH {{OwnUser.Proxy.Name}} ${REDISCLI_AUTH}\r\n"
+            tcp-check send-lf "AUTH {{OwnUser.Proxy.Name}} %[str(password),map(/run/redisinfra/login.map)]\r\n"
             tcp-check expect string +OK
             tcp-check send "INFO replication\r\nQUIT\r\n"
 
@@ -72,14 +74,16 @@ internal static class HaProxyConfig
 
     /// <summary>The scripts of a proxy's pod, by file name. The image of HAProxy doesn't contain redis-cli.</summary>
     public static IReadOnlyDictionary<string, string> Scripts { get; } =
-        PodScripts.Of("Pods/scripts/common.sh", "Sentinel/scripts/proxy");
+        PodScripts.Of("Pods/scripts/common.sh", "Redis/scripts/tls.sh", "Sentinel/scripts/proxy");
 
     /// <param name="pods">The names of the members.</param>
     /// <param name="domain">The DNS domain of the members.</param>
     /// <param name="ports">The ports for clients.</param>
-    public static string Render(IReadOnlyList<string> pods, string domain, ServerPorts ports)
+    /// <param name="hasCertificate">Whether the checks present a certificate.</param>
+    public static string Render(
+        IReadOnlyList<string> pods, string domain, ServerPorts ports, bool hasCertificate = false)
     {
-        var ways = Ways(ports).ToList();
+        var ways = Ways(ports, hasCertificate).ToList();
         var text = new StringBuilder(Head
             .Replace("LIVE_PORT", Number(SentinelDefaults.LivePort), StringComparison.Ordinal)
             .Replace("READY_PORT", Number(SentinelDefaults.ReadyPort), StringComparison.Ordinal)
@@ -91,16 +95,15 @@ internal static class HaProxyConfig
     }
 
     /// <summary>
-    /// The ways to the members. TLS ends at the members: the proxies have no certificate, and see no data. They only
-    /// encrypt their own checks.
+    /// The ways to the members. TLS ends at the members: the proxies see no data, and only encrypt their own checks.
     /// </summary>
-    private static IEnumerable<Way> Ways(ServerPorts ports)
+    private static IEnumerable<Way> Ways(ServerPorts ports, bool hasCertificate)
     {
         if (ports.HasTls)
         {
             yield return new Way(
                 "-tls", SentinelDefaults.WriteTlsPort, SentinelDefaults.ReadTlsPort, ServerDefaults.TlsPort,
-                " check-ssl verify none");
+                " check-ssl verify none" + (hasCertificate ? " crt /run/redisinfra/client.pem" : ""));
         }
 
         if (ports.HasPlainText)

@@ -34,7 +34,8 @@ public sealed class RedisSentinel : ComponentResource
             ? scope with { First = RedisSentinelPreflight.Of(scope, options) }
             : scope with { First = args.First, Declared = options!.Parent! };
         scope = scope with { Monitoring = args.Monitoring };
-        var users = SentinelUsers.Of(scope);
+        var external = SentinelExternal.Of(scope);
+        var users = SentinelUsers.Of(scope, external);
         scope = scope with { Logins = users.Logins };
         var account = PodParts.Account(scope, Labels.Of(name, "account"));
         SentinelServices.Protect(scope);
@@ -60,6 +61,9 @@ public sealed class RedisSentinel : ComponentResource
         }
 
         SetOutputs(scope, users, ways);
+        ExternalEndpoint = Output.Tuple(Namespace, external.Endpoint).Apply(pair => pair.Item2);
+        ExternalConnectionString = args.External is null ? Output.Create("")
+            : scope.Logins.ConnectionString(users.Members.Auth, ExternalEndpoint);
         RegisterOutputs();
     }
 
@@ -94,6 +98,17 @@ public sealed class RedisSentinel : ComponentResource
     /// </summary>
     [Output("sentinelConnectionString")]
     public Output<string> SentinelConnectionString { get; private set; }
+
+    /// <summary>
+    /// The address of the master for clients outside of the Kubernetes cluster: "host:port"; "" without
+    /// <see cref="RedisSentinelArgs.External"/>.
+    /// </summary>
+    [Output("externalEndpoint")]
+    public Output<string> ExternalEndpoint { get; private set; }
+
+    /// <summary>The connection string for <see cref="ExternalEndpoint"/>, or "". It is a secret.</summary>
+    [Output("externalConnectionString")]
+    public Output<string> ExternalConnectionString { get; private set; }
 
     /// <summary>The addresses of all members, with stable DNS names: "host:port".</summary>
     [Output("members")]

@@ -86,6 +86,10 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// <value>ClusterIP unless set.</value>
     public RedisServiceArgs SentinelService { get; set; } = new();
 
+    /// <summary>Access to the master for clients outside of the Kubernetes cluster, through the proxies.</summary>
+    /// <value>None unless set.</value>
+    public RedisExternalArgs? External { get; set; }
+
     /// <summary>The DNS domain of the Kubernetes cluster.</summary>
     /// <value>cluster.local unless set.</value>
     public Input<string> ClusterDomain { get; set; } = "cluster.local";

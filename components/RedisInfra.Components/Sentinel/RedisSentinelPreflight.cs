@@ -21,6 +21,12 @@ internal static class RedisSentinelPreflight
             PreflightParts.AddNodePort(needs, "Proxy.ReadService", proxy.ReadService, scope.Layout.ReadName);
         }
 
+        if (args.External is { FirstNodePort: { } first })
+        {
+            PreflightParts.AddNodePort(
+                needs, "External.FirstNodePort", ServerPorts.With(args.Tls).Of(first), scope.Layout.ExternalName);
+        }
+
         PreflightParts.AddStorage(needs, "", spec.Storage);
         AddPlaces("members", spec.Members, Labels.Selector(scope.Name));
         AddPlaces("Sentinels", spec.Sentinels, Labels.SentinelSelector(scope.Name));

@@ -32,6 +32,8 @@ internal sealed record RedisSentinelLayout(
     /// <summary>The name of the master in Sentinel.</summary>
     public string MasterName => WorkloadName;
 
+    public string ExternalName => $"{WorkloadName}-external";
+
     public static RedisSentinelLayout Of(RedisSentinelSpec spec) => new(
         spec.Name, $"{spec.Name}-nodes", SentinelWorkload(spec.Name), $"{spec.Name}-sentinels", $"{spec.Name}-proxy",
         spec.Name, $"{spec.Name}-read", $"{spec.Name}-auth", $"{spec.Name}-sentinel-auth", $"{spec.Name}-set",

@@ -45,12 +45,13 @@ internal static class RedisSentinelValidation
         ServiceRules.Check(nameof(args.SentinelService), args.SentinelService, found);
         if (args.Proxy is { } proxy)
             CheckProxy(proxy, found);
-        if (args is { Proxy: not null, Tls.ClientCertificates: true })
+        ServiceRules.External(args.External, found, first => first + 1);
+        if (args is { Proxy: null, External: not null })
         {
             found.Add(
-                "RI2320", "Tls.ClientCertificates is set, and there are proxies",
-                "the health checks of HAProxy present no certificate",
-                "Set Proxy to null, and let applications use the Sentinels");
+                "RI2320", "External is set, and there are no proxies",
+                "Sentinels report names that only resolve inside the Kubernetes cluster",
+                "Keep the proxies, or remove External");
         }
 
         return found;

@@ -15,6 +15,7 @@ internal static class SentinelProxies
         var spec = PodParts.Spec(
             scope, scope.Args, SentinelDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, volumes: [],
             [Container(scope, proxy)]);
+        spec.Volumes.Add(scope.Logins.OfHaProxies());
         return Workloads.Proxies(
             scope, scope.Layout.ProxyName, labels, selector, scope.Spec.Proxies,
             PodParts.Template(scope.Args.Pod, labels, config.Annotations(), spec),
@@ -27,7 +28,6 @@ internal static class SentinelProxies
         Image = proxy.Image,
         ImagePullPolicy = scope.Args.ImagePullPolicy,
         Command = { "sh", $"{ContainerParts.Folder}/start.sh" },
-        Env = { scope.Logins.Variable("REDISCLI_AUTH", OwnUser.Proxy) },
         Ports =
         {
             ContainerParts.Port("write", ServerDefaults.Port),
@@ -36,7 +36,7 @@ internal static class SentinelProxies
             ContainerParts.Port("ready", SentinelDefaults.ReadyPort),
         },
         Resources = ContainerParts.Resources(proxy.Resources),
-        VolumeMounts = PodParts.Mounts(),
+        VolumeMounts = PodParts.Mounts(Logins.Mount()),
         SecurityContext = ContainerParts.Restricted(),
         StartupProbe = ContainerParts.Probe("/live", 1, 60, SentinelDefaults.LivePort),
         LivenessProbe = ContainerParts.Probe("/live", 10, 6, SentinelDefaults.LivePort),

@@ -73,7 +73,8 @@ internal static class SentinelServices
             network.Declare(
                 "proxy-policy", layout.ProxyName, Labels.OfHaProxy(name), proxies,
                 network.Clients(
-                    [proxy.WriteService.Type], ServerDefaults.Port, SentinelDefaults.WriteTlsPort),
+                    [proxy.WriteService.Type, scope.Args.External?.ServiceType ?? RedisServiceType.ClusterIP],
+                    ServerDefaults.Port, SentinelDefaults.WriteTlsPort),
                 network.Clients(
                     [proxy.ReadService.Type], SentinelDefaults.ReadPort, SentinelDefaults.ReadTlsPort));
         }

@@ -9,7 +9,7 @@ namespace RedisInfra.Components;
 internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels, Logins Logins)
 {
     /// <summary>The users; those of the component that contains this one, if there is one.</summary>
-    public static SentinelUsers Of(RedisSentinelScope scope)
+    public static SentinelUsers Of(RedisSentinelScope scope, SentinelExternal external)
     {
         var (args, layout, labels) = (scope.Args, scope.Layout, Labels.OfSentinel(scope.Name));
         if (args.Shared is var (auth, logins))
@@ -29,7 +29,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
             : ServerUsers.LinesWithoutDefault(sentinels);
         IEnumerable<OwnUser> proxy = scope.Spec.HasProxies ? [OwnUser.Proxy] : [];
         return new SentinelUsers(members, sentinels, Logins.Of(
-            scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent),
+            scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
             [OwnUser.Admin, OwnUser.Replica, OwnUser.Sentinel, .. proxy, .. scope.ExporterUser], members.Lines,
             [(LiveSettings.File, LiveSettings.Of(scope.Namespace, args))], args.OwnUsersRevision, lines,
             tls: ServerTls.Of(
@@ -37,6 +37,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
                 [
                     layout.WriteName, layout.ReadName, layout.SentinelName, $"*.{layout.NodesName}",
                     $"*.{layout.SentinelNodesName}",
-                ])));
+                ],
+                external.Hosts)));
     }
 }

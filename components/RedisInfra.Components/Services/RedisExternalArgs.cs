@@ -1,11 +1,12 @@
 using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Access to a Redis Cluster for clients outside of the Kubernetes cluster. Redis redirects clients to other members,
-/// so each member gets a Service of its own and reports the address of this Service to all clients. Members still use
-/// the pod network among themselves.
+/// Access for clients outside of the Kubernetes cluster. A Redis Cluster redirects clients to other members, so each
+/// member gets a Service of its own and reports its address to all clients. A Sentinel set gets one Service, which
+/// leads to the master. Members still use the pod network among themselves.
 /// </summary>
 public sealed class RedisExternalArgs : ResourceArgs
 {
@@ -32,8 +33,8 @@ public sealed class RedisExternalArgs : ResourceArgs
     public Input<string>? Host { get; set; }
 
     /// <summary>
-    /// The first node port. Each member has two: one without TLS, and the next one with TLS. A shard has 12 node ports,
-    /// so that it can get more replicas. Required with <see cref="RedisExternalType.NodePort"/>.
+    /// The first node port. Each Service has two: one without TLS, and the next one with TLS. A shard has 12 node
+    /// ports, so that it can get more replicas. Required with <see cref="RedisExternalType.NodePort"/>.
     /// </summary>
     /// <value>30000 to 32767; none unless set.</value>
     public int? FirstNodePort { get; set; }
@@ -41,7 +42,18 @@ public sealed class RedisExternalArgs : ResourceArgs
     internal RedisServiceType ServiceType =>
         Type == RedisExternalType.NodePort ? RedisServiceType.NodePort : RedisServiceType.LoadBalancer;
 
-    /// <summary>The arguments of a member's Service.</summary>
+    /// <summary>The ports of a Service. With node ports, each is also the port of the nodes.</summary>
+    internal IEnumerable<ServicePortArgs> Published(IEnumerable<ServicePortArgs> ports)
+    {
+        foreach (var port in ports)
+        {
+            if (Type == RedisExternalType.NodePort)
+                port.NodePort = port.Port;
+            yield return port;
+        }
+    }
+
+    /// <summary>The arguments of a Service.</summary>
     /// <param name="families">The families of its addresses; null for the default of Kubernetes.</param>
     internal RedisServiceArgs ServiceWith(RedisIpFamilyPolicy? families) => new()
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
 
 namespace RedisInfra.Components;
 
@@ -24,4 +25,22 @@ public sealed class ServiceAddresses : CustomResource
     /// </summary>
     [Output("addresses")]
     public Output<ImmutableArray<ServiceAddress>> Addresses { get; private set; } = null!;
+
+    /// <summary>Declares the addresses of a component's Services, which are given by their names.</summary>
+    internal static Output<ImmutableArray<ServiceAddress>> Of(
+        ComponentScope scope, Dictionary<string, Service> services)
+    {
+        var found = new ServiceAddresses(
+            scope.ChildName("addresses"),
+            new ServiceAddressesArgs
+            {
+                Kubernetes = scope.Kubernetes,
+                Services = Output.All(services.Select(service => service.Value.Metadata.Apply(
+                        metadata => KeyValuePair.Create(service.Key, metadata?.Uid ?? ""))))
+                    .Apply(pairs => pairs.ToImmutableDictionary()),
+            },
+            scope.Child([.. services.Values]));
+        // In unit tests of a program, there are no addresses.
+        return found.Addresses.Apply(all => all.IsDefault ? [] : all);
+    }
 }

@@ -7,6 +7,7 @@ namespace RedisInfra.Components;
 /// <summary>Creates the arguments of Services for all components.</summary>
 internal static class ServiceParts
 {
+    private const string PodName = "statefulset.kubernetes.io/pod-name";
     private static readonly Dictionary<string, string> s_skipAwait = new() { ["pulumi.com/skipAwait"] = "true" };
 
     /// <summary>
@@ -43,7 +44,7 @@ internal static class ServiceParts
 
     /// <summary>A selector that only selects one pod of a StatefulSet.</summary>
     public static Dictionary<string, string> SelectPod(Dictionary<string, string> selector, string pod) =>
-        new(selector, StringComparer.Ordinal) { ["statefulset.kubernetes.io/pod-name"] = pod };
+        new(selector, StringComparer.Ordinal) { [PodName] = pod };
 
     /// <summary>The Service for clients.</summary>
     public static ServiceArgs Client(
@@ -58,7 +59,8 @@ internal static class ServiceParts
         if (args.IsEarly)
         {
             metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, Inputs.Map(s_skipAwait));
-            spec.PublishNotReadyAddresses = true;
+            // The Service of a single pod is its address, like its DNS name.
+            spec.PublishNotReadyAddresses = selector.Any(label => label.Key == PodName);
         }
 
         foreach (var (index, port) in ports.Index())

@@ -21,11 +21,57 @@ internal static class ServiceRules
         });
     }
 
+    /// <param name="external">The access from outside of the Kubernetes cluster; null for none.</param>
+    /// <param name="found">Receives the findings.</param>
+    /// <param name="lastNodePort">Returns the last node port that is needed, from the first one.</param>
+    public static void External(RedisExternalArgs? external, Violations found, Func<int, int> lastNodePort)
+    {
+        if (external is null)
+            return;
+        InternalLoadBalancer("External", external.InternalLoadBalancer, external.ServiceType, found);
+        if (external.Type != RedisExternalType.NodePort)
+        {
+            if (external.Host is not null || external.FirstNodePort is not null)
+            {
+                found.Add(
+                    "RI2040", $"External.Type = {external.Type}, and External.Host or External.FirstNodePort is set",
+                    "only node ports need them", "Remove them, or set External.Type to NodePort");
+            }
+
+            return;
+        }
+
+        if (external.Host is null || external.FirstNodePort is not { } first)
+        {
+            found.Add(
+                "RI2041", "External.Type = NodePort without External.Host or External.FirstNodePort",
+                "clients connect to this address", "Set both, for example to \"nodes.example.com\" and 30400");
+            return;
+        }
+
+        found.Check(external.Host, host =>
+        {
+            if (Uri.CheckHostName(host) is not (UriHostNameType.Dns or UriHostNameType.IPv4))
+            {
+                found.Add(
+                    "RI2042", $"External.Host = \"{host}\"", "Redis only accepts DNS names and IPv4 addresses",
+                    "Set it to a name that resolves to all nodes");
+            }
+        });
+        var last = lastNodePort(first);
+        if (!IsNodePort(first) || !IsNodePort(last))
+        {
+            found.Add(
+                "RI2019", $"External.FirstNodePort = {first}, so the last one is {last}",
+                "node ports are 30000 to 32767", "Choose a smaller or larger one");
+        }
+    }
+
     /// <param name="field">The name of the argument.</param>
     /// <param name="who">The controller that creates an internal load balancer.</param>
     /// <param name="type">The type of the Service.</param>
     /// <param name="found">Receives the findings.</param>
-    public static void InternalLoadBalancer(
+    private static void InternalLoadBalancer(
         string field, RedisInternalLoadBalancer who, RedisServiceType type, Violations found)
     {
         if (who == RedisInternalLoadBalancer.None || type == RedisServiceType.LoadBalancer)

@@ -40,7 +40,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     public Input<string>? PreviousPassword { get; set; }
 
     /// <summary>
-    /// Any text. When it changes, the administrator, the replicas and the Sentinels of this deployment get new
+    /// Any text. When it changes, all users that RedisInfra itself needs in this deployment get new
     /// passwords, for example because one has leaked. Nothing restarts.
     /// </summary>
     /// <value>None unless set.</value>

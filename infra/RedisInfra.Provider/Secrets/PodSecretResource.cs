@@ -16,6 +16,9 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
 {
     private const string Progress = "running pods get the new users, certificates and settings";
 
+    /// <summary>An exporter reads its password at each liveness probe, every 10 s. It can't confirm that.</summary>
+    private static readonly TimeSpan s_exportersReadWithin = TimeSpan.FromSeconds(12);
+
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
         var inputs = Require(OldOf(request.Inputs, request.Outputs));
@@ -75,6 +78,9 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
                 await objects.ApplyAsync(inputs.With(step).Marked(change.Urn.ToString()), cancellationToken);
                 log.Progress(change.Urn, Progress);
                 await ReportAsync(change, await logins.SpreadAsync(step.Revision, cancellationToken));
+                if (now?.ChangesExporters(step) is true)
+                    await Task.Delay(s_exportersReadWithin, environment.Time, cancellationToken);
+                now = step;
             }
         });
 

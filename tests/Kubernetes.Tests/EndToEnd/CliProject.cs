@@ -127,6 +127,13 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
 
     public Task<string> KubectlAsync(params string[] arguments) => _namespace.KubectlAsync(arguments);
 
+    /// <summary>Runs a script in the first container of a pod.</summary>
+    public Task<string> ShellAsync(string pod, string script) => KubectlAsync("exec", pod, "--", "sh", "-c", script);
+
+    /// <summary>Sends a command to the server in a pod, as its administrator.</summary>
+    public Task<string> RedisAsync(string pod, string command) =>
+        ShellAsync(pod, $"sh /etc/redisinfra/cli.sh {command}");
+
     /// <summary>The uid of a pod; "" if it doesn't exist.</summary>
     public Task<string> UidAsync(string pod) =>
         KubectlAsync("get", "pod", pod, "--ignore-not-found", "-o", "jsonpath={.metadata.uid}");

@@ -81,6 +81,14 @@ internal sealed class ClientApp : IAsyncDisposable
 
     public Task<Report> ReportAsync() => AskAsync("report");
 
+    /// <summary>Waits until many more writes are acknowledged.</summary>
+    public async Task GoesOnAsync()
+    {
+        var writes = (await ReportAsync()).Writes;
+        await Poll.UntilAsync(
+            async () => (await ReportAsync()).Writes > writes + 1000, Poll.Healing, () => "more writes");
+    }
+
     /// <summary>Stops writing, and reads all keys back.</summary>
     public Task<Report> StopAsync() => AskAsync("stop");
 

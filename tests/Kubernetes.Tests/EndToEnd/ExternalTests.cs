@@ -2,7 +2,7 @@ using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>Clients outside of the Kubernetes cluster use a Redis Cluster with TLS, while it changes.</summary>
+/// <summary>Clients outside of the Kubernetes cluster use a deployment with TLS, while it changes.</summary>
 [Collection(LightLabCollection.Name)]
 public sealed class ExternalTests(LabCluster lab, ITestOutputHelper output)
 {
@@ -24,9 +24,49 @@ public sealed class ExternalTests(LabCluster lab, ITestOutputHelper output)
         (await project.UpAsync()).Succeeded();
         (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
-        var writes = (await application.ReportAsync()).Writes;
-        await Poll.UntilAsync(
-            async () => (await application.ReportAsync()).Writes > writes + 100, Poll.Healing, () => "more writes");
+        await HasLostNothingAsync(application);
+        await FollowsRedirectsAsync(project);
+    }
+
+    [LabTheory]
+    [InlineData("external: { type: LoadBalancer }")]
+    [InlineData("external: { type: NodePort, host: 10.250.0.2, firstNodePort: 31500 }")]
+    public async Task SentinelSet_MasterIsDeleted_ClientsOutsideGoOn(string external)
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        project.WriteDeployment(CliProject.Deployment, $$"""
+            topology: sentinel
+            storage: { claims: { size: 100Mi } }
+            resources: { cpu: 20m, memory: 128Mi }
+            tls: {}
+            {{external}}
+            """);
+        (await project.RunAsync("up", "--yes")).Succeeded();
+        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        await using var application = await ClientApp.OutsideAsync(project, $"{CliProject.Deployment}/external");
+
+        await project.KubectlAsync("delete", "pod", $"{CliProject.Deployment}-0", "--wait");
+
+        await HasLostNothingAsync(application);
+    }
+
+    /// <summary>redis-cli writes to every shard through the address of one member.</summary>
+    private static async Task FollowsRedirectsAsync(CliProject project)
+    {
+        var first = (await project.OutputAsync("endpoints", $"{CliProject.Deployment}/external"))!.Split(',')[0];
+        var password = await project.SecretAsync($"{CliProject.Deployment}-auth", "password");
+        foreach (var key in (string[])["a", "b", "c"])
+        {
+            var (_, said) = await LabCluster.RunOutsideAsync(
+                "redis-cli", "-c", "-u", $"rediss://{first}", "--insecure", "--no-auth-warning", "--pass", password,
+                "SET", key, "1");
+            Assert.Equal("OK", said.Trim());
+        }
+    }
+
+    private async Task HasLostNothingAsync(ClientApp application)
+    {
+        await application.GoesOnAsync();
         var report = await application.StopAsync();
         output.WriteLine($"{report}");
         Assert.Empty(report.Lost!);

@@ -16,11 +16,13 @@ public sealed class IssuerTests(LabCluster lab) : IAsyncLifetime
 
     public Task DisposeAsync() => InitializeAsync();
 
-    [LabFact]
-    public async Task Up_Issuer_ServersUseItsCertificate_AndDestroyDeletesIt()
+    [LabTheory]
+    [InlineData("standalone")]
+    [InlineData("sentinel")]
+    public async Task Up_Issuer_ServersUseItsCertificate_AndDestroyDeletesIt(string topology)
     {
         await using var project = await CliProject.CreateAsync(lab);
-        Write(project, "");
+        Write(project, topology, "");
         (await project.RunAsync("preview")).Refused($"RI4660 Certificate \"{project.Namespace}/{Certificate}\"");
 
         await _kinds.MakeAsync();
@@ -31,7 +33,7 @@ public sealed class IssuerTests(LabCluster lab) : IAsyncLifetime
 
         await using (var application = await ClientApp.InsideAsync(project, Name))
         {
-            Write(project, ", clientCertificates: true");
+            Write(project, topology, ", clientCertificates: true");
             (await project.UpAsync()).Succeeded();
             await application.IsRefusedAsync((await project.OutputAsync("connectionStrings", Name))!);
             var now = TimeProvider.System.GetUtcNow();
@@ -48,10 +50,11 @@ public sealed class IssuerTests(LabCluster lab) : IAsyncLifetime
         Assert.DoesNotContain(Certificate, await project.KubectlAsync("get", "secrets", "-o", "name"));
     }
 
-    private static void Write(CliProject project, string more) => project.WriteDeployment(Name, $$"""
-        topology: standalone
+    private static void Write(CliProject project, string topology, string more) => project.WriteDeployment(Name, $$"""
+        topology: {{topology}}
         storage: { ephemeral: {} }
         resources: { cpu: 20m, memory: 128Mi }
+        ownUsersRevision: "{{more.Length}}"
         tls: { issuer: { name: company, kind: ClusterIssuer }{{more}} }
         """);
 

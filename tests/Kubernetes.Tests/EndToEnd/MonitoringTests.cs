@@ -4,7 +4,6 @@ namespace Kubernetes.Tests.EndToEnd;
 [Collection(LightLabCollection.Name)]
 public sealed class MonitoringTests(LabCluster lab) : IAsyncLifetime
 {
-    private const string Image = "docker.io/lab/redis-exporter:1.45-debian12";
     private const string Name = "watched";
     private static readonly string[] s_kinds = ["servicemonitors", "prometheusrules"];
     private readonly LabKinds _made = new(lab, "monitoring.coreos.com", "ServiceMonitor", "PrometheusRule");
@@ -35,10 +34,7 @@ public sealed class MonitoringTests(LabCluster lab) : IAsyncLifetime
         (await _project.RunAsync("up", "--yes")).Succeeded().Says(
             "RI4610 monitoring of \"watched\": the cluster has no monitoring.coreos.com/v1/ServiceMonitor and no "
             + "monitoring.coreos.com/v1/PrometheusRule");
-        var figures = await lab.KubectlAsync(
-            "get", "--raw", $"/api/v1/namespaces/{_project.Namespace}/pods/{Name}-0:9121/proxy/metrics");
-        Assert.Contains("\nredis_up 1\n", figures.Replace("\r", ""));
-        Assert.Contains("\nredis_memory_max_bytes 5.0331648e+07\n", figures);
+        await HasMetricsAsync();
 
         await _made.MakeAsync();
         (await _project.RunAsync("up", "--yes")).Succeeded();
@@ -52,11 +48,35 @@ public sealed class MonitoringTests(LabCluster lab) : IAsyncLifetime
         Assert.Empty(await _project.ObjectsAsync());
     }
 
-    private void Write(string more) => _project.WriteDeployment(Name, $$"""
+    [LabFact]
+    public async Task Up_NewPasswordOfTheExporter_RestartsNothing()
+    {
+        Write("required: false");
+        (await _project.UpAsync()).Succeeded();
+        var (pods, old) = (await _project.PodStartsAsync(), await _project.SecretAsync($"{Name}-access", "exporter"));
+
+        Write("required: false", revision: "second");
+        (await _project.UpAsync()).Succeeded();
+
+        await HasMetricsAsync();
+        Assert.Equal(pods, await _project.PodStartsAsync());
+        Assert.StartsWith("WRONGPASS", await _project.RedisAsync($"{Name}-0", $"AUTH redisinfra-exporter {old}"));
+    }
+
+    private async Task HasMetricsAsync()
+    {
+        var metrics = await lab.KubectlAsync(
+            "get", "--raw", $"/api/v1/namespaces/{_project.Namespace}/pods/{Name}-0:9121/proxy/metrics");
+        Assert.Contains("\nredis_up 1\n", metrics.Replace("\r", ""));
+        Assert.Contains("\nredis_memory_max_bytes 5.0331648e+07\n", metrics);
+    }
+
+    private void Write(string more, string revision = "first") => _project.WriteDeployment(Name, $$"""
         topology: standalone
+        ownUsersRevision: {{revision}}
         storage: { ephemeral: {} }
         persistence: { appendOnly: "off", snapshots: false }
         resources: { cpu: 20m, memory: 64Mi }
-        monitoring: { image: "{{Image}}", resources: { cpu: 10m, memory: 32Mi }, {{more}} }
+        monitoring: { resources: { cpu: 10m, memory: 32Mi }, {{more}} }
         """);
 }

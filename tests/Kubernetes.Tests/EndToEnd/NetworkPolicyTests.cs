@@ -31,6 +31,15 @@ public sealed class NetworkPolicyTests(ProtectedDeployments deployments) : IClas
             await Network.Near.KubectlAsync("get", "pods", "-l", labels, "-o", "jsonpath={.items[0].status.podIP}"),
             ports);
 
+    [LabTheory]
+    [InlineData("client", true)]
+    [InlineData("shards-0-0", false)]
+    [InlineData("set-0", false)]
+    [InlineData("set-sentinel-0", false)]
+    [InlineData("zk-0", false)]
+    public async Task Pod_OfADeployment_ReachesNoOtherService(string pod, bool reaches) =>
+        Assert.Equal(reaches, await Network.ReachesServerAsync(pod));
+
     [LabFact]
     public async Task NodePort_NoClientsDeclared_IsReachedFromOutside()
     {

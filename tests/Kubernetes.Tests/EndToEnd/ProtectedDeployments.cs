@@ -16,9 +16,6 @@ public sealed class ProtectedDeployments(LabCluster lab) : IAsyncLifetime
             return;
         _project = await CliProject.CreateAsync(lab);
         await Network.InitializeAsync();
-        // Kubernetes 1.21 and newer do this.
-        await lab.KubectlAsync(
-            "label", "namespace", Network.Far.Name, $"kubernetes.io/metadata.name={Network.Far.Name}");
         await File.WriteAllTextAsync(_project.StackFile, $$"""
             config:
               kubernetes:context: {{LabCluster.Context}}

@@ -19,7 +19,7 @@ public sealed class HaProxyTests : IDisposable
     {
         foreach (var process in _processes)
         {
-            (process as Process)?.Kill();
+            (process as Process)?.Kill(entireProcessTree: true);
             process.Dispose();
         }
 
@@ -31,7 +31,7 @@ public sealed class HaProxyTests : IDisposable
     [Theory]
     [InlineData("::1")]
     [InlineData("127.0.0.1")]
-    public async Task Start_ClientsAndServersOfEitherFamily_AreServed(string address)
+    public async Task Start_ClientsAndServersOfEitherFamily_AreServed_AlsoWithANewPassword(string address)
     {
         var server = FreePorts.Next();
         var user = UserLines.Of(OwnUser.Proxy.Name, OwnUser.Proxy.Rules!, ProxyPassword);
@@ -44,16 +44,15 @@ public sealed class HaProxyTests : IDisposable
         var host = address.Contains(':') ? $"[{address}]" : address;
         var (write, ready) = (FreePorts.Next(), FreePorts.Next());
         var config = HaProxyConfig.Render(["cache-0"], "nodes", ServerPorts.With(null))
+            .Replace("/run/redisinfra", _folder)
             .Replace($"cache-0.nodes:{ServerDefaults.Port}", $"{host}:{server}")
             .Replace($":{ServerDefaults.Port}\"", $":{write}\"")
             .Replace($":{SentinelDefaults.ReadPort}\"", $":{FreePorts.Next()}\"")
             .Replace($":{SentinelDefaults.LivePort}\"", $":{FreePorts.Next()}\"")
             .Replace($":{SentinelDefaults.ReadyPort}\"", $":{ready}\"");
         await File.WriteAllTextAsync(Path.Combine(_folder, "haproxy.cfg"), config, _deadline.Token);
-        var start = new ProcessStartInfo(
-            "sh", ["-c", WholeScript.Of(HaProxyConfig.Scripts, "start.sh").Replace("/etc/redisinfra", _folder)]);
-        start.Environment["REDISCLI_AUTH"] = ProxyPassword;
-        _processes.Add(Process.Start(start)!);
+        Give(ProxyPassword);
+        Start();
 
         using var client = new HttpClient();
         while (!await IsReadyAsync(client, $"http://{host}:{ready}/ready"))
@@ -62,6 +61,32 @@ public sealed class HaProxyTests : IDisposable
         var said = await RedisCli.RunAsync(
             _deadline.Token, "-h", address, "-p", $"{write}", "--pass", Password, "--no-auth-warning", "ROLE");
         Assert.StartsWith("master", said, StringComparison.Ordinal);
+
+        await RedisCli.RunAsync(
+            _deadline.Token, "-p", $"{server}", "--pass", Password, "ACL", "SETUSER", OwnUser.Proxy.Name, "resetpass",
+            ">another");
+        while (await IsReadyAsync(client, $"http://{host}:{ready}/ready"))
+            await Task.Delay(50, _deadline.Token);
+        Give("another");
+        while (!await IsReadyAsync(client, $"http://{host}:{ready}/ready"))
+            await Task.Delay(50, _deadline.Token);
+    }
+
+    private void Give(string password)
+    {
+        File.WriteAllText(Path.Combine(_folder, OwnUser.Proxy.Task), password);
+        File.WriteAllText(Path.Combine(_folder, "revision"), $"{password}\n");
+    }
+
+    private void Start()
+    {
+        foreach (var (name, text) in HaProxyConfig.Scripts)
+        {
+            File.WriteAllText(Path.Combine(_folder, name), text.Replace(Logins.Folder, _folder)
+                .Replace("/etc/redisinfra", _folder).Replace("/run/redisinfra", _folder));
+        }
+
+        _processes.Add(Process.Start("sh", [Path.Combine(_folder, "start.sh")]));
     }
 
     private async Task<bool> IsReadyAsync(HttpClient client, string url)

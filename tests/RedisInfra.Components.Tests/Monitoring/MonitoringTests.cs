@@ -24,7 +24,7 @@ public sealed class MonitoringTests
         {
             var yaml = ManifestYaml.Write(pod.Inputs);
             Assert.Contains("name: exporter\n", yaml);
-            Assert.Contains("name: REDIS_PASSWORD", yaml);
+            Assert.Contains("name: REDIS_PASSWORD_FILE", yaml);
             Assert.DoesNotContain(RecordingMocks.GeneratedPassword, yaml);
         });
         Assert.All(

@@ -92,15 +92,7 @@ SETTINGS
 fi
 
 await_revision "${1:-}" || exit 2
-
-# pulse.sh and an update can run this script at the same time.
-tries=0
-until mkdir "$run/access.lock" 2>/dev/null; do
-    tries=$((tries + 1))
-    [ $((tries % 120)) -ne 0 ] || rmdir "$run/access.lock"
-    sleep 0.5
-done
-trap 'rmdir "$run/access.lock"' EXIT
+lock_access
 
 note_revision "$run/access.new"
 cat "$access/settings" > "$run/settings.new" 2>/dev/null

@@ -10,7 +10,6 @@ use Socket qw(:DEFAULT SOCK_NONBLOCK getaddrinfo);
 my $run = '/run/redisinfra';
 my $sentinels = $ENV{PROXY_SENTINELS};
 my $seconds = 2;
-my ($password) = lines('/etc/redisinfra-access/proxy');
 
 sub command { return join '', '*', scalar @_, "\r\n", map { '$' . length . "\r\n$_\r\n" } @_ }
 
@@ -38,6 +37,7 @@ sub connect_to {
     socket my $socket, $address->{family}, SOCK_STREAM | SOCK_NONBLOCK, 0 or return;
     # The connection is established in the background, while others are asked.
     connect $socket, $address->{addr};
+    my ($password) = lines('/etc/redisinfra-access/proxy');
     return { socket => $socket, is_new => 1, in => '', out => command('AUTH', 'redisinfra-proxy', $password) };
 }
 

@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// The Service for clients outside of the Kubernetes cluster. It leads to the master through the proxies. It exists
+/// before the pods, so that their certificate contains its address.
+/// </summary>
+/// <param name="Hosts">Its name or address for these clients; none without such a Service.</param>
+/// <param name="Port">Its port for these clients.</param>
+internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, int Port)
+{
+    /// <summary>"host:port"; "" without such a Service.</summary>
+    public Output<string> Endpoint => Hosts.Apply(hosts => string.Join(',', hosts.Select(host => $"{host}:{Port}")));
+
+    public static SentinelExternal Of(RedisSentinelScope scope)
+    {
+        if (scope.Args.External is not { } args)
+            return new SentinelExternal(Output.Create(ImmutableArray<string>.Empty), 0);
+        var (name, open) = (scope.Layout.ExternalName, ServerPorts.With(scope.Args.Tls));
+        var number = args.FirstNodePort ?? ServerDefaults.Port;
+        var ports = open.OfService(number: number, plain: ServerDefaults.Port, secure: SentinelDefaults.WriteTlsPort);
+        var service = new Service(
+            scope.ChildName("external"),
+            ServiceParts.Client(
+                args.ServiceWith(scope.Args.Proxy!.WriteService.IpFamilyPolicy),
+                scope.Meta(name, Labels.OfHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
+                args.Published(ports)),
+            scope.Child());
+        var hosts = args.Host is { } host
+            ? scope.Namespace.Apply(_ => host.Apply(one => ImmutableArray.Create(one)))
+            : ServiceAddresses.Of(scope, new() { [name] = service })
+                .Apply(all => all.Select(one => one.Host).ToImmutableArray());
+        return new SentinelExternal(hosts, open.Of(number));
+    }
+}
