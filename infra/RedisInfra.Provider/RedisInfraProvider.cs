@@ -94,7 +94,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         if (diff.Changes is false)
         {
             diff.Changes = await _drift.RunAsync(
-                request.Urn, token => resource.WatchAsync(request.NewInputs, token), cancellationToken);
+                request.Urn, token => resource.WatchAsync(request, token), cancellationToken);
         }
 
         return diff;

@@ -11,7 +11,7 @@ mkdir -p "$L"/{src,log,etc,pki,run,img,nfs,sbin,home,cni/net.d,apt/lists/partial
 cd "$L"
 
 install_packages() {
-  local wanted=(gcc libc6-dev etcd-server containerd runc containernetworking-plugins
+  local wanted=(gcc libc6-dev e2fsprogs etcd-server containerd runc containernetworking-plugins
     mmdebstrap iptables nftables conntrack ethtool socat iproute2 openssl procps util-linux debian-archive-keyring
     nfs-ganesha nfs-ganesha-vfs rpcbind libnfs-dev libnfs-utils libfuse3-dev fuse3 pkg-config ca-certificates)
   command -v python3 > /dev/null || wanted+=(python3)
@@ -79,7 +79,7 @@ make_exporter_image() {
   tar -xOf img/redis-exporter.tar manifest.json 2> /dev/null | grep -qF "$EXPORTER_IMAGE" && return 0
   debian_sources deb "$L/apt/image-parts"
   sed -i s/bookworm/trixie/g "$L"/apt/image-parts/*
-  nice mmdebstrap --quiet --variant=extract --mode=root --include=prometheus-redis-exporter trixie - \
+  nice mmdebstrap --quiet --variant=extract --mode=root --include=base-files,prometheus-redis-exporter trixie - \
     "$L"/apt/image-parts/* > rootfs-exporter.tar.new
   make_image img/redis-exporter.tar rootfs-exporter.tar.new '{"Entrypoint":["/usr/bin/prometheus-redis-exporter"],
     "User":"999:999", "Env":["PATH=/usr/bin"], "ExposedPorts":{"9121/tcp":{}}}' "$EXPORTER_IMAGE"

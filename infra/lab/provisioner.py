@@ -3,15 +3,17 @@
 
 A volume is FOLDER/<namespace>-<claim>-<uid>. When its claim is deleted, it is deleted too (reclaimPolicy Delete) or
 kept (Retain). If a claim requests a larger size, only the reported size changes, because sizes aren't enforced.
+Only volumes of the class lab-disk are file systems of their own, which tests can fill and freeze.
 """
 import os
 import shutil
+import subprocess
 import sys
 import threading
 
 from labapi import Api
 
-CLASSES = ("lab", "lab-fixed")  # the API server only allows claims of the first one to grow
+CLASSES = ("lab", "lab-fixed", "lab-disk")  # the API server only allows claims of the first one to grow
 DRIVER = "redisinfra.io/lab"
 PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
@@ -49,6 +51,8 @@ class Provisioner:
         name = f"pvc-{meta['uid']}"
         path = os.path.join(self._folder, f"{meta['namespace']}-{meta['name']}-{meta['uid']}")
         os.makedirs(path, exist_ok=True)
+        if spec["storageClassName"] == "lab-disk" and not os.path.ismount(path):
+            mount_disk(path, spec["resources"]["requests"]["storage"])
         os.chmod(path, 0o777)  # like other local provisioners: any user of a pod can write, with or without fsGroup
         status, reply = self._api.call("POST", VOLUMES, self._volume(name, path, claim, node))
         if status not in (201, 409):  # 409: an earlier run created it
@@ -97,9 +101,18 @@ class Provisioner:
         if os.path.dirname(path) != os.path.realpath(self._folder):
             print(f"{meta['name']}: {path} is outside {self._folder} and isn't deleted", flush=True)
             return
+        if os.path.ismount(path):
+            subprocess.run(["umount", "--lazy", path], check=True)
         shutil.rmtree(path, ignore_errors=True)
         status, reply = self._api.call("DELETE", f"{VOLUMES}/{meta['name']}")
         print(f"{meta['name']}: removed" if status in (200, 202, 404) else f"{meta['name']}: {reply}", flush=True)
+
+
+def mount_disk(path, size):
+    image = f"{path}.ext4"
+    subprocess.run(["mkfs.ext4", "-q", "-m", "0", image, size.rstrip("i")], check=True)
+    subprocess.run(["mount", "-o", "loop", image, path], check=True)
+    os.remove(image)  # the space is free again when it is unmounted
 
 
 if __name__ == "__main__":

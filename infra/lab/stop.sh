@@ -53,7 +53,7 @@ unmount() { # PATTERN: unmounts matching folders, the deepest first
 }
 
 wipe_cluster() {
-  unmount "^$L/run/containerd/"
+  unmount "^$L/(run/containerd|pv)/"
   unmount '^/run/netns/cni-'
   rm -f /run/netns/cni-*
   # never deletes through a mount that couldn't be removed

@@ -1,12 +1,14 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using StackExchange.Redis;
 
 namespace RedisInfra.Client;
 
 /// <summary>
-/// Writers that write numbered keys all the time, each the next only when the one before was acknowledged.
+/// Writers that write numbered keys all the time, each the next only when the one before was acknowledged. Each
+/// write checks the value that it replaces, so a later write can't hide a lost one.
 /// </summary>
-internal sealed class Application(int keys) : IAsyncDisposable
+internal sealed class Application(int keys, TimeSpan pause) : IAsyncDisposable
 {
     private const int Writers = 8;
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(250);
@@ -15,6 +17,7 @@ internal sealed class Application(int keys) : IAsyncDisposable
     private readonly long[] _acknowledged = new long[Writers];
     private readonly Lock _lock = new();
     private readonly Dictionary<string, int> _errors = new(StringComparer.Ordinal);
+    private readonly ConcurrentQueue<string> _lost = new();
     private volatile ConnectionMultiplexer? _redis;
     private Task? _writing;
     private Report _report = new();
@@ -54,7 +57,7 @@ internal sealed class Application(int keys) : IAsyncDisposable
             await _writing;
         var lost = await Task.WhenAll(Enumerable.Range(0, Writers).Select(FindLostAsync));
         lock (_lock)
-            _report = _report with { Lost = [.. lost.SelectMany(some => some)] };
+            _report = _report with { Lost = [.. _lost, .. lost.SelectMany(some => some)] };
     }
 
     public async ValueTask DisposeAsync()
@@ -73,6 +76,7 @@ internal sealed class Application(int keys) : IAsyncDisposable
     {
         for (var number = 1L; !_stopping.IsCancellationRequested; number++)
         {
+            await Task.Delay(pause);
             var start = Stopwatch.GetTimestamp();
             var failures = 0;
             while (!await TryAsync(writer, number, failures))
@@ -101,7 +105,11 @@ internal sealed class Application(int keys) : IAsyncDisposable
         var redis = _redis!;
         try
         {
-            return await redis.GetDatabase().StringSetAsync(Key(writer, number), number);
+            var old = (long?)await redis.GetDatabase().StringGetSetAsync(Key(writer, number), number);
+            // An earlier try may have been done without being acknowledged.
+            if (number > keys && old != number - keys && old != number)
+                _lost.Enqueue($"{Key(writer, number)} was {old}, not {number - keys}");
+            return true;
         }
         catch (Exception exception) when (exception is RedisException or TimeoutException or ObjectDisposedException)
         {

@@ -8,7 +8,8 @@ using RedisInfra.Client;
 //   report   prints what has happened so far
 //   stop     stops writing, reads all keys back, and prints the same
 var keys = int.Parse(args[0], System.Globalization.CultureInfo.InvariantCulture);
-await using var application = new Application(keys);
+var pause = TimeSpan.Parse(args[1], System.Globalization.CultureInfo.InvariantCulture);
+await using var application = new Application(keys, pause);
 while (await Console.In.ReadLineAsync() is { } line)
 {
     try

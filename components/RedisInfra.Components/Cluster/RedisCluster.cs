@@ -138,7 +138,7 @@ public sealed class RedisCluster : ComponentResource
     [Output("namespace")]
     public Output<string> Namespace { get; private set; }
 
-    /// <summary>The state of the running cluster: "ok".</summary>
+    /// <summary>The state of the running cluster: "ok", or "degraded" if a member has failed.</summary>
     [Output("state")]
     public Output<string> State { get; private set; }
 

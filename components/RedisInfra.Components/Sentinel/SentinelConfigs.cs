@@ -14,7 +14,7 @@ internal static class SentinelConfigs
     /// <summary>The scripts of a Sentinel's pod, by file name.</summary>
     public static IReadOnlyDictionary<string, string> SentinelScripts { get; } = PodScripts.Of(
         "Pods/scripts/common.sh", "Pods/scripts/cli.sh", "Redis/scripts/pulse.sh", "Redis/scripts/access.sh",
-        "Redis/scripts/tls.sh", "Sentinel/scripts", "Sentinel/scripts/sentinel");
+        "Redis/scripts/tls.sh", "Redis/scripts/drift.sh", "Sentinel/scripts", "Sentinel/scripts/sentinel");
 
     /// <summary>The redis.conf of a member. It doesn't name a master: see start.sh.</summary>
     public static string Member(

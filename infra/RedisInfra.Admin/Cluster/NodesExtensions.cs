@@ -16,7 +16,7 @@ public static class NodesExtensions
         for (var i = 0; i < replies.Length; i++)
         {
             if (replies[i].IsError)
-                throw new RedisErrorException(commands[i].Name, replies[i].Text);
+                throw new RedisErrorException($"{commands[i].Name} at {member.Name}", replies[i].Text);
         }
         return replies;
     }

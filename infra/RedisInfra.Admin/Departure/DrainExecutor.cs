@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Departure;
+using RedisInfra.Model.Formation;
 using RedisInfra.Model.Observation;
 using RedisInfra.Model.Topology;
 
@@ -16,6 +17,7 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
             [RespCommand.Of("CLUSTER", "REPLICATE", IdOf(follow.Master).Value)], cancellationToken),
         DepartureStep.Forget forget => nodes.ForgetAsync(forget.At, forget.Ids, cancellationToken),
         DepartureStep.Reset reset => ResetAsync(reset.Member, cancellationToken),
+        DepartureStep.Retire retire => RetireAsync(retire.Member, cancellationToken),
         _ => throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name} can't be carried out"),
     };
 
@@ -43,6 +45,13 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
         }
     }
 
+    private async Task RetireAsync(Member member, CancellationToken cancellationToken)
+    {
+        var mark = RespCommand.Of("CONFIG", "SET", FormationDefaults.NodeTimeout, $"{NodeView.Live.RetiredTimeoutMs}");
+        await nodes.ExecuteAsync(member, [mark], cancellationToken);
+        await HasNoClientsAsync(member, cancellationToken);
+    }
+
     /// <summary>
     /// Resets a member. RESET fails at a master with keys; a replica's keys also exist at its master. FLUSHALL empties
     /// the files, too, and is only sent to a node that is alone and holds nothing.
@@ -68,8 +77,8 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     }
 
     /// <summary>
-    /// Waits until clients know the new owners of the member's slots. Before the reset, it answers them with MOVED;
-    /// after it, with CLUSTERDOWN.
+    /// Waits until clients know the new owners of the member's slots. It can't redirect them after a reset, or when
+    /// its pod is deleted.
     /// </summary>
     private async Task HasNoClientsAsync(Member member, CancellationToken cancellationToken)
     {

@@ -37,6 +37,7 @@ public static class DrainWords
         DepartureStep.Follow follow => $"{follow.Member.Name} follows {follow.Master.Name}",
         DepartureStep.Forget forget => $"{forget.At.Name} forgets {forget.Ids.Length} node(s)",
         DepartureStep.Reset reset => $"{reset.Member.Name} is reset and emptied",
+        DepartureStep.Retire retire => $"{retire.Member.Name} only redirects clients",
         _ => throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name} has no words"),
     };
 
@@ -84,6 +85,7 @@ public static class DrainWords
         DepartureStep.MoveSlots => ("move of slots", "moves of slots"),
         DepartureStep.Follow => ("change of master", "changes of master"),
         DepartureStep.Forget => ("node forgets", "nodes forget"),
+        DepartureStep.Retire => ("node redirects until it stops", "nodes redirect until they stop"),
         _ => ("reset", "resets"),
     };
 }

@@ -40,7 +40,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
                 "CONFIG", "SET", set.Parameter, set.Value.ToString(CultureInfo.InvariantCulture)),
             FormationStep.SetConfigEpoch set => SendAsync(set.Member, cancellationToken,
                 "CLUSTER", "SET-CONFIG-EPOCH", set.Epoch.ToString(CultureInfo.InvariantCulture)),
-            FormationStep.Reset reset => SendAsync(reset.Member, cancellationToken, "CLUSTER", "RESET", "HARD"),
+            FormationStep.Reset reset => ResetAsync(reset.Member, cancellationToken),
             FormationStep.CopyFunctions copy =>
                 FunctionLibrary.CopyAsync(nodes, copy.From, copy.Member, cancellationToken),
             FormationStep.TakeOver take => TakeOverAsync(take, cancellationToken),
@@ -53,6 +53,13 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
             FormationStep.AwaitAgreement => SettleAsync(Disagreement, cancellationToken),
             _ => throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name} can't be carried out"),
         };
+
+    /// <summary>RESET fails at a master with keys. After it, the member is empty, but its files aren't.</summary>
+    private async Task ResetAsync(Member member, CancellationToken cancellationToken)
+    {
+        await SendAsync(member, cancellationToken, "CLUSTER", "RESET", "HARD");
+        await SendAsync(member, cancellationToken, "FLUSHALL");
+    }
 
     private async Task SendAsync(Member member, CancellationToken cancellationToken, params string[] words) =>
         await nodes.ExecuteAsync(member, [RespCommand.Of(words)], cancellationToken);

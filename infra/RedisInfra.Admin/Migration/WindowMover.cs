@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Diagnostics;
 
@@ -44,7 +45,8 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
     private async Task<(NodeAddress Destination, List<(int Slot, long Keys)> Counts, ImmutableArray<int> Untold,
         IReadOnlyList<HeldKey> Leftovers)> LookAsync(SlotWindow window, SourcePace source)
     {
-        List<RespCommand> questions = [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys)];
+        List<RespCommand> questions =
+            [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys), RoleNote.Question];
         var atSource = context.SendAsync(window.From, questions);
         var atDestination = context.SendAsync(window.To, questions);
         await Task.WhenAll(atSource, atDestination);
@@ -55,6 +57,11 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
         var problem = WindowRoles.SourceProblem(known, window, isOpen: false)
             ?? WindowRoles.DestinationProblem(knownThere, window, isOpen: false)
             ?? WindowRoles.EpochProblem(known, knownThere, window);
+        if (!window.IsResumed)
+        {
+            problem ??= StopNote.Problem(window.From, sourceReplies[^1])
+                ?? StopNote.Problem(window.To, destinationReplies[^1]);
+        }
         if (problem is not null)
             throw new MoveTroubleException(problem);
         var leftovers = window.IsResumed ? [] : await LeftoversAsync(

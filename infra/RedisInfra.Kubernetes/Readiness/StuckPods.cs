@@ -44,8 +44,8 @@ public static class StuckPods
         && pod.At("metadata", "labels", "controller-revision-hash").Text()
             != set.At("status", "updateRevision").Text();
 
-    // Data in the pod itself counts if clients could write it: if the pod has been ready.
-    private static bool MayHoldData(JsonObject pod) =>
+    /// <summary>Whether a pod that isn't ready has data in itself that clients could write: it was ready.</summary>
+    public static bool MayHoldData(JsonObject pod) =>
         pod.At("spec", "volumes").Items().Any(v => v["name"].Text() is "data" or "log" && v["emptyDir"] is not null)
         && Time(pod.Condition("Ready")?["lastTransitionTime"]) - Time(pod.At("status", "startTime")) > s_atOnce;
 

@@ -15,6 +15,12 @@ public sealed record DepartureRequest(DesiredCluster Staying, ImmutableArray<Mem
     /// </summary>
     public ImmutableDictionary<string, int> Changing { get; init; } = ImmutableDictionary<string, int>.Empty;
 
+    /// <summary>
+    /// The names of leaving members whose pods are deleted afterwards, and empty their disks then. They aren't reset,
+    /// so they redirect clients until the end. Empty by default.
+    /// </summary>
+    public ImmutableHashSet<string> Retiring { get; init; } = [];
+
     /// <summary>All members to observe: the staying ones, then the leaving ones.</summary>
     public IEnumerable<Member> Members => Staying.Members.Concat(Leaving);
 

@@ -43,4 +43,9 @@ public abstract record DepartureStep(DeparturePhase Phase, string Reason)
     /// <param name="Member">A leaving member.</param>
     public sealed record Reset(Member Member)
         : DepartureStep(DeparturePhase.Reset, "its disk must not bring the old node back");
+
+    /// <summary>Marks a member that all others have forgotten. It still knows them, and answers with MOVED.</summary>
+    /// <param name="Member">A leaving member.</param>
+    public sealed record Retire(Member Member)
+        : DepartureStep(DeparturePhase.Reset, "clients may use it until its pod is deleted");
 }

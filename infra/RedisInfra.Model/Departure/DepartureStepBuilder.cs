@@ -150,9 +150,17 @@ internal static class DepartureStepBuilder
         }
     }
 
-    private static IEnumerable<DepartureStep> Resets(DepartureSituation situation, IReadOnlySet<string> cleared) =>
-        situation.Leaving.Where(view => !cleared.Contains(view.Member.Name) || !IsFresh(view))
-            .Select(view => new DepartureStep.Reset(view.Member));
+    private static IEnumerable<DepartureStep> Resets(DepartureSituation situation, IReadOnlySet<string> cleared)
+    {
+        foreach (var view in situation.Leaving)
+        {
+            var retires = situation.Request.Retiring.Contains(view.Member.Name) && situation.IsPart(view);
+            if (retires && !view.IsRetired)
+                yield return new DepartureStep.Retire(view.Member);
+            else if (!retires && (!cleared.Contains(view.Member.Name) || !IsFresh(view)))
+                yield return new DepartureStep.Reset(view.Member);
+        }
+    }
 
     private static bool IsFresh(NodeView.Live view) => view.Records.Length == 1 && view.KeyCount == 0
         && view.Self is { IsMaster: true, Slots.IsEmpty: true, ConfigEpoch: 0 };

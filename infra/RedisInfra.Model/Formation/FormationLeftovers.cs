@@ -11,6 +11,24 @@ internal static class FormationLeftovers
     public static IReadOnlyList<NodeView.Live> Of(FormationSituation situation) =>
         situation.IsStanding ? [.. situation.Observed.Live.Where(view => IsLeftover(situation.Observed, view))] : [];
 
+    /// <summary>
+    /// The steps for members that have left and are declared again, because the change was set back before their pods
+    /// were deleted. They join as new members. The keys of a replica also exist at its master.
+    /// </summary>
+    public static IEnumerable<FormationStep> Returns(FormationSituation situation)
+    {
+        var timeout = situation.Desired.NodeTimeoutMs ?? situation.Observed.Live.Min(view => view.NodeTimeoutMs);
+        var retired = situation.Observed.Live.Where(view => view.IsRetired && situation.IsStanding
+            && (view.KeyCount == 0 || view.Self.IsReplica)
+            && !situation.Owners.Any(owner => owner.Knows(view.Self.Id)));
+        foreach (var view in retired)
+        {
+            yield return new FormationStep.Reset(view.Member) { Reason = "it has left, and is declared again" };
+            yield return new FormationStep.SetConfig(
+                view.Member, FormationDefaults.NodeTimeout, timeout, FormationPhase.Prepare, "it is a member again");
+        }
+    }
+
     private static bool IsLeftover(ObservedCluster observed, NodeView.Live view)
     {
         var isEmpty = view.KeyCount == 0 && view.Self.Slots.IsEmpty && view.Self.OpenSlots.IsEmpty;

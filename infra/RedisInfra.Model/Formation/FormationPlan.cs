@@ -32,6 +32,8 @@ public static class FormationPlan
                 silent.Select(view => $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})")));
         }
         var situation = FormationSituation.Of(observed, desired);
+        if (FormationLeftovers.Returns(situation).ToImmutableArray() is { IsEmpty: false } returns)
+            return new FormationResult.Steps(returns, true);
         if (FormationPredecessors.Inherit(situation) is { } loss)
             return loss;
         var refused = FormationRefusals.Of(situation);

@@ -51,7 +51,7 @@ public abstract record FormationStep(FormationPhase Phase, string Reason)
     }
 
     /// <summary><c>CLUSTER RESET HARD</c>: the member becomes a fresh node with another id.</summary>
-    /// <param name="Member">An empty member that remembers dead nodes.</param>
+    /// <param name="Member">An empty member that remembers dead nodes, or one that has left.</param>
     public sealed record Reset(Member Member)
         : FormationStep(FormationPhase.Prepare, "it is empty and remembers a cluster that no longer exists")
     {

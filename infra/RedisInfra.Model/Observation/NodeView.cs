@@ -23,6 +23,15 @@ public abstract record NodeView(Member Member)
         string Version, int NodeTimeoutMs, int SyncDelaySec, string FunctionsDigest = "") : NodeView(Member)
     {
         /// <summary>
+        /// The cluster-node-timeout that marks a member that has left. With it, the member neither marks the others as
+        /// failed nor meets them again, as Valkey would. stop.sh knows this number, too.
+        /// </summary>
+        public const int RetiredTimeoutMs = 1_000_000_000;
+
+        /// <summary>Whether it has left its cluster, and only redirects clients until its pod is deleted.</summary>
+        public bool IsRetired => NodeTimeoutMs == RetiredTimeoutMs;
+
+        /// <summary>
         /// cluster-allow-replica-migration. With yes, a master that loses its last slot becomes a replica. True also if
         /// only a running or killed run of ours has set it to no.
         /// </summary>

@@ -48,5 +48,6 @@ internal static class ShardChecks
         draft.Scan.Strangers.Where(stranger => stranger.IsLingering)
             .Select(stranger => new Diagnostic("RI3224", draft.Situation.Where,
                 $"{stranger.Seers} member(s) still know {stranger.Record.Id.Short}, which is down and without slots",
-                "it isn't declared", "Run CLUSTER FORGET for it on every node", Severity.Warning));
+                "slots can move without it", "If it will never return, run CLUSTER FORGET for it on every node",
+                Severity.Warning));
 }

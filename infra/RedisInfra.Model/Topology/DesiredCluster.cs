@@ -40,6 +40,15 @@ public sealed record DesiredCluster
             Name, [.. Shards.Select(shard => shard with { Weight = weights[shard.Index] })], NodeTimeoutMs);
     }
 
+    /// <summary>The same cluster without some replicas. Each shard must keep a member.</summary>
+    public DesiredCluster Without(IEnumerable<Member> replicas)
+    {
+        var names = replicas.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
+        var shards = Shards.Select(
+            shard => shard with { Members = shard.Members.RemoveAll(member => names.Contains(member.Name)) });
+        return new DesiredCluster(Name, [.. shards], NodeTimeoutMs);
+    }
+
     /// <summary>Groups members into shards.</summary>
     /// <exception cref="ArgumentException">Shards or indexes have gaps, or names repeat, or there are fewer than 3
     /// shards; callers check users' input first.</exception>

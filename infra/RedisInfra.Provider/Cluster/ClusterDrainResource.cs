@@ -1,11 +1,14 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Departure;
+using RedisInfra.Admin.Migration;
 using RedisInfra.Model.Departure;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Migration;
 using RedisInfra.Model.Observation;
 using RedisInfra.Model.Rebalancing;
 using RedisInfra.Model.Topology;
@@ -59,7 +62,11 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: false, cancellationToken);
         if (RequestOf(change) is not { } request)
+        {
+            await CloseSlotsAsync(change, cancellationToken);
             return;
+        }
+
         var outcome = await DrainAsync(change, change.Old!, request, cancellationToken);
         change.Outputs["unreached"] = PropertyValues.Texts(outcome.Unreached.Select(member => member.Name));
     }
@@ -67,6 +74,54 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     protected override Task RemoveAsync(Urn urn, TopologyInputs inputs, CancellationToken cancellationToken) =>
         new ClaimKeeper(environment, log).EndAsync(
             urn, $"Redis Cluster \"{inputs.Desired.Name}\"", inputs.Kubernetes, inputs.Names, cancellationToken);
+
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        TopologyInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        yield return await HasOpenSlotsAsync(inputs, cancellationToken) ? Drift.Work : Drift.None;
+    }
+
+    /// <summary>False also if members don't answer: the topology reports that.</summary>
+    private Task<bool> HasOpenSlotsAsync(TopologyInputs inputs, CancellationToken cancellationToken) =>
+        environment.AskAsync(
+            Timeouts.Preview,
+            async token =>
+            {
+                await using var session = await TopologySession.OpenAsync(environment, inputs, Timeouts.Preview, token);
+                var observed = await session.Connections.ObserveAsync(inputs.Desired, token);
+                return !observed.Silent.Any() && OpenSlotPlan.IsOpen(observed);
+            },
+            _ => Task.CompletedTask, cancellationToken);
+
+    /// <summary>
+    /// Finishes the open slots of an interrupted move before pods restart, because replicas don't know them. A failure
+    /// doesn't stop the update, which may correct its cause, such as a full disk.
+    /// </summary>
+    private async Task CloseSlotsAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
+    {
+        if (change.Old is null)
+            return;
+        var before = change.Old with { Access = change.Inputs.Access };
+        if (!await HasOpenSlotsAsync(before, cancellationToken))
+            return;
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        await using var session = await TopologySession.OpenAsync(environment, before, Timeouts.Make, either.Token);
+        try
+        {
+            var options = MoveLine.Options(log, change);
+            if (await StoppedMove.FinishAsync(session.Connections, before.Desired, options, either.Token) is { } after)
+                ExpectInTopology(change.Urn, before, after);
+        }
+        catch (Exception exception)
+            when (exception is MoveStoppedException or DiagnosticException && !either.IsCancellationRequested)
+        {
+            await log.WarnAsync(change.Urn, exception.Message);
+        }
+    }
+
+    /// <summary>Replaces what the preview of the topology has seen, after slots have moved here.</summary>
+    private void ExpectInTopology(Urn urn, TopologyInputs before, ObservedCluster after) => environment.Plans.Replace(
+        PlanMemory.KindOf(TopologyInputs.Topology, urn), before.Id, ClusterFingerprint.OfShards(after));
 
     private string PlanKey(Urn urn) => PlanMemory.KindOf(Schema, urn);
 
@@ -76,7 +131,10 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         if (change.Old?.Desired is not { } before)
             return null;
         var changes = MemberChanges.Of(before.Members, change.Inputs.Desired.Members);
-        return changes.Any ? changes.Request(before.Name, before.Members) : null;
+        return !changes.Any ? null : changes.Request(before.Name, before.Members) with
+        {
+            Retiring = change.Inputs.Kubernetes is null ? [] : [.. changes.Leaving.Except(change.Inputs.Names)],
+        };
     }
 
     private async Task<DrainOutcome> DrainAsync(
@@ -95,8 +153,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
             Moves = MoveLine.Options(log, change),
         };
         var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(either.Token);
-        environment.Plans.Replace(
-            PlanMemory.KindOf(TopologyInputs.Topology, urn), before.Id, ClusterFingerprint.OfShards(outcome.Observed));
+        ExpectInTopology(urn, before, outcome.Observed);
         await log.InfoAsync(urn, Summary(outcome, request));
         if (!outcome.Unreached.IsEmpty)
             await log.WarnAsync(urn, Unreached(request, outcome.Unreached).ToString());
@@ -206,7 +263,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
             return $"{DrainWords.Who(request)} {time}";
         var names = string.Join(", ", request.Leaving.Select(member => member.Name));
         var changed = DrainWords.Changes(request) is { Length: > 0 } changes ? $"; {changes}" : "";
-        return $"{names} left {time}; they are empty, and all others forgot them{changed}";
+        return $"{names} left {time}; all others forgot them{changed}";
     }
 
     private static Diagnostic Unreached(DepartureRequest request, ImmutableArray<Member> unreached) => new(

@@ -23,20 +23,24 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
     : Resource<TopologyInputs>(TopologyInputs.Topology)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
 
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        TopologyInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public override async IAsyncEnumerable<Drift> WatchAsync(
+        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        if (Read(request.NewInputs) is not { } inputs)
+            yield break;
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Preview, cancellationToken);
         while (true)
         {
             yield return DriftOf(
-                await session.Connections.ObserveAsync(inputs.Desired, cancellationToken), inputs.Desired);
+                await session.Connections.ObserveAsync(inputs.Desired, cancellationToken), inputs.Desired,
+                WasAdopted(request.OldOutputs) is true);
         }
     }
 
-    private static Drift DriftOf(ObservedCluster observed, DesiredCluster desired) =>
+    private static Drift DriftOf(ObservedCluster observed, DesiredCluster desired, bool isAdopted) =>
         FormationPlan.Plan(observed, desired) switch
         {
             FormationResult.Steps => Drift.Work,
@@ -44,8 +48,18 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
             FormationResult.NotReady when observed.Silent.Any() => Drift.Stuck(observed.Silent.Select(
                 view => Drift.Silent($"Redis Cluster \"{desired.Name}\"", view.Member.Name))),
             FormationResult.NotReady => Drift.Unsettled,
+            // Slots were moved by hand, or by a change that was set back half way. An adopted cluster keeps them,
+            // unless a declared shard has none.
+            FormationResult.Adopt found when !isAdopted || HasEmptyMaster(observed) =>
+                new Drift(found.Differences.Any(IsOfSlots) || HasEmptyMaster(observed),
+                    [.. found.Differences.Where(one => !IsOfSlots(one))]),
             _ => Drift.None,
         };
+
+    private static bool IsOfSlots(Diagnostic difference) => difference.Code == "RI3031";
+
+    private static bool HasEmptyMaster(ObservedCluster observed) =>
+        observed.Live.Any(view => view.Self is { IsMaster: true, Slots.IsEmpty: true });
 
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
         PropertyBag bag, TopologyInputs? inputs) => TopologyOutputs.Expect(inputs?.Desired);
@@ -99,6 +113,8 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
         var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(10))
             await log.WarnAsync(request.Urn, error.ToString());
+        foreach (var difference in (plan as FormationResult.Adopt)?.Differences ?? [])
+            await log.InfoAsync(request.Urn, difference.ToString());
         var outputs = OutputsOf(bag, inputs);
         TopologyOutputs.See(
             outputs, observed, errors.Count == 0 ? "ok" : "degraded", WasAdopted(request.Outputs) ?? true);
@@ -113,27 +129,48 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
         var (urn, inputs) = (change.Urn, change.Inputs);
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Make, cancellationToken);
-        var former = new ClusterFormer(session.Connections, inputs.Desired, new FormerOptions
+        var dead = await FindDeadAsync(urn, session, inputs.Desired, cancellationToken);
+        var desired = inputs.Desired.Without(dead);
+        var former = new ClusterFormer(session.Connections, desired, new FormerOptions
         {
             Timeout = change.TimeoutOr(s_timeout),
             Waiting = reason => log.Progress(urn, $"waiting: {reason}"),
             StepDone = step => log.Progress(urn, $"forming: {step.Phase} {step.Target?.Name}".TrimEnd()),
         });
         await RefuseOtherThanShownAsync(urn, session, inputs, cancellationToken);
+        await StoppedMove.FinishAsync(session.Connections, desired, MoveLine.Options(log, change), cancellationToken);
         var outcome = await former.FormAsync(cancellationToken);
-        var joined = outcome.Observed.Live.Any(view => view.Self is { IsMaster: true, Slots.IsEmpty: true });
         // An adopted cluster keeps its slots where they are, unless a declared shard has none.
-        var moved = change.IsNew && outcome.IsAdopted && !joined ? null
+        var moved = change.IsNew && outcome.IsAdopted && !HasEmptyMaster(outcome.Observed) ? null
             : await new Rebalancer(
-                session.Connections, new RebalanceRequest(inputs.Desired), MoveLine.Options(log, change)).RunAsync(
+                session.Connections, new RebalanceRequest(desired), MoveLine.Options(log, change)).RunAsync(
                     cancellationToken);
-        var report = await new ClusterVerifier(session.Connections, inputs.Desired).VerifyAsync(cancellationToken);
+        var report = await new ClusterVerifier(session.Connections, desired).VerifyAsync(cancellationToken);
         await log.InfoAsync(urn, Summary(outcome, report) + MoveLine.Of(moved));
-        // RI3031 (uneven slots) was found before the slots moved.
-        foreach (var difference in outcome.Differences.Where(found => moved is null || found.Code != "RI3031"))
+        // Uneven slots were found before they moved. Dead replicas would be reported as nodes that aren't declared.
+        var differences = dead.Count > 0 ? [DeadReplicas.Warning(desired.Name, dead)]
+            : outcome.Differences.Where(found => moved is null || !IsOfSlots(found));
+        foreach (var difference in differences)
             await log.WarnAsync(urn, difference.ToString());
-        TopologyOutputs.See(change.Outputs, report.Observed, "ok",
+        TopologyOutputs.See(change.Outputs, report.Observed, dead.Count == 0 ? "ok" : "degraded",
             change.IsNew ? outcome.IsAdopted : WasAdopted(change.OldOutputs) ?? false);
+    }
+
+    /// <summary>Waits until replicas that don't answer are back, or the cluster has marked them as failed.</summary>
+    private async Task<IReadOnlyList<Member>> FindDeadAsync(
+        Urn urn, TopologySession session, DesiredCluster desired, CancellationToken cancellationToken)
+    {
+        var start = environment.Time.GetTimestamp();
+        var limit = 2 * TimeSpan.FromMilliseconds(desired.NodeTimeoutMs ?? FormationDefaults.NodeTimeoutMs);
+        while (environment.Time.GetElapsedTime(start) < limit)
+        {
+            if (DeadReplicas.Of(await session.Connections.ObserveAsync(desired, cancellationToken)) is { } dead)
+                return dead;
+            log.Progress(urn, "waiting: a member doesn't answer");
+            await Task.Delay(s_lookAgain, environment.Time, cancellationToken);
+        }
+
+        return [];
     }
 
     private async Task RefuseOtherThanShownAsync(

@@ -96,8 +96,10 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var joining = desired.Members.Where(member => !ScaleForecast.IsPart(observed, member)).ToList();
         var lost = joining.Where(member => observed.Of(member) is { KeyCount: 0 }
             && before.Any(one => one.Name == member.Name)).ToList();
-        var others = string.Join(", ", joining.Except(lost).Select(member => member.Name));
+        var silent = joining.Where(member => observed.Of(member) is null && before.Any(one => one.Name == member.Name));
+        var others = string.Join(", ", joining.Except(lost).Except(silent).Select(member => member.Name));
         var steps = lost.Select(member => $"{member.Name} is empty and joins {Place(observed, member)}").ToList();
+        steps.AddRange(silent.Select(member => $"{member.Name} doesn't answer"));
         if (others.Length > 0)
             steps.Add($"{others} join");
         if (observed.Live.Any(view => observed.Live.Any(view.HasLost)))

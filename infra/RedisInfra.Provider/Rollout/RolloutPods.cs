@@ -18,6 +18,7 @@ internal sealed class RolloutPods : IAsyncDisposable
 
     private const int MaxAtOnce = 16;
     private static readonly TimeSpan s_askAgain = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_createdWithin = TimeSpan.FromSeconds(10);
     private readonly RolloutInputs _inputs;
     private readonly IKubernetesObjects _objects;
     private readonly IKubernetesPods _pods;
@@ -83,41 +84,96 @@ internal sealed class RolloutPods : IAsyncDisposable
         }
     }
 
+    /// <summary>The pods that aren't ready, and have no data that would be deleted with them.</summary>
+    public async Task<IReadOnlyList<string>> BrokenAsync(CancellationToken cancellationToken) =>
+    [
+        .. from pod in await AllAsync(cancellationToken)
+           where !PodDiagnosis.IsReady(pod) && !StuckPods.MayHoldData(pod)
+           select pod.Name(),
+    ];
+
     /// <summary>Deletes a pod, and waits until its replacement is ready.</summary>
     /// <exception cref="ReadinessException">It doesn't become ready.</exception>
+    /// <exception cref="TimeoutException">It isn't replaced.</exception>
     public async Task RestartAsync(
         string name, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
     {
-        var place = new ObjectText("v1", "Pod", _inputs.Kubernetes.Namespace, name, "");
-        var old = (await _objects.GetAsync(place, cancellationToken))?.Uid();
-        await _objects.DeleteAsync(place, cancellationToken);
-        while (true)
-        {
-            if (await _objects.GetAsync(place, cancellationToken) is { } pod && pod.Uid() != old)
-            {
-                await _objects.WaitAsync(pod, timeout, progress, cancellationToken);
-                return;
-            }
-
-            await Task.Delay(s_askAgain, _time, cancellationToken);
-        }
+        var old = (await _objects.GetAsync(PlaceOf(name), cancellationToken))?.Uid();
+        await _objects.DeleteAsync(PlaceOf(name), cancellationToken);
+        await AwaitReplacementAsync(name, old, timeout, progress, cancellationToken);
     }
 
     /// <summary>Waits until all pods are ready.</summary>
+    /// <returns>Whether they were ready at once.</returns>
     /// <exception cref="ReadinessException">One doesn't become ready.</exception>
-    public async Task AwaitAllAsync(TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
+    /// <exception cref="TimeoutException">One that stops isn't replaced.</exception>
+    public async Task<bool> AwaitAllAsync(
+        TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
     {
-        foreach (var set in await SetsAsync(cancellationToken))
+        var wereReady = await AwaitSetsAsync(timeout, progress, cancellationToken);
+        // A StatefulSet still counts a pod as ready while it stops, for example during the drain of a node.
+        foreach (var pod in (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)))
         {
-            if (((int?)set["status"]?["readyReplicas"] ?? 0) < ((int?)set["spec"]?["replicas"] ?? 1))
-                await _objects.WaitAsync(set, timeout, progress, cancellationToken);
+            var stopping = pod["metadata"]?["deletionTimestamp"] is null ? null : pod.Uid();
+            await AwaitReplacementAsync(pod.Name(), stopping, timeout, progress, cancellationToken);
+            wereReady = false;
         }
+
+        return wereReady;
     }
 
     public async ValueTask DisposeAsync()
     {
         await _objects.DisposeAsync();
         await _pods.DisposeAsync();
+    }
+
+    private ObjectText PlaceOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");
+
+    /// <summary>The pods that the declared StatefulSets should have, as far as they exist.</summary>
+    private async Task<IEnumerable<JsonObject>> AllAsync(CancellationToken cancellationToken)
+    {
+        var names = (await SetsAsync(cancellationToken))
+            .SelectMany(set => Enumerable.Range(0, SizeOf(set)).Select(number => $"{set.Name()}-{number}")).ToHashSet();
+        var pods = await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken);
+        return pods.Where(pod => names.Contains(pod.Name()));
+    }
+
+    private static int SizeOf(JsonObject set) => (int?)set["spec"]?["replicas"] ?? 1;
+
+    private async Task AwaitReplacementAsync(
+        string name, string? old, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
+    {
+        var start = _time.GetTimestamp();
+        var seen = start;
+        while (_time.GetElapsedTime(start) < timeout)
+        {
+            var pod = await _objects.GetAsync(PlaceOf(name), cancellationToken);
+            if (pod is not null && pod.Uid() != old)
+            {
+                await _objects.WaitAsync(pod, timeout, progress, cancellationToken);
+                return;
+            }
+
+            if (pod is not null)
+                seen = _time.GetTimestamp();
+            else if (_time.GetElapsedTime(seen) > s_createdWithin)
+                await AwaitSetsAsync(timeout, progress, cancellationToken); // It reports why, for example a quota.
+            await Task.Delay(s_askAgain, _time, cancellationToken);
+        }
+
+        throw new TimeoutException(
+            $"{name} was deleted, but isn't replaced after {timeout.TotalMinutes:0.#} min. Check that its node works");
+    }
+
+    private async Task<bool> AwaitSetsAsync(
+        TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
+    {
+        var waiting = (await SetsAsync(cancellationToken))
+            .Where(set => ((int?)set["status"]?["readyReplicas"] ?? 0) < SizeOf(set)).ToList();
+        foreach (var set in waiting)
+            await _objects.WaitAsync(set, timeout, progress, cancellationToken);
+        return waiting.Count == 0;
     }
 
     /// <summary>

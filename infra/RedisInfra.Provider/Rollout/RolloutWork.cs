@@ -21,6 +21,9 @@ internal sealed class RolloutWork(
     {
         var start = environment.Time.GetTimestamp();
         var done = new List<string>();
+        var timeout = change.TimeoutOr(s_podTimeout);
+        // A pod that fails later isn't among them: it may be a replica whose master has failed, with the last copy.
+        var broken = await pods.BrokenAsync(cancellationToken);
         while (true)
         {
             var left = await pods.OutdatedAsync([], cancellationToken);
@@ -34,16 +37,21 @@ internal sealed class RolloutWork(
             log.Progress(change.Urn, $"{count}: {next}");
             try
             {
-                if (next.IsReady)
-                    await pods.AwaitAllAsync(change.TimeoutOr(s_podTimeout), progress, cancellationToken);
-                await pods.RestartAsync(
-                    next.Name, change.TimeoutOr(s_podTimeout), progress, cancellationToken);
+                // After a wait, another pod may be the master.
+                if ((next.IsReady || !broken.Contains(next.Name))
+                    && !await pods.AwaitAllAsync(timeout, progress, cancellationToken))
+                {
+                    continue;
+                }
+
+                left = left.RemoveAll(pod => pod.Name == next.Name);
+                await pods.RestartAsync(next.Name, timeout, progress, cancellationToken);
             }
-            catch (ReadinessException exception)
+            catch (Exception exception) when (exception is ReadinessException or TimeoutException)
             {
                 await log.WarnAsync(change.Urn, exception.Message);
-                var broken = exception.Reasons.Select(reason => reason.About).FirstOrDefault(next.Name);
-                throw Stopped(broken, done, left.Select(pod => pod.Name).Except([next.Name]));
+                var about = exception is ReadinessException { Reasons: [var first, ..] } ? first.About : "a pod";
+                throw Stopped(about, done, left.Select(pod => pod.Name));
             }
 
             done.Add(next.Name);

@@ -77,6 +77,20 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
         return null;
     }
 
+    /// <summary>Asks running servers once which users and settings were changed by hand.</summary>
+    public async Task<Drift> FindDriftAsync(CancellationToken cancellationToken)
+    {
+        var answers = new List<PodAnswer>();
+        var servers = await RunningAsync(pod => IsMounted(pod) && IsServer(pod), cancellationToken);
+        foreach (var some in servers.Chunk(MaxAtOnce))
+        {
+            answers.AddRange(
+                await Task.WhenAll(some.Select(pod => RunAsync(pod, ["sh", ServerDrift.Script], cancellationToken))));
+        }
+
+        return ServerDrift.Of(answers);
+    }
+
     /// <summary>Waits until all running pods use a revision of the Secret.</summary>
     /// <returns>The answers of pods that don't use it.</returns>
     public Task<IReadOnlyList<PodAnswer>> SpreadAsync(string revision, CancellationToken cancellationToken) =>

@@ -98,7 +98,8 @@ internal sealed record PodSecretContent(
         file => KeyValuePair.Create(file.Key, (JsonNode?)Encoded(file.Value))));
 
     /// <summary>Whether a Secret has this content.</summary>
-    public bool IsIn(JsonObject secret) => (string?)secret["data"]?[RevisionFile] == Encoded(Line);
+    public bool IsIn(JsonObject secret) =>
+        Data.All(file => ((string?)secret["data"]?[file.Key] ?? "") == (string?)file.Value);
 
     private string Line => Revision + "\n";
 

@@ -23,20 +23,26 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
     {
         var inputs = Require(OldOf(request.Inputs, request.Outputs));
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        return await objects.GetAsync(inputs.Secret, cancellationToken) is null
-            ? new ReadResponse { Id = "" }
-            : await base.ReadAsync(request, cancellationToken);
+        if (await objects.GetAsync(inputs.Secret, cancellationToken) is null)
+            return new ReadResponse { Id = "" };
+        await new DriftCheck(environment, log).RunAsync(
+            request.Urn, token => WatchAsync(inputs, token), cancellationToken);
+        return await base.ReadAsync(request, cancellationToken);
     }
 
     /// <summary>
-    /// Finds a change that failed half way: the engine doesn't know of it when the stack file is set back.
+    /// Finds changes by hand, and a change that failed half way: the engine doesn't know of it when the stack file is
+    /// set back.
     /// </summary>
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         PodSecretInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var found = await objects.GetAsync(inputs.Secret, cancellationToken);
-        yield return found is not null && inputs.Content.IsIn(found) ? Drift.None : Drift.Work;
+        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        yield return found is not null && inputs.Content.IsIn(found)
+            ? await new PodLogins(environment, pods, inputs).FindDriftAsync(cancellationToken)
+            : Drift.Work;
     }
 
     protected override async Task PreviewAsync(Change<PodSecretInputs> change, CancellationToken cancellationToken)

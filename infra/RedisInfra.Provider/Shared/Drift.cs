@@ -6,7 +6,7 @@ namespace RedisInfra.Provider.Shared;
 /// <summary>The difference between servers and their declaration.</summary>
 /// <param name="HasWork">Whether <c>up</c> has something to do; null while the difference may still disappear by
 /// itself.</param>
-/// <param name="Warnings">Differences that <c>up</c> can't correct.</param>
+/// <param name="Warnings">Differences to report, above all those that <c>up</c> can't correct.</param>
 internal sealed record Drift(bool? HasWork, ImmutableArray<Diagnostic> Warnings)
 {
     public static Drift None { get; } = new(false, []);

@@ -23,7 +23,7 @@ internal interface IResource
     /// Observes the resource's servers repeatedly. They may need an update although the declaration hasn't changed: one
     /// has lost its disk, or addresses have changed. Changes nothing.
     /// </summary>
-    /// <param name="bag">The declared inputs, which haven't changed.</param>
+    /// <param name="request">The declared inputs, which haven't changed, and the last outputs.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
-    IAsyncEnumerable<Drift> WatchAsync(PropertyBag bag, CancellationToken cancellationToken);
+    IAsyncEnumerable<Drift> WatchAsync(DiffRequest request, CancellationToken cancellationToken);
 }

@@ -83,8 +83,8 @@ internal abstract class Resource<TInputs>(ObjectSchema schema) : IResource where
             ? RemoveAsync(request.Urn, inputs, cancellationToken)
             : Task.CompletedTask;
 
-    public IAsyncEnumerable<Drift> WatchAsync(PropertyBag bag, CancellationToken cancellationToken) =>
-        Read(bag) is { } inputs ? WatchAsync(inputs, cancellationToken) : AsyncEnumerable.Empty<Drift>();
+    public virtual IAsyncEnumerable<Drift> WatchAsync(DiffRequest request, CancellationToken cancellationToken) =>
+        Read(request.NewInputs) is { } inputs ? WatchAsync(inputs, cancellationToken) : AsyncEnumerable.Empty<Drift>();
 
     /// <summary>Null when something is wrong or not known yet.</summary>
     protected TInputs? Read(PropertyBag bag, List<CheckFailure>? failures = null, PropertyBag? other = null) =>

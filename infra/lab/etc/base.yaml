@@ -25,7 +25,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:
 subjects:
 - {kind: User, name: "system:kube-proxy", apiGroup: rbac.authorization.k8s.io}
 ---
-# provisioner.py creates the volumes of these two classes
+# provisioner.py creates the volumes of these three classes
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
@@ -35,6 +35,13 @@ provisioner: redisinfra.io/lab
 reclaimPolicy: Delete
 volumeBindingMode: WaitForFirstConsumer
 allowVolumeExpansion: true
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: lab-disk} # a file system of the claim's size, until the machine restarts
+provisioner: redisinfra.io/lab
+reclaimPolicy: Delete
+volumeBindingMode: WaitForFirstConsumer
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

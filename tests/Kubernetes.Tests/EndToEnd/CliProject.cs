@@ -127,8 +127,9 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
 
     public Task<string> KubectlAsync(params string[] arguments) => _namespace.KubectlAsync(arguments);
 
-    /// <summary>Runs a script in the first container of a pod.</summary>
-    public Task<string> ShellAsync(string pod, string script) => KubectlAsync("exec", pod, "--", "sh", "-c", script);
+    /// <summary>Runs a script in the container of a Redis server.</summary>
+    public Task<string> ShellAsync(string pod, string script) =>
+        KubectlAsync("exec", pod, "-c", "redis", "--", "sh", "-c", script);
 
     /// <summary>Sends a command to the server in a pod, as its administrator.</summary>
     public Task<string> RedisAsync(string pod, string command) =>
@@ -137,6 +138,11 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     /// <summary>The uid of a pod; "" if it doesn't exist.</summary>
     public Task<string> UidAsync(string pod) =>
         KubectlAsync("get", "pod", pod, "--ignore-not-found", "-o", "jsonpath={.metadata.uid}");
+
+    /// <summary>The folder of a pod's volume on this machine.</summary>
+    public async Task<string> VolumeAsync(string pod) => await KubectlAsync(
+        "get", "pv", await KubectlAsync("get", "pvc", $"data-{pod}", "-o", "jsonpath={.spec.volumeName}"), "-o",
+        "jsonpath={.spec.local.path}");
 
     /// <summary>The address of a Service.</summary>
     public Task<string> AddressAsync(string service) =>

@@ -24,10 +24,10 @@ internal sealed class ClientApp : IAsyncDisposable
     private readonly CliProject _project;
     private readonly Process _process;
 
-    private ClientApp(CliProject project, bool isOutside)
+    private ClientApp(CliProject project, bool isOutside, TimeSpan pause = default)
     {
         _project = project;
-        string[] application = ["dotnet", Path.Combine(AppContext.BaseDirectory, "Client.dll"), Keys];
+        string[] application = ["dotnet", Path.Combine(AppContext.BaseDirectory, "Client.dll"), Keys, $"{pause}"];
         string[] command = isOutside
             ? ["nsenter", "--net=/run/netns/k8s-outside", .. application]
             :
@@ -47,8 +47,8 @@ internal sealed class ClientApp : IAsyncDisposable
         StartAsync(new ClientApp(project, isOutside: true), name);
 
     /// <summary>With the names and addresses that a pod of the deployment's namespace has.</summary>
-    public static Task<ClientApp> InsideAsync(CliProject project, string name) =>
-        StartAsync(new ClientApp(project, isOutside: false), name);
+    public static Task<ClientApp> InsideAsync(CliProject project, string name, TimeSpan pause = default) =>
+        StartAsync(new ClientApp(project, isOutside: false, pause), name);
 
     /// <summary>Uses what the stack's outputs say now, as an application does after it was deployed again.</summary>
     /// <param name="name">The key of the connection string.</param>
@@ -86,7 +86,7 @@ internal sealed class ClientApp : IAsyncDisposable
     {
         var writes = (await ReportAsync()).Writes;
         await Poll.UntilAsync(
-            async () => (await ReportAsync()).Writes > writes + 1000, Poll.Healing, () => "more writes");
+            async () => (await ReportAsync()).Writes > writes + 2000, Poll.Healing, () => "more writes");
     }
 
     /// <summary>Stops writing, and reads all keys back.</summary>

@@ -12,12 +12,7 @@ internal sealed class PodFaults : IAsyncDisposable
     private PodFaults(Func<Task> undo) => _undo = undo;
 
     /// <summary>Its redis-server is stopped where it is: it answers nobody, and nobody is told.</summary>
-    public static async Task<PodFaults> StopProcessAsync(string uid)
-    {
-        var id = FindProcess(uid).ToString(CultureInfo.InvariantCulture);
-        await RunAsync("kill", "-STOP", id);
-        return new PodFaults(() => RunAsync("kill", "-CONT", id));
-    }
+    public static Task<PodFaults> StopProcessAsync(string uid) => StopAsync($"{FindProcess(uid)}");
 
     /// <summary>Its redis-server ends at once, as when the kernel needs memory.</summary>
     public static void KillProcess(string uid) => Process.GetProcessById(FindProcess(uid)).Kill();
@@ -35,16 +30,76 @@ internal sealed class PodFaults : IAsyncDisposable
         return new PodFaults(() => SetLinkAsync(link, "up"));
     }
 
-    /// <summary>The node's agent is ended; the lab's start script starts it again.</summary>
-    public static async Task<PodFaults> StopAgentAsync()
+    /// <summary>A server of the lab is killed, such as the kubelet. The lab's start script starts it again.</summary>
+    public static async Task<PodFaults> KillLabServerAsync(string name)
     {
-        var file = Path.Combine(LabScripts.Home, "run", "kubelet.pid");
-        await RunAsync("kill", (await File.ReadAllTextAsync(file)).Trim());
-        return new PodFaults(async () => Assert.Equal(
-            ExitCodes.Done, await LabScripts.UpAsync(_ => { }, CancellationToken.None)));
+        await RunAsync("kill", "-KILL", LabProcess(name));
+        return new PodFaults(StartLabAsync);
     }
 
+    /// <summary>The NFS server answers nobody.</summary>
+    public static Task<PodFaults> StopNfsAsync() => StopAsync(LabProcess("ganesha"));
+
+    /// <summary>The node is shut down, with Kubernetes and all pods, and started again.</summary>
+    public static async Task RestartNodeAsync()
+    {
+        await LabScripts.RunAsync("stop.sh", [], _ => { }, CancellationToken.None);
+        await StartLabAsync();
+    }
+
+    /// <summary>A volume of the class lab-disk has no space left.</summary>
+    public static async Task<PodFaults> FillDiskAsync(string volume)
+    {
+        // Another folder would fill the disk of this machine.
+        await RunAsync("mountpoint", "-q", volume);
+        var file = Path.Combine(volume, "filling");
+        await RunAsync("sh", "-c", "for _ in 1 2; do cat /dev/zero >> $0 2> /dev/null; sync -f $0; done", file);
+        return new PodFaults(() => RunAsync("rm", file));
+    }
+
+    /// <summary>Every write to a volume of the class lab-disk waits.</summary>
+    public static async Task<PodFaults> FreezeDiskAsync(string volume)
+    {
+        // Another folder would freeze the disk of this machine.
+        await RunAsync("mountpoint", "-q", volume);
+        await RunAsync("fsfreeze", "--freeze", volume);
+        return new PodFaults(() => RunAsync("fsfreeze", "--unfreeze", volume));
+    }
+
+    /// <summary>A member of a Redis Cluster ends, and can't start.</summary>
+    public static async Task<PodFaults> KeepDeadAsync(CliProject project, string pod)
+    {
+        var file = Path.Combine(await project.VolumeAsync(pod), "nodes.conf");
+        await RunAsync("chmod", "0", file);
+        KillProcess(await project.UidAsync(pod));
+        return new PodFaults(async () =>
+        {
+            await RunAsync("chmod", "600", file);
+            await project.KubectlAsync("delete", "pod", pod, "--ignore-not-found");
+        });
+    }
+
+    /// <summary>Overwrites some bytes in the middle of its append-only file, and ends the server at once.</summary>
+    public static Task DamageAsync(CliProject project, string pod) => project.ShellAsync(pod, """
+        for file in /data/appendonlydir/*.incr.aof; do
+            printf %064d 0 | dd of="$file" bs=1 seek=$(($(wc -c < "$file") / 2)) conv=notrunc 2> /dev/null
+        done
+        (sleep 0.2; pkill -9 redis-server) > /dev/null 2>&1 &
+        """);
+
     public async ValueTask DisposeAsync() => await _undo();
+
+    private static async Task<PodFaults> StopAsync(string process)
+    {
+        await RunAsync("kill", "-STOP", process);
+        return new PodFaults(() => RunAsync("kill", "-CONT", process));
+    }
+
+    private static string LabProcess(string name) =>
+        File.ReadAllText(Path.Combine(LabScripts.Home, "run", $"{name}.pid")).Trim();
+
+    private static async Task StartLabAsync() =>
+        Assert.Equal(ExitCodes.Done, await LabScripts.UpAsync(_ => { }, CancellationToken.None));
 
     private static Task SetLinkAsync(string link, string state) =>
         RunAsync("nsenter", "--net=/run/netns/k8s", "ip", "link", "set", link, state);

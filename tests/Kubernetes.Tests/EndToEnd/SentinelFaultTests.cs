@@ -49,7 +49,7 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
         await using var workload = ProxyWorkload.StartNumbered(set.ByProxy);
         await workload.GoesOnAsync(Poll.Healing);
         workload.TakeLongest();
-        await using (await PodFaults.StopAgentAsync())
+        await using (await PodFaults.KillLabServerAsync("kubelet"))
         {
             await workload.GoesOnAsync(Poll.Healing);
         }

@@ -2,12 +2,14 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Slots;
+using Xunit.Sdk;
 
 namespace Kubernetes.Tests.EndToEnd;
 
 /// <summary>
 /// Clients that write numbered keys all the time, each the next only when the one before was acknowledged, and that
-/// follow the cluster as clients do: by the slots it tells, its redirections, and its pods when all that fails.
+/// follow the cluster as clients do: one redirection for each try, and its pods when that fails. Each write checks the
+/// value that it replaces, so a later write can't hide a lost one.
 /// </summary>
 internal sealed class Workload : IAsyncDisposable
 {
@@ -17,20 +19,21 @@ internal sealed class Workload : IAsyncDisposable
     private readonly LiveCluster _cluster;
     private readonly int _keys;
     private readonly CancellationTokenSource _stopping = new();
-    private readonly ConcurrentDictionary<int, string> _owners = new();
+    private readonly string?[] _owners = new string?[SlotRange.SlotCount];
     private readonly int[] _acknowledged = new int[Writers];
     private readonly TimeSpan[] _longest = new TimeSpan[Writers];
     private readonly Task _writing;
-    private readonly SemaphoreSlim _refreshing = new(1, 1);
+    private readonly ConcurrentQueue<string> _lost = new();
+    private readonly Lock _lock = new();
     private string[] _addresses;
-    private long? _refreshed;
+    private Task _refreshing = Task.CompletedTask;
 
-    private Workload(LiveCluster cluster, string[] addresses, int keys)
+    private Workload(LiveCluster cluster, string[] addresses, int keys, TimeSpan pause)
     {
         _cluster = cluster;
         _keys = keys;
         _addresses = addresses;
-        _writing = Task.WhenAll(Enumerable.Range(0, Writers).Select(w => Task.Run(() => WriteAsync(w))));
+        _writing = Task.WhenAll(Enumerable.Range(0, Writers).Select(w => Task.Run(() => WriteAsync(w, pause))));
     }
 
     public int Acknowledged => _acknowledged.Sum();
@@ -48,8 +51,9 @@ internal sealed class Workload : IAsyncDisposable
     /// <param name="keys">
     /// The keys of each writer, which it writes again and again: so many that they never fill the members' memory.
     /// </param>
-    public static async Task<Workload> StartAsync(LiveCluster cluster, int keys = 1000) =>
-        new(cluster, [.. (await cluster.AddressesAsync()).Values], keys);
+    /// <param name="pause">The pause of each writer between two writes.</param>
+    public static async Task<Workload> StartAsync(LiveCluster cluster, int keys = 1000, TimeSpan pause = default) =>
+        new(cluster, [.. (await cluster.AddressesAsync()).Values], keys, pause);
 
     /// <summary>Until each writer has written all its keys.</summary>
     public Task HasAllKeysAsync(TimeSpan limit) => Poll.UntilAsync(
@@ -70,9 +74,8 @@ internal sealed class Workload : IAsyncDisposable
     {
         await _stopping.CancelAsync();
         await _writing;
-        await RefreshAsync();
         var wrong = await Task.WhenAll(Enumerable.Range(0, Writers).Select(CheckAsync));
-        return [.. wrong.SelectMany(w => w)];
+        return [.. _lost, .. wrong.SelectMany(w => w)];
     }
 
     public async ValueTask DisposeAsync()
@@ -80,22 +83,26 @@ internal sealed class Workload : IAsyncDisposable
         await _stopping.CancelAsync();
         await _writing;
         _stopping.Dispose();
-        _refreshing.Dispose();
+        await _refreshing;
     }
 
     private string Key(int writer, int number) => $"w{writer}:{number % _keys}";
 
-    private async Task WriteAsync(int writer)
+    private async Task WriteAsync(int writer, TimeSpan pause)
     {
         await using var client = new Client(this);
         for (var number = 1; !_stopping.IsCancellationRequested; number++)
         {
+            await Task.Delay(pause);
             var began = Stopwatch.GetTimestamp();
-            if (await client.TryAsync("SET", Key(writer, number), $"{number}") is null)
+            if (await client.TryAsync("GETSET", Key(writer, number), $"{number}") is not { } old)
             {
                 return; // stopped before it was acknowledged
             }
 
+            // An earlier try may have been done without being acknowledged.
+            if (number > _keys && (old.IsNull || (old.Text != $"{number - _keys}" && old.Text != $"{number}")))
+                _lost.Enqueue($"{Key(writer, number)} of {number - _keys}");
             var took = Stopwatch.GetElapsedTime(began);
             if (took > _longest[writer])
                 _longest[writer] = took;
@@ -121,24 +128,29 @@ internal sealed class Workload : IAsyncDisposable
         return lost;
     }
 
-    /// <summary>At most once a second: every writer wants it at the same time, and it is a process.</summary>
+    /// <summary>Looks for pods in the background, at most once a second, because it takes a process.</summary>
+    private void Refresh()
+    {
+        lock (_lock)
+        {
+            if (_refreshing.IsCompleted)
+                _refreshing = Task.Run(RefreshAsync);
+        }
+    }
+
     private async Task RefreshAsync()
     {
-        await _refreshing.WaitAsync();
         try
         {
-            if (_refreshed is { } last && Stopwatch.GetElapsedTime(last) < s_refreshPause)
-                return;
-            string[] found = [.. (await _cluster.AddressesAsync()).Values];
-            if (found.Length > 0)
-                _addresses = found;
-            _owners.Clear();
-            _refreshed = Stopwatch.GetTimestamp();
+            if (await _cluster.AddressesAsync() is { Count: > 0 } found)
+                _addresses = [.. found.Values];
         }
-        finally
+        catch (XunitException)
         {
-            _refreshing.Release();
+            // The API server doesn't answer.
         }
+
+        await Task.Delay(s_refreshPause);
     }
 
     private sealed class Client(Workload all) : IAsyncDisposable
@@ -155,21 +167,17 @@ internal sealed class Workload : IAsyncDisposable
         {
             using var limit = new CancellationTokenSource(s_giveUpAfter);
             var slot = KeySlot.Of(command[1]);
-            while (!limit.IsCancellationRequested && (GoesOn || !all._stopping.IsCancellationRequested))
+            while (!(GoesOn ? limit : all._stopping).IsCancellationRequested)
             {
-                var address = all._owners.GetValueOrDefault(slot) ?? Any();
+                var address = all._owners[slot] ?? Any();
                 try
                 {
-                    return await (await OpenAsync(address)).ExecuteAsync(RespCommand.Of(command));
-                }
-                catch (RedisErrorException moved) when (moved.Message.Contains("MOVED ", StringComparison.Ordinal))
-                {
-                    all._owners[slot] = Target(moved.Message);
+                    return await SendAsync(address, RespCommand.Of(command));
                 }
                 catch (Exception lost) when (lost is RedisConnectionException or RedisErrorException)
                 {
-                    all._owners.TryRemove(slot, out _);
-                    await all.RefreshAsync();
+                    Array.Clear(all._owners);
+                    all.Refresh();
                     await Task.Delay(s_pause, CancellationToken.None);
                 }
             }
@@ -183,11 +191,32 @@ internal sealed class Workload : IAsyncDisposable
                 await connection.DisposeAsync();
         }
 
-        // MOVED 3999 10.0.0.7:6379
-        private static string Target(string message)
+        private async Task<RespValue> SendAsync(string address, RespCommand command)
         {
-            var words = message[message.IndexOf("MOVED ", StringComparison.Ordinal)..].Split(' ');
-            return words[2].Trim().Split(':')[0];
+            try
+            {
+                return await (await OpenAsync(address)).ExecuteAsync(command);
+            }
+            catch (RedisErrorException redirect) when (redirect.Code is "MOVED" or "ASK")
+            {
+                // MOVED 3999 10.0.0.7:6379
+                var target = redirect.Error.Split(' ')[2].Split(':')[0];
+                var connection = await OpenAsync(target);
+                if (redirect.Code == "ASK")
+                    await connection.ExecuteAsync(RespCommand.Of("ASKING"));
+                else
+                    await LearnSlotsAsync(connection);
+                return await connection.ExecuteAsync(command);
+            }
+        }
+
+        private async Task LearnSlotsAsync(RespConnection connection)
+        {
+            foreach (var range in (await connection.ExecuteAsync(RespCommand.Of("CLUSTER", "SLOTS"))).Items)
+            {
+                var (first, last) = ((int)range.Items[0].Integer, (int)range.Items[1].Integer);
+                Array.Fill(all._owners, range.Items[2].Items[0].Text, first, last - first + 1);
+            }
         }
 
         private string Any() => all._addresses[_next++ % all._addresses.Length];

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Migration;
+using RedisInfra.Model.Observation;
 using RedisInfra.Model.Slots;
 using Xunit.Abstractions;
 
@@ -13,6 +14,7 @@ namespace Redis.Tests.Migration;
 public sealed class HotSlotTests(ITestOutputHelper output)
 {
     private const string Affected = "valkey-9.1.0";
+    private const int WritesPerSecond = 40_000;
 
     [NewerServersTheory(Affected)]
     [Trait("Category", "Soak")]
@@ -25,14 +27,20 @@ public sealed class HotSlotTests(ITestOutputHelper output)
         await cluster.Keys.FillAsync(4000);
         var said = new List<string>();
         var options = new MoveOptions { Say = said.Add };
-        var source = cluster.Master(0);
-        using var writers = Write(version, source.Port, await TagAsync(cluster));
+        using var writers = Write(version, await TagAsync(cluster), cluster.Master(0).Port, cluster.Master(3).Port);
+        try
+        {
+            await IsHotAsync(cluster, shard: 0);
+            await cluster.MoveAsync(cluster.Out, options);
+            await cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
+            await IsHotAsync(cluster, shard: 3);
+            await cluster.MoveAsync(cluster.In, options);
+        }
+        finally
+        {
+            writers.Kill(entireProcessTree: true);
+        }
 
-        await cluster.MoveAsync(cluster.Out, options);
-        await cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
-        await cluster.MoveAsync(cluster.In, options);
-
-        writers.Kill(entireProcessTree: true);
         said.ForEach(output.WriteLine);
         await cluster.AssertAtRestAsync(5461, 5461, 5461, 0);
         await cluster.Keys.AssertAllAsync();
@@ -48,14 +56,29 @@ public sealed class HotSlotTests(ITestOutputHelper output)
         return $"hot{number}";
     }
 
-    private static Process Write(string version, int port, string tag)
+    private async Task IsHotAsync(MoveCluster cluster, int shard)
     {
-        string[] arguments =
-        [
-            "run", version, "redis-benchmark", "-p", $"{port}", "-P", "32", "-c", "16", "-q", "-n", "1000000000", "-r",
-            "5000", "SET", $"{{{tag}}}:__rand_int__", "value-of-some-length",
-        ];
-        return Process.Start(
-            new ProcessStartInfo(NewerServers.Script, arguments) { RedirectStandardOutput = true })!;
+        var rate = 0L;
+        while (rate < WritesPerSecond)
+        {
+            await Task.Delay(100, cluster.Token);
+            rate = InfoText.Parse((await cluster.SendAsync(cluster.Master(shard), "INFO", "stats")).Text)
+                .Number("instantaneous_ops_per_sec");
+        }
+
+        output.WriteLine($"shard {shard}: {rate} writes/s");
     }
+
+    /// <summary>redis-benchmark ends at a redirect, so it is started at each port in turn.</summary>
+    private static Process Write(string version, string tag, params int[] ports) => Process.Start(
+        "timeout",
+        [
+            "600", "sh", "-c", $$"""
+            while :; do for port in {{string.Join(' ', ports)}}; do
+                "$0" run {{version}} redis-benchmark -p $port -P 32 -c 16 -q -n 1000000000 -r 5000 \
+                    SET "$1:__rand_int__" value-of-some-length > /dev/null 2>&1
+            done; done
+            """,
+            NewerServers.Script, $"{{{tag}}}",
+        ]);
 }

@@ -66,6 +66,40 @@ public sealed class ScaleTests : IAsyncLifetime
         await AssertEvenAsync(3, members: 6);
     }
 
+    /// <summary>The drain does it before pods restart. The topology does it if the drain couldn't.</summary>
+    [Fact]
+    public async Task Update_SlotThatAStoppedMoveLeftOpen_IsClosedByEitherResource()
+    {
+        var inputs = Inputs(3, 1);
+        await UpAsync(null, inputs);
+        await using var nodes = _servers.Connect();
+        var owners = (await nodes.ObserveAsync(_servers.Desired, _deadline.Token)).Live
+            .Where(view => !view.Self.Slots.IsEmpty).ToList();
+
+        foreach (var resource in (string[])[Drain, Topology])
+        {
+            var open = RespCommand.Of("CLUSTER", "SETSLOT", "0", "IMPORTING", owners[0].Self.Id.Value);
+            await nodes.ExecuteAsync(owners[1].Member, [open], _deadline.Token);
+
+            await StepAsync(resource, inputs, inputs, preview: false);
+
+            var after = await nodes.ObserveAsync(_servers.Desired, _deadline.Token);
+            Assert.All(after.Live, view => Assert.Empty(view.Self.OpenSlots));
+        }
+    }
+
+    [Fact]
+    public async Task Out_AReplicaIsDead_SlotsMoveWithoutIt()
+    {
+        await UpAsync(null, Inputs(3, 1));
+        _servers.Of(_servers.Members.Single(member => member.Name == "cache-1-1")).Kill();
+
+        await UpAsync(Inputs(3, 1), Inputs(4, 1));
+
+        Assert.Contains(_engine.Kept, line => line.Contains("4 masters and 3 replicas") && line.Contains("4,096"));
+        Assert.Contains(_engine.Kept, line => line.StartsWith("RI3033") && line.Contains("cache-1-1"));
+    }
+
     [Fact]
     public async Task ReplicasOutAndIn_NoSlotMoves()
     {

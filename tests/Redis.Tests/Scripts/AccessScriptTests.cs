@@ -61,7 +61,7 @@ public sealed class AccessScriptTests : IDisposable
         _pods.Damage(_pod);
 
         Start(new RedisPersistence());
-        while (!_pods.Log(_pod).Contains("To repair it, run: ./redisinfra repair data"))
+        while (!_pods.Log(_pod).Contains("run: ./redisinfra repair data"))
             await Task.Delay(100, _deadline.Token);
         Assert.Contains("bytes of appendonly.aof.1.incr.aof can not be read", _pods.Log(_pod));
         Assert.Equal(0, await _pods.RunAsync(_pod, "repair.sh", new Dictionary<string, string>(), _deadline.Token));
@@ -101,8 +101,10 @@ public sealed class AccessScriptTests : IDisposable
         await ReadyAsync();
         Assert.Equal("20 60 AKE", await SettingsAsync("hz", "repl-backlog-ttl", "notify-keyspace-events"));
 
-        Assert.Equal(1, await AccessAsync("try 'timeout 7\nhz x\n'"));
-        Assert.Contains("hz x: ERR CONFIG SET failed", _pods.Log(_pod));
+        Assert.Equal(1, await AccessAsync("try 'hz x\nof-a-newer-redis 1\ntimeout 7\n'"));
+        Assert.Contains("hz x: argument couldn't be parsed", _pods.Log(_pod));
+        Assert.Contains("of-a-newer-redis 1: Bad directive", _pods.Log(_pod));
+        Assert.Equal(0, await AccessAsync("try 'timeout 7\nmaxclients 1\n'"));
         Assert.Equal("0", await SettingsAsync("timeout"));
         Assert.Equal(0, await AccessAsync(GiveSettings(
             "hz 30", "notify-keyspace-events \"\"", "client-output-buffer-limit normal 1mb 0 0")));
@@ -110,6 +112,12 @@ public sealed class AccessScriptTests : IDisposable
         Assert.Equal("30 3600 ", await SettingsAsync("hz", "repl-backlog-ttl", "notify-keyspace-events"));
         Assert.StartsWith("normal 1048576 0 0", await SettingsAsync("client-output-buffer-limit"));
         Assert.Equal("77", await SettingsAsync("maxclients"));
+
+        // A change that fails half way is set back.
+        Assert.Equal(1, await AccessAsync(GiveSettings("hz 40", "maxmemory-samples x", "timeout 5")));
+        Assert.Equal(0, await AccessAsync(GiveSettings("hz 30", "notify-keyspace-events 'Ex'")));
+        Assert.Equal("30 0 xE", await SettingsAsync("hz", "timeout", "notify-keyspace-events"));
+        Assert.Empty(await DriftAsync());
     }
 
     /// <summary>The server needs 20 s to load its data, and some time until it listens.</summary>
@@ -130,6 +138,38 @@ public sealed class AccessScriptTests : IDisposable
 
         Assert.StartsWith("LOADING", await AskAsync(s_young, "GET", "key:1"));
         Assert.StartsWith("NOAUTH", await AskAsync(s_app, "GET", "key:1"));
+    }
+
+    [Fact]
+    public async Task Drift_ChangesByHand_AreFound_AndSetBackIfThatIsSafe()
+    {
+        var revision = Give(UserLines.Of("app", "~* +get", s_app.Password));
+        Start();
+        await ReadyAsync();
+        Assert.Empty(await DriftAsync());
+        var admin = ("default", s_app.Password);
+
+        await AskAsync(admin, "ACL", "DELUSER", "app");
+        await AskAsync(admin, "ACL", "SETUSER", "other", "on", "nopass");
+        await AskAsync(admin, "CONFIG", "SET", "save", "", "notify-keyspace-events", "KEA", "maxmemory", "1gb");
+
+        const string Unsafe = "unsafe maxmemory 134217728";
+        Assert.Equal(
+            ["setting notify-keyspace-events", "setting save", Unsafe, "user app", "user other"], await DriftAsync());
+        // As when a certificate is renewed, without an update.
+        Assert.Equal(0, await AccessAsync(""));
+        Assert.Equal(["setting notify-keyspace-events", "setting save", Unsafe], await DriftAsync());
+        Assert.Equal(0, await AccessAsync(revision));
+        Assert.Equal([Unsafe], await DriftAsync());
+        Assert.Equal(" 1073741824", await SettingsAsync("notify-keyspace-events", "maxmemory"));
+        Assert.NotEqual("", await SettingsAsync("save"));
+    }
+
+    private async Task<IEnumerable<string>> DriftAsync()
+    {
+        Assert.Equal(0, await _pods.RunAsync(
+            _pod, "drift.sh > drift; :", ImmutableDictionary<string, string>.Empty, _deadline.Token));
+        return File.ReadAllLines(Path.Combine(_pods.Folder, _pod, "drift")).Order(StringComparer.Ordinal);
     }
 
     private string Give(params string[] users) => AccessFiles.Write(

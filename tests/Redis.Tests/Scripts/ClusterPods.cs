@@ -80,6 +80,15 @@ internal sealed class ClusterPods : IAsyncDisposable
             await Task.Delay(20, _deadline);
     }
 
+    /// <summary>Damages the append-only files of members, and starts them again.</summary>
+    public void Damage(params Member[] members)
+    {
+        Array.ForEach(members, member => _pods.Damage(member.Host));
+        Array.ForEach(members, Start);
+    }
+
+    public Task EndsAsync(Member member) => _pods.EndsAsync(member.Host, _deadline);
+
     /// <summary>What the kubelet sees.</summary>
     public static bool IsReady(Member member) => PulsePort.IsOpen(member.Host, ContainerParts.HealthPort);
 

@@ -61,6 +61,28 @@ public sealed class ClusterScriptTests : IAsyncLifetime
         await HasAllAsync();
     }
 
+    [Fact]
+    public async Task Member_DamagedFile_CopiesTheData_UnlessNoOtherHasIt()
+    {
+        await FormAsync(RedisPersistence.Aof(AofSync.Always));
+        await HasAllAsync();
+        foreach (var member in new[] { _pods.Of(0, 0), _pods.Of(1, 1) })
+        {
+            _pods.Damage(member);
+            await _pods.EndsAsync(member);
+            _pods.Start(member);
+            await _pods.UntilReadyAsync(member);
+
+            await HasAllAsync();
+            Assert.Equal("100", await _pods.CliAsync(member, "DBSIZE"));
+        }
+
+        var both = _pods.Desired.Shards[2].Members;
+        _pods.Damage([.. both]);
+        while (!both.All(member => _pods.Log(member).Contains("no master has the data")))
+            await Task.Delay(20, _deadline.Token);
+    }
+
     /// <summary>Its keys are lost. Its slots aren't, and the others' keys neither.</summary>
     [Fact]
     public async Task Shard_LosesAllItsDisks_ServesItsSlotsAgain()

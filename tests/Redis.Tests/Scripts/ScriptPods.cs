@@ -70,7 +70,14 @@ internal sealed class ScriptPods : IDisposable
         var folder = Path.Combine(Folder, pod, "data", "appendonlydir");
         using var file = File.OpenWrite(Directory.GetFiles(folder, "*.incr.aof").Single());
         file.Position = file.Length / 2;
-        file.Write("damaged-damaged"u8);
+        file.Write("damaged-damaged-damaged-damaged"u8);
+    }
+
+    /// <summary>Waits until its start.sh has ended, as a container does before it restarts.</summary>
+    public async Task EndsAsync(string pod, CancellationToken deadline)
+    {
+        await _running[pod].WaitForExitAsync(deadline);
+        Kill(pod);
     }
 
     /// <summary>What it has printed, nothing as long as it hasn't begun.</summary>

@@ -90,6 +90,20 @@ public sealed class SentinelScriptTests : IDisposable
         await HasAllAsync(master);
     }
 
+    [Fact]
+    public async Task Master_DamagedFile_CopiesTheDataFromTheNextOne()
+    {
+        _set = new SetServers(RedisPersistence.Aof(AofSync.Always), _deadline.Token);
+        _set.StartAll();
+        var master = await _set.FormedAsync();
+        await FillAsync(master);
+
+        await _set.DamageAsync(master);
+
+        await HasAllAsync(await _set.FormedAsync());
+        await HasAllAsync(master);
+    }
+
     private async Task FillAsync(int master)
     {
         Assert.Equal("OK", await _set.CliAsync(

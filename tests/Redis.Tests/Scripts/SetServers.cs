@@ -120,6 +120,15 @@ internal sealed class SetServers : IDisposable
             "-h", Sentinel(index), "-p", "26379", "--user", user.Name, "--pass", user.Password, .. command]);
 
     /// <summary>See <see cref="ScriptPods.Log"/>.</summary>
+    /// <summary>Damages a member's append-only file. It starts, ends by itself, and starts again.</summary>
+    public async Task DamageAsync(int index)
+    {
+        _pods.Damage(Member(index));
+        StartMember(index);
+        await _pods.EndsAsync(Member(index), _deadline);
+        StartMember(index);
+    }
+
     public string Log(string pod) => _pods.Log(pod);
 
     public async Task<IReadOnlyList<int>> MastersAsync()

@@ -2,8 +2,10 @@ using System.Diagnostics;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Migration;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
+using RedisInfra.Model.Rebalancing;
 using RedisInfra.Model.Topology;
 
 namespace Redis.Tests.Scripts;
@@ -41,6 +43,29 @@ public sealed class StopScriptTests : IAsyncLifetime
         var observed = await _connections.ObserveAsync(_servers.Desired, _deadline.Token);
         Assert.True(observed.Of(master)!.Self.IsReplica);
         Assert.True(observed.Of(replica)!.Self.IsMaster);
+    }
+
+    [Fact]
+    public async Task AMasterThatStops_GetsNoOpenSlots()
+    {
+        await StopAsync(Member(0, 1));
+        await StopAsync(Member(0, 0));
+        using var waits = CancellationTokenSource.CreateLinkedTokenSource(_deadline.Token);
+        var options = new MoveOptions
+        {
+            Say = text =>
+            {
+                if (text.Contains("cache-0-0 is about to stop"))
+                    waits.Cancel();
+            },
+        };
+        var request = new RebalanceRequest(_servers.Desired.WithWeights([1, 2, 2]));
+
+        await Assert.ThrowsAsync<MoveStoppedException>(
+            () => new Rebalancer(_connections, request, options).RunAsync(waits.Token));
+
+        var self = (await _connections.ObserveAsync(_servers.Desired, _deadline.Token)).Of(Member(0, 0))!.Self;
+        Assert.Equal((5461, 0), (self.Slots.Count, self.OpenSlots.Length));
     }
 
     [Fact]

@@ -13,6 +13,7 @@ public sealed class ArgsTests
         .. ArgsChanges.Of("Resources", (RedisClusterArgs args) => args.Resources),
         .. ArgsChanges.Of("Service", (RedisClusterArgs args) => args.Service),
         .. ArgsChanges.Of("Pod", (RedisClusterArgs args) => args.Pod),
+        .. ArgsChanges.OfExternal<RedisClusterArgs>((args, external) => args.External = external),
     ])
     {
         ["Shards"] = args => args.Shards = 4,
@@ -24,14 +25,6 @@ public sealed class ArgsTests
         ["Persistence"] = args => args.Persistence = new RedisPersistence { Snapshots = false },
         ["EndpointType"] = args => args.EndpointType = RedisEndpointType.Hostname,
         ["NodeTimeout"] = args => args.NodeTimeout = TimeSpan.FromSeconds(5),
-        ["External.Type"] = args => args.External = new RedisExternalArgs(),
-        ["External.Annotations"] = args => args.External = new RedisExternalArgs { Annotations = { ["a"] = "b" } },
-        ["External.InternalLoadBalancer"] = args => args.External = new RedisExternalArgs
-        {
-            InternalLoadBalancer = RedisInternalLoadBalancer.Gcp,
-        },
-        ["External.Host"] = args => args.External = OnNodes("nodes.example", 30400),
-        ["External.FirstNodePort"] = args => args.External = OnNodes("nodes.example", 30500),
         ["ClusterDomain"] = args => args.ClusterDomain = "example.internal",
     };
 
@@ -41,9 +34,6 @@ public sealed class ArgsTests
     public void Args_Declared_AreAllTried() => Assert.Equal(
         ArgsChanges.Paths(typeof(RedisClusterArgs)).Order(StringComparer.Ordinal),
         s_changes.Keys.Order(StringComparer.Ordinal));
-
-    private static RedisExternalArgs OnNodes(string host, int first) =>
-        new() { Type = RedisExternalType.NodePort, Host = host, FirstNodePort = first };
 
     /// <summary>Whatever rolls the pods has the topology verified again.</summary>
     [Theory]

@@ -155,4 +155,18 @@ internal static class ArgsChanges
         .SelectMany(request => ((IEnumerable)request.Inputs["workloads"]).Cast<string>())
         .Select(entry => entry.Split('@'))
         .ToDictionary(parts => parts[0], parts => parts[1]);
+
+    /// <summary>The changes of the access from outside of the Kubernetes cluster.</summary>
+    public static Dictionary<string, Action<T>> OfExternal<T>(Action<T, RedisExternalArgs> set) => new()
+    {
+        ["External.Type"] = args => set(args, new()),
+        ["External.Annotations"] = args => set(args, new() { Annotations = { ["a"] = "b" } }),
+        ["External.InternalLoadBalancer"] = args =>
+            set(args, new() { InternalLoadBalancer = RedisInternalLoadBalancer.Gcp }),
+        ["External.Host"] = args => set(args, OnNodes(30400)),
+        ["External.FirstNodePort"] = args => set(args, OnNodes(30500)),
+    };
+
+    private static RedisExternalArgs OnNodes(int first) =>
+        new() { Type = RedisExternalType.NodePort, Host = "nodes.example", FirstNodePort = first };
 }

@@ -17,10 +17,9 @@ public sealed class ArgsTests
         .. ArgsChanges.Of("Proxy.WriteService", (RedisSentinelArgs args) => args.Proxy!.WriteService),
         .. ArgsChanges.Of("Proxy.ReadService", (RedisSentinelArgs args) => args.Proxy!.ReadService),
         .. ArgsChanges.Of("Pod", (RedisSentinelArgs args) => args.Pod),
+        .. ArgsChanges.OfExternal<RedisSentinelArgs>((args, external) => args.External = external),
     ])
     {
-        ["Tls.ClientCertificates"] = args => (args.Proxy, args.Tls) =
-            (null, new RedisTlsArgs { Secret = "certificates", ClientCertificates = true }),
         ["Members"] = args => args.Members = 4,
         ["Sentinels"] = args => args.Sentinels = 5,
         ["Quorum"] = args => (args.Sentinels, args.Quorum) = (5, 4),

@@ -68,6 +68,30 @@ public sealed class RolloutTests
         Assert.Equal(["cache-0-0", "cache-0-1", "cache-1-1", "cache-1-0"], _restarted);
     }
 
+    /// <summary>It may be a replica whose master has failed, with the last copy of the data.</summary>
+    [Fact]
+    public async Task Update_PodThatFailsMeanwhile_IsNotDeleted()
+    {
+        _cluster.Deleted += _ => _cluster.Standing["Pod prod/cache-1-1"]["status"]!["conditions"] = new JsonArray();
+        _cluster.WhyNotReady = value => PodDiagnosis.IsReady(value)
+            ? null : new ReadinessException("no link", [], isTimeout: true, value);
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.Equal(["cache-0-0"], _restarted);
+    }
+
+    [Fact]
+    public async Task Update_PodThatNeverStops_RestartsNoOther_AndSaysSo()
+    {
+        _cluster.Standing["Pod prod/cache-0-1"]["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.Empty(_restarted);
+        Assert.Contains(_engine.Lines, line => line.Message.StartsWith("cache-0-1 was deleted, but isn't replaced"));
+    }
+
     [Fact]
     public async Task Preview_NamesThePodsInTheirOrder()
     {

@@ -235,6 +235,8 @@ public sealed class PodSecretTests
 
     private (int Code, string Said) Answer(string pod, IReadOnlyList<string> command)
     {
+        if (command[1] == "/etc/redisinfra/drift.sh")
+            return (0, "");
         Assert.Equal(("/etc/redisinfra/access.sh", Text("revision")), (command[1], command[2] + "\n"));
         _asked.Add($"{pod}: {Content()}");
         return (0, "");

@@ -6,10 +6,10 @@ namespace RedisInfra.Runner.Testing;
 /// <summary>Runs tests of a project that is built, by <c>dotnet test</c>, and reads its .trx file.</summary>
 internal sealed partial class ProjectRun(string testsFolder, TimeProvider time)
 {
-    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(90);
+    private static readonly TimeSpan s_limit = TimeSpan.FromHours(3);
 
     /// <summary>A test that runs longer hangs: the run is ended, and names it.</summary>
-    private const string TestLimit = "13m";
+    private const string TestLimit = "13m", SoakTestLimit = "45m";
 
     /// <summary>A filter for just these tests.</summary>
     public static string FilterOf(IEnumerable<TestResult> tests) =>
@@ -33,6 +33,7 @@ internal sealed partial class ProjectRun(string testsFolder, TimeProvider time)
                 [
                     "--filter", filter, "--logger", $"trx;LogFileName={trx}", "--results-directory", folder.FullName,
                     "--environment", $"REDISINFRA_RUNS={scenarios}",
+                    "--blame-hang-timeout", filter.Contains(TestGroup.Soak) ? SoakTestLimit : TestLimit,
                 ],
                 text =>
                 {
@@ -64,8 +65,8 @@ internal sealed partial class ProjectRun(string testsFolder, TimeProvider time)
             return await Child.RunAsync(
                 DotNet.Program,
                 [
-                    "test", dll, "--logger", "console;verbosity=normal", "--blame-hang", "--blame-hang-timeout",
-                    TestLimit, "--blame-hang-dump-type", "none", .. more,
+                    "test", dll, "--logger", "console;verbosity=normal", "--blame-hang",
+                    "--blame-hang-dump-type", "none", .. more,
                 ],
                 line, both.Token);
         }

@@ -13,6 +13,7 @@ internal sealed record TestGroup(string Name, Func<string, bool> Holds, string F
 {
     public const string RedisProject = "Redis.Tests";
     public const string KubernetesProject = "Kubernetes.Tests";
+    public const string Soak = "Category=Soak";
     private const string Once = "Category!=Soak";
 
     private static readonly TestGroup s_unit =
@@ -23,7 +24,7 @@ internal sealed record TestGroup(string Name, Func<string, bool> Holds, string F
     private static readonly TestGroup s_kubernetes =
         new("kubernetes", project => project == KubernetesProject, Once, Turn: 2);
 
-    private static readonly TestGroup s_soak = new("soak", _ => true, "Category=Soak", Turn: 3);
+    private static readonly TestGroup s_soak = new("soak", _ => true, Soak, Turn: 3);
 
     public static readonly IReadOnlyList<TestGroup> All = [s_unit, s_redis, s_kubernetes, s_soak];
 

@@ -52,6 +52,28 @@ name_of() {
     done <"$access/external"
 }
 
+# Prints "id:name" for the last known master and replicas of this member's shard, without itself, and with the address
+# if there is no name.
+known_shard() {
+    master=
+    while read -r id _ flags of _; do
+        case $flags in
+            *myself*master*) master=$id ;;
+            *myself*) master=$of ;;
+        esac
+    done </data/nodes.conf
+    while read -r id address flags of _; do
+        case $flags in *myself*) continue ;; esac
+        [ "$id" = "$master" ] || [ "$of" = "$master" ] || continue
+        name_of "$address"
+        if [ -z "$name" ]; then
+            name=${address%%@*}
+            name=${name%:*}
+        fi
+        printf '%s:%s\n' "$id" "$name"
+    done </data/nodes.conf
+}
+
 # "KEY:HOST ...": asks all these members at once, each with its own process, because some may never answer. Waits for at
 # most 5 s. The answer of each member is in $answers.KEY.
 ask_all() {
@@ -61,6 +83,7 @@ ask_all() {
 CLUSTER INFO
 CLUSTER NODES
 INFO replication
+INFO persistence
 INFO keyspace
 COMMANDS
         asked="$asked $!"

@@ -26,6 +26,11 @@ was_master() {
     return 1
 }
 
+# Empties the disk of a member that has left the cluster, so that a new member can use the volume.
+empty_if_retired() {
+    if [ -e /run/redisinfra/retired ] && ! was_master; then rm -rf /data/dump.rdb "$files" /data/nodes.conf; fi
+}
+
 # Runs a script that may take long. The trap is necessary because process 1 ignores signals without a handler.
 run() {
     trap 'exit 0' TERM INT
@@ -50,4 +55,6 @@ if [ "$kept" = no ] || { [ ! -e "$manifest" ] && [ ! -s /data/dump.rdb ]; }; the
     if is_member && was_master; then run /etc/redisinfra/yield.sh "$kept"; fi
 fi
 if is_member; then sh /etc/redisinfra/rejoin.sh & fi
+rm -f /run/redisinfra/retired
+trap empty_if_retired EXIT
 serve "$conf"

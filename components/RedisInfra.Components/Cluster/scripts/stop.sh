@@ -10,6 +10,12 @@ left=/tmp/redisinfra-leaving.$$
 : >"$left"
 trap 'rm -f "$left"' EXIT
 
+# A member that has left the cluster has this timeout. start.sh empties its disk when the server has ended.
+retired=1000000000
+case $($cli -h 127.0.0.1 -p 6379 CONFIG GET cluster-node-timeout 2>/dev/null) in
+    *"$retired") : > /run/redisinfra/retired; exit 0 ;;
+esac
+
 # Marks this server as stopping, so that other members don't hand over to it. If a whole shard stops, there is no
 # handover. The setting isn't written to the configuration, so it is gone after a restart.
 $cli -h 127.0.0.1 -p 6379 CONFIG SET cluster-replica-no-failover yes >/dev/null 2>&1
@@ -49,12 +55,30 @@ INFO
 
 # Runs in the background, because a replica that has just lost its connection doesn't answer for a long time.
 hand_over() {
-    case $($cli -h "$1" -p "$2" CONFIG GET cluster-replica-no-failover 2>/dev/null) in
-        *yes) printf '%s\n' "$1:$2" >>"$left" ;;
+    case $($cli -h "$1" -p "$2" CONFIG GET cluster-replica-no-failover cluster-node-timeout 2>/dev/null) in
+        *yes* | *"$retired"*) printf '%s\n' "$1:$2" >>"$left" ;;
         *) $cli -h "$1" -p "$2" CLUSTER FAILOVER >/dev/null 2>&1 ;;
     esac
 }
 
+# A replica doesn't know which slots are being moved, so clients wouldn't find the keys that have moved already. This
+# note asks RedisInfra to open no more slots here. Waits until none was open for a second, for at most SECONDS.
+await_closed_slots() {
+    $cli -h 127.0.0.1 -p 6379 CONFIG SET proc-title-template '{title} {listen-addr} redisinfra:stopping' >/dev/null 2>&1
+    closed=0
+    tries=0
+    while [ "$closed" -lt 2 ] && [ "$tries" -lt $((2 * $1)) ]; do
+        sleep 0.5
+        tries=$((tries + 1))
+        case $($cli -h 127.0.0.1 -p 6379 CLUSTER NODES 2>/dev/null) in
+            *'->-'* | *'-<-'*) closed=0 ;;
+            *) closed=$((closed + 1)) ;;
+        esac
+    done
+}
+
+look && [ "$role" = master ] || exit 0
+await_closed_slots "$1"
 second=0
 asked=
 while [ "$second" -lt "$1" ]; do

@@ -8,25 +8,6 @@ set -u
 # shellcheck source=members.sh
 . /etc/redisinfra/members.sh
 
-# Prints "id:name" for each last known replica of this master, with the address if there is no name.
-replicas() {
-    me=
-    while read -r id _ flags _; do
-        case $flags in
-            *myself*) me=$id ;;
-        esac
-    done </data/nodes.conf
-    while read -r id address flags of _; do
-        [ "$of" = "$me" ] || continue
-        name_of "$address"
-        if [ -z "$name" ]; then
-            name=${address%%@*}
-            name=${name%:*}
-        fi
-        printf '%s:%s\n' "$id" "$name"
-    done </data/nodes.conf
-}
-
 # Sets the state of the replica $1: taken (it is a master now), empty, gone (it has lost its disk), silent (no answer),
 # or its replication offset.
 judge() {
@@ -46,7 +27,7 @@ judge() {
     done <"$answers.$1"
 }
 
-all=$(replicas)
+all=$(known_shard)
 waited=0
 [ -n "$all" ] || exit 0
 while [ "$waited" -lt 240 ]; do

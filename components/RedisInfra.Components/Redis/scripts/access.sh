@@ -5,7 +5,7 @@
 #
 # access.sh check LINES: has the server check the rules of users, which are lines of redis.conf without passwords.
 # Changes no user, prints those that Redis refuses, and exits in the same way.
-# access.sh try LINES: the same for settings. Each changes for a moment.
+# access.sh try LINES: the same for settings. Another process reads them, so the server doesn't change.
 set -uf
 # shellcheck source=../../Pods/scripts/common.sh
 . /etc/redisinfra/common.sh
@@ -24,7 +24,7 @@ tell() {
     while IFS= read -r line; do
         case $line in
             '' | OK | [0-9]*) continue ;;
-            *'Error in ACL SETUSER'* | *'CONFIG SET failed'*) code=1 ;;
+            *'Error in ACL SETUSER'* | *'CONFIG SET failed'* | *'Unknown option'*) code=1 ;;
             *) [ "$code" = 1 ] || code=2 ;;
         esac
         printf '%s\n' "$line"
@@ -58,7 +58,7 @@ find_setting() {
 # VALUE: prints it as one word for CONFIG SET. A value in redis.conf may already be quoted, or be several words.
 as_word() {
     case $1 in
-        \"*) printf '%s' "$1" ;;
+        \"* | \'*) printf '%s' "$1" ;;
         *) quote "$1" ;;
     esac
 }
@@ -69,22 +69,16 @@ value_in() {
         *"$newline"*) printf '%s' "${1#*"$newline"}" ;;
     esac
 }
-newline='
-'
 
 if [ "${1:-}" = try ]; then
     result=0
     while read -r name value; do
         [ -n "$name" ] || continue
-        before=$(value_in "$(ask CONFIG GET "$name")")
-        said=$(tell "CONFIG SET $name $(as_word "$value")")
-        result=$?
-        if [ "$result" = 0 ]; then
-            tell "CONFIG SET $name $(quote "$before")"
-            continue
-        fi
-        printf '%s %s: %s\n' "$name" "$value" "$said"
-        [ "$result" = 1 ] || break
+        # Without a port, it ends after it has read its configuration.
+        said=$(printf 'port 0\n%s %s\n' "$name" "$value" | timeout 10 redis-server - 2>&1)
+        case $said in *'FATAL CONFIG'*) ;; *) continue ;; esac
+        printf '%s %s: %s\n' "$name" "$value" "${said##*"$newline"}"
+        result=1
     done <<SETTINGS
 $2
 SETTINGS
@@ -116,6 +110,7 @@ users() {
 
 # Prints the commands that change the ports and certificates of a Redis server.
 ports() {
+    [ "$port" = 6379 ] || return 0
     printf 'CONFIG SET'
     transport "$port" | while read -r word value; do printf ' %s %s' "$word" "$value"; done
     printf '\n'
@@ -171,9 +166,18 @@ settings() {
 }
 
 names=$(ask ACL USERS) || { printf '%s\n' "$names"; exit 2; }
+changes=$(settings)
+changing=$(printf '%s\n' "$changes" | while read -r _ _ name _; do printf '%s ' "$name"; done)
+# Settings that were changed by hand are only set back by an update, because its preview has named them.
+if [ -n "${1:-}" ] && undo=$(sh /etc/redisinfra/drift.sh undo "$changing") && [ -n "$undo" ]; then tell "$undo"; fi
+# If this fails half way, the values of these settings are unknown, so the next run sets them again.
+given=$(cat "$run/settings" 2>/dev/null)
+{ for name in $changing; do printf '%s ?\n' "$name"; done; without "$changing" "$given"; } > "$run/settings"
 is_moved=
 same "$run/transport" "$run/transport.new" || is_moved=yes
-tell "$(users "$names"; logins; settings; [ -z "$is_moved" ] || [ "$port" != 6379 ] || ports)" || exit
+moving=$([ -z "$is_moved" ] || transport "$port" | first_words)
+sh /etc/redisinfra/drift.sh hold "$changing $moving" || exit 2
+tell "$(users "$names"; logins)$newline$changes$newline$([ -z "$is_moved" ] || ports)" || exit
 note_login
 
 # Connects a replica outside of a cluster to the port of its master that servers use now.
@@ -237,6 +241,7 @@ if [ -n "$is_moved" ] && [ "$port" != 6379 ]; then
         sleep 0.5
     done
 fi
+sh /etc/redisinfra/drift.sh note
 mv "$run/transport.new" "$run/transport"
 mv "$run/settings.new" "$run/settings"
 mv "$run/access.new" "$run/access"

@@ -19,6 +19,7 @@ server=$1
 port=$2
 section=$3
 empty=/run/redisinfra/empty
+rm -f /run/redisinfra/noted /run/redisinfra/noted.held
 if [ -p /run/redisinfra/changes ]; then exec 4<> /run/redisinfra/changes; else exec 4> /dev/null; fi
 
 # Errors such as LOADING and BUSY are lines of the output too. A closed connection is opened again.
@@ -53,6 +54,7 @@ ready() {
         return 0
     fi
     failures=0
+    if [ -z "$is_noted" ] && sh /etc/redisinfra/drift.sh start; then is_noted=yes; fi
     redis-server --port 6378 --bind '*' '-::*' --protected-mode no --user default off --timeout 5 \
         --maxclients 16 --save '' --appendonly no --hz 1 --dir /tmp --logfile /dev/null &
     listener=$!
@@ -97,6 +99,7 @@ look() {
 
 { tick & ask; } 2>/dev/null | {
     listener=
+    is_noted=
     said=
     reported=
     failures=0

@@ -1,13 +1,20 @@
 #!/bin/sh
-# repair.sh [discard]: repairs the files that Redis can't read, and lets the server start. All that follows the damaged
-# place is lost. With "discard", the server starts without data. A copy of the damaged files stays on the volume.
+# repair.sh [discard|force]: repairs the files that Redis can't read, and lets the server start. All that follows the
+# damaged place is lost. With "discard", the server starts without data. With "force", it repairs them although another
+# server has data. A copy of the damaged files stays on the volume.
 set -eu
 # shellcheck source=server.sh
 . /etc/redisinfra/server.sh
 [ -s "$damaged" ] || { printf 'nothing is damaged\n'; exit 0; }
+# A replica would copy the repaired files, and lose what only it has.
+if [ -z "${1:-}" ] && find_copy ''; then
+    printf 'nothing was changed, because %s has data, too. If it does not take over within a minute, choose:\n' "$other"
+    printf '  to use its data: kubectl exec %s -- sh /etc/redisinfra/repair.sh discard\n' "$POD_NAME"
+    printf '  if it is outdated: kubectl exec %s -- sh /etc/redisinfra/repair.sh force\n' "$POD_NAME"
+    exit 1
+fi
 read_persistence
-copy=/data/damaged-$(date +%Y%m%d-%H%M%S)
-mkdir "$copy"
+make_folder_for_damaged
 for file in "$files" /data/dump.rdb; do
     if [ -e "$file" ] && ! cp -R "$file" "$copy/"; then
         rm -rf "$copy"

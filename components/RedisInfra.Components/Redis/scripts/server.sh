@@ -132,14 +132,36 @@ REPORT
     printf '%s\n' "$found"
 }
 
-# If Redis can't read its files, it would end again and again. So this waits until repair.sh has repaired them. Replicas
-# take over meanwhile.
+# Creates a folder for damaged files, and sets copy to its name.
+make_folder_for_damaged() {
+    copy=/data/damaged-$(date +%Y%m%d-%H%M%S)
+    mkdir "$copy"
+}
+
+# [master]: sets other to another server that has the data, and this role.
+find_copy() { [ -e /etc/redisinfra/copies.sh ] && other=$(sh /etc/redisinfra/copies.sh "$@"); }
+
+# Moves the files away if another server is the master and has the data. A replica isn't enough, because it may be
+# outdated. The next start is like one after a lost disk. The snapshot is first, because without the append-only file it
+# would count as the data.
+set_aside() {
+    find_copy master && make_folder_for_damaged || return 1
+    for file in /data/dump.rdb "$files"; do
+        [ ! -e "$file" ] || mv "$file" "$copy/" || return 1
+    done
+    printf '%s has the data, so this server starts empty and copies it. The damaged files are in %s\n' "$other" "$copy"
+}
+
+# If Redis can't read its files, it would end again and again. So this waits until another server is the master, or
+# repair.sh has repaired them.
 await_repair() {
-    find_damage > "$damaged"
-    if [ -s "$damaged" ]; then
-        printf 'the data is damaged: %s. To repair it, run: ./redisinfra repair data\n' "$(cat "$damaged")"
-    fi
-    while [ -s "$damaged" ]; do
+    damage=$(find_damage)
+    [ -n "$damage" ] || return 0
+    printf 'the data is damaged: %s\n' "$damage"
+    ! set_aside || return 0
+    printf '%s\n' "$damage" > "$damaged"
+    printf 'no master has the data. If no replica takes over, run: ./redisinfra repair data\n'
+    while [ -s "$damaged" ] && ! set_aside; do
         sleep 2 &
         wait $! || :
     done
@@ -149,7 +171,8 @@ await_repair() {
 # Runs the server as a child process. As process 1, it would ignore the signals of pulse.sh and not collect orphaned
 # processes.
 serve() {
-    rm -f /run/redisinfra/stopping
+    # What an earlier container of this pod has left.
+    rm -rf /run/redisinfra/stopping /run/redisinfra/access.lock "$damaged"
     server=
     trap ': > /run/redisinfra/stopping; kill "$server" 2>/dev/null || exit 0' TERM INT
     redis-server "$@" &

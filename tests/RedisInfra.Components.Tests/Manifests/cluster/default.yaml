@@ -50,12 +50,15 @@ metadata:
   namespace: default
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}]
     ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}, {port: 16379, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]}
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
-  policyTypes: [Ingress]
+  policyTypes: [Ingress, Egress]
 ---
 # PodDisruptionBudget cache-shard-0-budget
 apiVersion: policy/v1
@@ -111,6 +114,8 @@ files:
   access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
   common.sh: Pods/scripts/common.sh
+  copies.sh: Cluster/scripts/copies.sh
+  drift.sh: Redis/scripts/drift.sh
   members.sh: Cluster/scripts/members.sh
   pulse.sh: Redis/scripts/pulse.sh
   recall.sh: Cluster/scripts/recall.sh

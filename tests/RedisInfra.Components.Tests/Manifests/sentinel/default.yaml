@@ -36,7 +36,6 @@ spec:
       containers:
       - name: haproxy
         command: [sh, /etc/redisinfra/start.sh]
-        env: [{name: REDISCLI_AUTH, valueFrom: {secretKeyRef: {name: cache-access, key: proxy}}}]
         image: docker.io/library/haproxy:2.8.12
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "5"]}}}
@@ -50,7 +49,11 @@ spec:
         resources: {limits: {memory: 128Mi}, requests: {cpu: 100m, memory: 128Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         startupProbe: {failureThreshold: 60, httpGet: {path: /live, port: 8404, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
-        volumeMounts: [{name: config, mountPath: /etc/redisinfra, readOnly: true}, {name: run, mountPath: /run/redisinfra}, {name: tmp, mountPath: /tmp}]
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
       enableServiceLinks: false
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
@@ -64,6 +67,7 @@ spec:
       - {name: config, configMap: {name: cache-proxy-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: access, secret: {defaultMode: 288, items: [{key: proxy, path: proxy}, {key: revision, path: revision}], secretName: cache-access}}
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -73,6 +77,9 @@ metadata:
   namespace: default
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress:
   - from:
     - {podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}
@@ -81,7 +88,7 @@ spec:
     ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]}
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
-  policyTypes: [Ingress]
+  policyTypes: [Ingress, Egress]
 ---
 # NetworkPolicy cache-proxy-policy
 apiVersion: networking.k8s.io/v1
@@ -91,11 +98,14 @@ metadata:
   namespace: default
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress:
   - {from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6381, protocol: TCP}]}
   - {from: [{podSelector: {}}], ports: [{port: 6380, protocol: TCP}, {port: 6382, protocol: TCP}]}
   podSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
-  policyTypes: [Ingress]
+  policyTypes: [Ingress, Egress]
 ---
 # NetworkPolicy cache-sentinel-policy
 apiVersion: networking.k8s.io/v1
@@ -105,6 +115,9 @@ metadata:
   namespace: default
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress:
   - from:
     - {podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}
@@ -112,7 +125,7 @@ spec:
     ports: [{port: 26379, protocol: TCP}, {port: 26380, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 26379, protocol: TCP}, {port: 26380, protocol: TCP}]}
   podSelector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}
-  policyTypes: [Ingress]
+  policyTypes: [Ingress, Egress]
 ---
 # PodDisruptionBudget cache-budget
 apiVersion: policy/v1
@@ -147,6 +160,8 @@ files:
   access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
   common.sh: Pods/scripts/common.sh
+  copies.sh: Sentinel/scripts/member/copies.sh
+  drift.sh: Redis/scripts/drift.sh
   pulse.sh: Redis/scripts/pulse.sh
   redis.conf: |
     # Network. Protected mode isn't necessary, because every client needs the password.
@@ -191,6 +206,7 @@ workload: cache
 # PodFiles cache-proxy-config
 name: cache-proxy-config-(digest)
 files:
+  access.sh: Sentinel/scripts/proxy/access.sh
   common.sh: Pods/scripts/common.sh
   haproxy.cfg: |
     # The number of connections depends on the node's limit of open files, up to this maximum.
@@ -198,6 +214,8 @@ files:
         log stdout format raw local0 notice
         fd-hard-limit 20000
         hard-stop-after 15s
+        # access.sh changes the password and the certificate of the checks through this socket.
+        stats socket /run/redisinfra/haproxy.sock mode 600 level admin
 
     # Names are resolved every second, because the address of a pod changes with every start. IPv6 addresses are
     # used for pods without an IPv4 address.
@@ -254,7 +272,7 @@ files:
         balance first
         option tcp-check
         tcp-check connect default
-        tcp-check send "AUTH redisinfra-proxy ${REDISCLI_AUTH}\r\n"
+        tcp-check send-lf "AUTH redisinfra-proxy %[str(password),map(/run/redisinfra/login.map)]\r\n"
         tcp-check expect string +OK
         tcp-check send "INFO replication\r\nQUIT\r\n"
         tcp-check expect string role:master
@@ -266,15 +284,17 @@ files:
         balance leastconn
         option tcp-check
         tcp-check connect default
-        tcp-check send "AUTH redisinfra-proxy ${REDISCLI_AUTH}\r\n"
+        tcp-check send-lf "AUTH redisinfra-proxy %[str(password),map(/run/redisinfra/login.map)]\r\n"
         tcp-check expect string +OK
         tcp-check send "INFO replication\r\nQUIT\r\n"
         tcp-check expect string master_link_status:up
         server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379
         server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379
         server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379
+  login.sh: Sentinel/scripts/proxy/login.sh
   start.sh: Sentinel/scripts/proxy/start.sh
   stop.sh: Sentinel/scripts/proxy/stop.sh
+  tls.sh: Redis/scripts/tls.sh
 kubernetes: {namespace: default}
 labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 workload: cache-proxy
@@ -285,6 +305,7 @@ files:
   access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
   common.sh: Pods/scripts/common.sh
+  drift.sh: Redis/scripts/drift.sh
   pulse.sh: Redis/scripts/pulse.sh
   sentinel.conf: |
     # Network. Protected mode isn't necessary, because every client needs the password.
@@ -326,7 +347,7 @@ files:
   tls.key: ""
 kubernetes: {namespace: default}
 labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel)
+pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy)
 users:
   sentinel-users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all

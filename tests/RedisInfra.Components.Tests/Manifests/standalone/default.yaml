@@ -6,9 +6,12 @@ metadata:
   namespace: default
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress: [{from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]}]
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
-  policyTypes: [Ingress]
+  policyTypes: [Ingress, Egress]
 ---
 # PersistentVolumeClaim cache-claim
 apiVersion: v1
@@ -25,6 +28,7 @@ files:
   access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
   common.sh: Pods/scripts/common.sh
+  drift.sh: Redis/scripts/drift.sh
   pulse.sh: Redis/scripts/pulse.sh
   redis.conf: |
     # Network. Protected mode isn't necessary, because every client needs the password.

@@ -85,9 +85,12 @@ metadata:
   namespace: default
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress: [{from: [{podSelector: {}}], ports: [{port: 22121, protocol: TCP}]}, {ports: [{port: 22222, protocol: TCP}]}]
   podSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
-  policyTypes: [Ingress]
+  policyTypes: [Ingress, Egress]
 ---
 # NetworkPolicy cache-shards-policy
 apiVersion: networking.k8s.io/v1
@@ -97,13 +100,16 @@ metadata:
   namespace: default
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress:
   - from:
     - {podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}
     - {podSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}}
     ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
-  policyTypes: [Ingress]
+  policyTypes: [Ingress, Egress]
 ---
 # PodDisruptionBudget cache-main-budget
 apiVersion: policy/v1
@@ -136,6 +142,7 @@ files:
   access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
   common.sh: Pods/scripts/common.sh
+  drift.sh: Redis/scripts/drift.sh
   pulse.sh: Redis/scripts/pulse.sh
   redis.conf: |
     # Network. Protected mode isn't necessary, because every client needs the password.

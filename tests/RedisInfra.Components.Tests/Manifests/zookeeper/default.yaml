@@ -24,12 +24,15 @@ metadata:
   namespace: default
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}}]
     ports: [{port: 2181, protocol: TCP}, {port: 2888, protocol: TCP}, {port: 3888, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 2181, protocol: TCP}]}
   podSelector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
-  policyTypes: [Ingress]
+  policyTypes: [Ingress, Egress]
 ---
 # PodDisruptionBudget zk-budget
 apiVersion: policy/v1

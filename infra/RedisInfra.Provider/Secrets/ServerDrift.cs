@@ -1,0 +1,37 @@
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Secrets;
+
+/// <summary>Users and settings that somebody has changed in running servers.</summary>
+internal static class ServerDrift
+{
+    /// <summary>The script that prints a line for each.</summary>
+    public const string Script = "/etc/redisinfra/drift.sh";
+
+    private const string SetBack = "RI4644";
+    private const int MostNamed = 6;
+
+    /// <summary>Reads the answers of the script. A difference that several pods have is reported once.</summary>
+    public static Drift Of(IEnumerable<PodAnswer> answers)
+    {
+        Diagnostic[] found =
+        [
+            .. from answer in answers
+               where answer.Code == PodAnswer.Done
+               from line in answer.Said.Split("; ", StringSplitOptions.RemoveEmptyEntries).Distinct()
+               group answer.Pod by line into pods
+               select Warning(Amounts.List(pods, MostNamed), pods.Key),
+        ];
+        return new Drift(found.Any(one => one.Code == SetBack), [.. found]);
+    }
+
+    private static Diagnostic Warning(string pods, string line) => line.Split(' ') is ["unsafe", var name, var value]
+        ? new Diagnostic(
+            "RI4645", pods, $"the setting {name} was changed by hand, from {value}",
+            "up doesn't set it back, because that could lose keys",
+            "Declare the new value before the next restart, which uses the declared one", Severity.Warning)
+        : new Diagnostic(
+            SetBack, pods, $"the {line} was changed by hand", "up sets it back",
+            "Run up. To make such a change, declare it afterwards", Severity.Warning);
+}

@@ -1,0 +1,45 @@
+using Kubernetes.Tests.EndToEnd;
+
+namespace Kubernetes.Tests.Reliability;
+
+/// <summary>Planned changes lose nothing.</summary>
+[Collection(WholeLabCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class ChangeTests(LabCluster lab) : ClusterTrial(lab)
+{
+    [LabTheory]
+    [InlineData("a setting that restarts all pods", "maxMemoryPercent: 40")]
+    [InlineData("a setting that restarts nothing", "config: { maxmemory-samples: \"7\" }")]
+    [InlineData("TLS is switched on beside plain text", "tls: { plainText: true }")]
+    [InlineData("new passwords of RedisInfra's own users", "ownUsersRevision: second")]
+    public Task Up_Change_LosesNothing(string change, string lines) =>
+        ThroughAsync($"change: {change}", 0, () => UpAsync(lines));
+
+    [LabFact]
+    public Task Up_LargerVolumes_LosesNothing() =>
+        ThroughAsync("change: larger volumes", 0, () => UpAsync(claims: "size: 200Mi"));
+
+    [LabFact]
+    public Task Up_OutAndIn_LosesNothing() => ThroughAsync("change: 3 to 4 to 3 shards", 0, async () =>
+    {
+        await UpAsync(shards: "4");
+        await UpAsync();
+        var volume = await Project.VolumeAsync("orders-3-0");
+        await Poll.UntilAsync(
+            () => Task.FromResult(Directory.GetFileSystemEntries(volume).Length == 0), Poll.Healing,
+            () => "the volume of a member that left is empty");
+    });
+
+    [LabFact]
+    public async Task Up_NewerRedis_LosesNothing()
+    {
+        string[] images = [await ImageAsync("7.2"), await ImageAsync("8")];
+        await ThroughAsync("change: Redis 7.0 to 7.2 to 8", 0, async () =>
+        {
+            foreach (var image in images)
+                (await UpAsync(image)).Says("6 pods restarted");
+        });
+        Assert.Contains("redis_version:8.", await Project.RedisAsync("orders-0-0", "INFO server"));
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+    }
+}

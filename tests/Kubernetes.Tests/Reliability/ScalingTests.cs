@@ -1,0 +1,112 @@
+using Kubernetes.Tests.EndToEnd;
+
+namespace Kubernetes.Tests.Reliability;
+
+/// <summary>Scaling that meets an obstacle ends as declared, or says why and continues later.</summary>
+[Collection(WholeLabCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class ScalingTests(LabCluster lab) : ClusterTrial(lab)
+{
+    private const string New = "orders-3-0";
+
+    [LabFact]
+    public Task Out_KilledAndSetBack_EndsAsDeclared() => ScaleAsync("up is killed, and set back", async () =>
+    {
+        await using (await StartAsync("4"))
+            await HasSlotsAsync(count => count > 0);
+    });
+
+    [LabFact]
+    public Task In_KilledAndSetBack_EndsAsDeclared() => ScaleAsync("a drain is killed, and set back", async () =>
+    {
+        await UpAsync(shards: "4");
+        await using (await StartAsync("3"))
+            await HasSlotsAsync(count => count < 4096);
+        await HasFourAsync();
+    });
+
+    [LabFact]
+    public Task In_SetBackAfterItsDrain_EndsAsDeclared() => ScaleAsync("set back right after the drain", async () =>
+    {
+        await UpAsync(shards: "4");
+        await using (var run = await StartAsync("3"))
+            await run.WaitForAsync("orders-drain updated", CliProject.Limit);
+        Assert.StartsWith("MOVED", await Project.RedisAsync(New, "GET a"));
+        await HasFourAsync();
+    });
+
+    [LabFact]
+    public Task Out_DeadReplica_EndsAsDeclared() => ScaleAsync("a replica is dead", async () =>
+    {
+        await using (await PodFaults.KeepDeadAsync(Project, "orders-1-1"))
+            (await UpAsync(shards: "4")).Says("RI3033", "4,096 slots");
+    });
+
+    [LabFact]
+    public Task Out_PodsEvicted_EndsAsDeclared() => ScaleAsync("two masters are evicted meanwhile", async () =>
+    {
+        await using var run = await StartAsync("4");
+        await HasSlotsAsync(count => count > 0);
+        await Project.KubectlAsync("delete", "pod", "orders-0-0", New);
+        (await run.EndAsync(CliProject.Limit)).Succeeded();
+    });
+
+    [LabFact]
+    public Task Out_ApiServerGone_EndsAsDeclared() => ScaleAsync("the API server is gone for 30 s", async () =>
+    {
+        await using var run = await StartAsync("4");
+        await HasSlotsAsync(count => count > 0);
+        await using (await PodFaults.KillLabServerAsync("kube-apiserver"))
+            await Task.Delay(TimeSpan.FromSeconds(30));
+        // It continues by itself, unless the API server starts too slowly.
+        await run.EndAsync(CliProject.Limit);
+        await HasFourAsync();
+    });
+
+    [LabFact]
+    public Task Out_FullDisk_SaysSoAndContinuesLater()
+    {
+        Project.Write(claims: Disks);
+        return ThroughAsync("scaling: a master's disk is full", 0, async () =>
+        {
+            Project.Write(shards: "4", claims: Disks);
+            await using (await PodFaults.FillDiskAsync(await Project.VolumeAsync("orders-0-0")))
+                (await Project.UpAsync()).Failed("RI3254", "at orders-0-0", "No space left on device");
+            await UpAsync(shards: "4", claims: Disks);
+            await UpAsync(claims: Disks);
+        });
+    }
+
+    /// <summary>Ends with three shards again.</summary>
+    private Task ScaleAsync(string obstacle, Func<Task> happens) => ThroughAsync($"scaling: {obstacle}", 0, async () =>
+    {
+        await happens();
+        await UpAsync();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+    });
+
+    private async Task<CliRun> StartAsync(string shards)
+    {
+        Project.Write(shards: shards);
+        var run = Project.Start("up", "--yes", "--skip-preview");
+        await run.WaitForAsync(shards == "4" ? "orders-topology updating" : "orders-drain updating", CliProject.Limit);
+        return run;
+    }
+
+    private async Task HasFourAsync()
+    {
+        await UpAsync(shards: "4");
+        await HasSlotsAsync(count => count == 4096);
+    }
+
+    /// <summary>Waits until the fourth shard has such a number of slots.</summary>
+    private async Task HasSlotsAsync(Func<long, bool> isMeant)
+    {
+        var address = (await Cluster.AddressesAsync())[New];
+        await Poll.UntilAsync(
+            async () => isMeant((await Cluster.ReplyAsync(address, "CLUSTER", "SLOTS")).Items
+                .Where(range => range.Items.Skip(2).Any(node => node.Items[0].Text == address))
+                .Sum(range => range.Items[1].Integer - range.Items[0].Integer + 1)),
+            TimeSpan.FromMinutes(1), () => "slots of the fourth shard");
+    }
+}
