@@ -41,7 +41,8 @@ internal static class LiveSettings
             $"maxmemory-policy {values.Item2}\n" + string.Concat(
                 values.Item3.Where(directive => Names.Contains(directive.Key))
                     .OrderBy(directive => directive.Key, StringComparer.Ordinal)
-                    .Select(directive => $"{directive.Key} {directive.Value}\n")));
+                    // As Redis reports them, because drift.sh compares names.
+                    .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n")));
 
     /// <summary>The declared directives that only change with a restart.</summary>
     public static ImmutableDictionary<string, string> Others(ImmutableDictionary<string, string> declared) =>

@@ -26,8 +26,9 @@ public sealed class ChangeTests(LabCluster lab) : ClusterTrial(lab)
         await UpAsync();
         var volume = await Project.VolumeAsync("orders-3-0");
         await Poll.UntilAsync(
-            () => Task.FromResult(Directory.GetFileSystemEntries(volume).Length == 0), Poll.Healing,
-            () => "the volume of a member that left is empty");
+            () => Task.FromResult(
+                new DirectoryInfo(volume).GetFileSystemInfos() is [FileInfo { Name: "nodes.conf", Length: 0 }]),
+            Poll.Healing, () => "the volume of a member that left is empty");
     });
 
     [LabFact]

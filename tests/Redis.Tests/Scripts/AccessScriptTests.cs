@@ -114,7 +114,7 @@ public sealed class AccessScriptTests : IDisposable
         Assert.Equal("77", await SettingsAsync("maxclients"));
 
         // A change that fails half way is set back.
-        Assert.Equal(1, await AccessAsync(GiveSettings("hz 40", "maxmemory-samples x", "timeout 5")));
+        Assert.Equal(1, await AccessAsync(GiveSettings("hz 40", "maxmemory-samples x", "unknown 1", "timeout 5")));
         Assert.Equal(0, await AccessAsync(GiveSettings("hz 30", "notify-keyspace-events 'Ex'")));
         Assert.Equal("30 0 xE", await SettingsAsync("hz", "timeout", "notify-keyspace-events"));
         Assert.Empty(await DriftAsync());

@@ -81,6 +81,7 @@ public sealed class PulseScriptTests : IDisposable
         var text = WholeScript.Of(ServerConfig.Scripts, "pulse.sh")
             .Replace($"{ContainerParts.HealthPort}", $"{_pulsePort}")
             .Replace("sh /etc/redisinfra/cli.sh", "redis-cli")
+            .Replace("sh /etc/redisinfra/drift.sh", "true") // AccessScriptTests runs it.
             .Replace("/run/redisinfra", _folder);
         await File.WriteAllTextAsync(script, alter?.Invoke(text) ?? text);
         _pulse = Process.Start(

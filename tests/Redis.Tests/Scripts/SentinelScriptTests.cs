@@ -97,6 +97,7 @@ public sealed class SentinelScriptTests : IDisposable
         _set.StartAll();
         var master = await _set.FormedAsync();
         await FillAsync(master);
+        await _set.CanFailOverAsync();
 
         await _set.DamageAsync(master);
 

@@ -159,6 +159,16 @@ internal sealed class SetServers : IDisposable
         }
     }
 
+    /// <summary>Waits until each Sentinel knows the others and the replicas. It learns them from the master.</summary>
+    public async Task CanFailOverAsync()
+    {
+        for (var index = 0; index < Size; index++)
+        {
+            while (!(await AskSentinelAsync(index, "MASTER")).Contains("num-slaves\n2\nnum-other-sentinels\n2\n"))
+                await Task.Delay(100, _deadline);
+        }
+    }
+
     /// <summary>A Sentinel forgets whom it knows besides the master.</summary>
     public async Task ForgetReplicasAsync(int sentinel) =>
         Assert.Equal("1", (await AskSentinelAsync(sentinel, "RESET")).Trim());

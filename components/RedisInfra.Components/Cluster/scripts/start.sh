@@ -28,7 +28,10 @@ was_master() {
 
 # Empties the disk of a member that has left the cluster, so that a new member can use the volume.
 empty_if_retired() {
-    if [ -e /run/redisinfra/retired ] && ! was_master; then rm -rf /data/dump.rdb "$files" /data/nodes.conf; fi
+    [ -e /run/redisinfra/retired ] && ! was_master || return 0
+    rm -rf /data/dump.rdb "$files"
+    # With an empty file, Redis starts as a new node.
+    : > /data/nodes.conf
 }
 
 # Runs a script that may take long. The trap is necessary because process 1 ignores signals without a handler.

@@ -145,7 +145,8 @@ find_default() {
         kill -0 "$model" 2>/dev/null || return 1
         sleep 0.1
     done
-    value=$(value_in "$found")
+    # There is no answer if this version doesn't know the setting.
+    [ -n "$found" ] && value=$(value_in "$found")
 }
 
 # Prints the commands for the settings that have changed since they were given to the server.

@@ -148,6 +148,19 @@ fi
 haproxy "$@" &
 haproxy=$!
 printf '%s\n' "$haproxy" > "$run/haproxy.pid"
+# The old HAProxy answers at the same ports until this one has taken over.
+has_taken_over() {
+    perl -MIO::Socket::UNIX -e '
+        alarm 2;
+        my $socket = IO::Socket::UNIX->new(shift) or exit 1;
+        print $socket "show info\n";
+        exit !grep { $_ eq "Pid: $ARGV[0]\n" } <$socket>' "$run/haproxy.sock" "$haproxy"
+}
+until [ -n "$stopping" ] || has_taken_over; do
+    kill -0 "$haproxy" 2>/dev/null || end 1
+    sleep 0.1 &
+    wait $! || :
+done
 await 127.0.0.1
 : > "$folder/ready"
 
