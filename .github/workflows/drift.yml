@@ -23,5 +23,5 @@ jobs:
           kubeconfig: ${{ secrets.KUBECONFIG_READ }}
       - run: |
           for stack in $STACKS; do
-            ./redisinfra preview --stack "$stack" --refresh --expect-no-changes
+            ./redisinfra preview --stack "$stack" --refresh --expect-no-changes --fail-on drift
           done

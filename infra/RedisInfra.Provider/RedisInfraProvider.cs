@@ -48,6 +48,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new ServerCertificateResource(environment),
             new IssuedCertificateResource(environment, log),
             new ServiceAddressesResource(environment, log),
+            new StableIpsResource(environment, log),
             new ClusterTopologyResource(environment, log),
             new ClusterDrainResource(environment, log),
             new RingDrainResource(environment, log),

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// <summary>Declares the resources that manage Redis itself, one before the pods and one after them.</summary>
 internal static class ClusterActions
 {
-    public static ClusterDrain Drain(ClusterScope scope)
+    public static ClusterDrain Drain(ClusterScope scope, params Resource[] dependsOn)
     {
         var args = new ClusterDrainArgs
         {
@@ -20,7 +20,7 @@ internal static class ClusterActions
         // The number in a pod's name doesn't show its shard if the number of replicas has changed.
         if (scope.Spec.Workload == RedisWorkload.Single)
             args.KeepsShards = true;
-        return new ClusterDrain(scope.ChildName("drain"), args, scope.Child(scope.Logins.Secret));
+        return new ClusterDrain(scope.ChildName("drain"), args, scope.Child([scope.Logins.Secret, .. dependsOn]));
     }
 
     public static ClusterTopology Topology(

@@ -90,7 +90,8 @@ internal sealed record ClusterExternal(
         Declare(
             scope, "inner", member, $"{member.Pod}-inner",
             new RedisServiceArgs { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy, IsEarly = true },
-            ports.Append(ServiceParts.Port("bus", RedisClusterDefaults.BusPort)));
+            ports.Concat(ClusterIps.BusPorts.Select(
+                port => ServiceParts.Port($"bus-{port}", port, RedisClusterDefaults.BusPort))));
 
     private static Service Declare(
         ClusterScope scope, string role, ClusterMember member, string name, RedisServiceArgs args,

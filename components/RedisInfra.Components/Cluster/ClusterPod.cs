@@ -16,6 +16,7 @@ internal static class ClusterPod
         MonitoringParts.AddTo(scope, args.ImagePullPolicy, spec, server);
         spec.Volumes.Add(scope.Logins.OfMembers(OwnUser.Admin, OwnUser.Replica));
         spec.Volumes.Add(SetVolume.Of(scope.Layout.SetName));
+        ClusterIps.Mount(scope, spec, server);
         return PodParts.Template(
             args.Pod, Labels.Of(scope.Spec.Name, Labels.NodeComponent, shard), config.Annotations(), spec);
     }

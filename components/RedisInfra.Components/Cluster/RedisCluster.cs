@@ -42,7 +42,7 @@ public sealed class RedisCluster : ComponentResource
         var config = RedisClusterConfig.Of(scope);
         var headless = ClusterServices.Headless(scope);
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
-        var drain = ClusterActions.Drain(scope);
+        var drain = ClusterActions.Drain(scope, ClusterIps.Of(scope));
         var sets = ClusterWorkloads.Of(scope, config);
         var workloads = ClusterWorkloads.Declare(
             scope, sets, drain,

@@ -3,9 +3,14 @@ namespace RedisInfra.Components;
 /// <summary>The kind of address in redirects to clients (<c>cluster-preferred-endpoint-type</c>).</summary>
 public enum RedisEndpointType
 {
-    /// <summary>IP addresses. Every client supports them, and learns the new address when a pod has moved.</summary>
+    /// <summary>The IP of a Service for each member. It stays the same when the pod is replaced.</summary>
     Ip,
 
     /// <summary>Stable DNS names, for clients that check names in certificates.</summary>
     Hostname,
+
+    /// <summary>
+    /// The IPs of pods, without these Services. StackExchange.Redis 3.4 doesn't find a pod again that was replaced.
+    /// </summary>
+    PodIp,
 }

@@ -101,7 +101,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
         if (_addresses.TryGetValue(member.Name, out var known))
             return known;
         var self = observed.Of(member)?.Self ?? throw new InvalidOperationException("bug in RedisInfra: no view");
-        var ip = member.GossipIp ?? await nodes.GossipIpAsync(member, cancellationToken);
+        var ip = member.GossipIp;
         if (ip is null)
         {
             var announced = await nodes.ExecuteAsync(member,
@@ -109,7 +109,10 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
             ip = announced[0].Items.Count > 1 ? announced[0].Items[1].Text : "";
         }
         if (ip.Length == 0)
-            ip = await ResolveAsync(member.Host, cancellationToken) ?? self.Ip;
+        {
+            ip = await nodes.GossipIpAsync(member, cancellationToken)
+                ?? await ResolveAsync(member.Host, cancellationToken) ?? self.Ip;
+        }
         if (ip.Length == 0)
             throw new IOException($"the IP of {member.Name}, which CLUSTER MEET needs, isn't known");
         return _addresses[member.Name] = [ip, $"{self.Port}", $"{self.BusPort}"];

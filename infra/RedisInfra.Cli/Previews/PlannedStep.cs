@@ -11,7 +11,7 @@ internal sealed record PlannedStep(JsonNode Json)
     public string Urn => (string?)Json["urn"] ?? "";
 
     /// <summary>The type without its parents: "kubernetes:apps/v1:StatefulSet".</summary>
-    public string Type => Urn.Split("::") is [_, _, var types, ..] ? types.Split('$')[^1] : "";
+    public string Type => TypeIn(Urn);
 
     public string Name => NameIn(Urn);
 
@@ -36,6 +36,8 @@ internal sealed record PlannedStep(JsonNode Json)
 
     /// <summary>The properties that require the replacement.</summary>
     public IEnumerable<string> Reasons => (Json["replaceReasons"] as JsonArray ?? []).Select(reason => (string)reason!);
+
+    public static string TypeIn(string urn) => urn.Split("::") is [_, _, var types, ..] ? types.Split('$')[^1] : "";
 
     public static string NameIn(string urn) => urn.Split("::")[^1];
 }

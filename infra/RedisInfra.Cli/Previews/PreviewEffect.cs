@@ -7,6 +7,7 @@ internal enum EffectKind
     Data,
     Restart,
     Replace,
+    Drift,
 }
 
 /// <summary>An effect that a change has on data or pods.</summary>

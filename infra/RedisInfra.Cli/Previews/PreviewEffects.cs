@@ -14,6 +14,9 @@ internal static partial class PreviewEffects
     /// <summary>Warnings about keys that clients no longer find.</summary>
     private static readonly string[] s_lost = ["RI3462"];
 
+    /// <summary>Warnings about users and settings that were changed by hand.</summary>
+    private static readonly string[] s_byHand = ["RI4644", "RI4645"];
+
     /// <summary>Finds the effects of a preview.</summary>
     /// <param name="document">The document that <c>pulumi preview --json</c> prints.</param>
     public static IReadOnlyList<PreviewEffect> In(JsonNode document)
@@ -99,6 +102,11 @@ internal static partial class PreviewEffects
             else if (step is { Op: "update" } && ReportsData(step.Type))
             {
                 yield return new(EffectKind.Data, deployment, text);
+            }
+            else if (s_byHand.Contains(code) || ((string?)message["severity"] == "warning"
+                && step is null or { Op: "same" or "refresh" } && ReportsData(PlannedStep.TypeIn(urn))))
+            {
+                yield return new(EffectKind.Drift, deployment, text);
             }
         }
     }

@@ -11,7 +11,8 @@ namespace RedisInfra.Cli.Previews;
 internal sealed class PreviewReview
 {
     private const int MostLines = 15;
-    private static readonly EffectKind[] s_refusable = [EffectKind.DataLoss, EffectKind.Replace, EffectKind.Restart];
+    private static readonly EffectKind[] s_refusable =
+        [EffectKind.DataLoss, EffectKind.Replace, EffectKind.Restart, EffectKind.Drift];
 
     private readonly Option<EffectKind[]> _failOn = new("--fail-on")
     {

@@ -27,6 +27,8 @@ public sealed class DriftTests(LabCluster lab)
 
         (await project.RunAsync("preview", "--refresh", "--expect-no-changes")).Succeeded().Says(
             "RI4645", "is in shard 2 but replicates orders-1-0");
+        (await project.RunAsync("preview", "--refresh", "--expect-no-changes", "--fail-on", "drift")).Refused(
+            "RI6051", "drift: orders: RI4645", "drift: orders: RI3030");
         Assert.DoesNotContain("intruder", await project.RedisAsync(Pod, "ACL USERS"));
         Assert.DoesNotContain("77", await project.RedisAsync(Pod, "CONFIG GET timeout"));
         Assert.Equal(pods, await project.PodStartsAsync());

@@ -19,7 +19,8 @@ public sealed class ExternalTests(LabCluster lab, ITestOutputHelper output)
 
         project.Write(lines, shards: "4");
         (await project.UpAsync()).Succeeded();
-        await project.KubectlAsync("delete", "pod", $"{CliProject.Deployment}-1-0", "--wait");
+        await project.KubectlAsync("delete", "pod", $"{CliProject.Deployment}-3-0", "--wait");
+        await application.GoesOnAsync();
         project.Write(lines);
         (await project.UpAsync()).Succeeded();
         (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();

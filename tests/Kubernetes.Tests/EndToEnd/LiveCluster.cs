@@ -29,6 +29,10 @@ internal sealed class LiveCluster(CliProject project)
             .ToDictionary(p => (string)p!["metadata"]!["name"]!, p => (string)p!["status"]!["podIP"]!);
     }
 
+    /// <summary>The IP of the Service for clients.</summary>
+    public Task<string> ServiceAsync() =>
+        project.KubectlAsync("get", "service", CliProject.Deployment, "-o", "jsonpath={.spec.clusterIP}");
+
     /// <summary>The pods of the masters, in the order of their names.</summary>
     public async Task<string[]> MastersAsync()
     {

@@ -10,7 +10,7 @@ public sealed class LostAddressTests(LabCluster lab)
     public async Task Up_AllPodsMovedAndNamesLeadNowhere_IntroducesThem()
     {
         await using var project = await CliProject.CreateAsync(lab);
-        project.Write("nodeTimeout: 5s");
+        project.Write("nodeTimeout: 5s\n      endpointType: podIp");
         (await project.UpAsync()).Succeeded();
         var cluster = new LiveCluster(project);
         await using (var client = new KeyClient(cluster))

@@ -2,20 +2,18 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Slots;
-using Xunit.Sdk;
 
 namespace Kubernetes.Tests.EndToEnd;
 
 /// <summary>
 /// Clients that write numbered keys all the time, each the next only when the one before was acknowledged, and that
-/// follow the cluster as clients do: one redirection for each try, and its pods when that fails. Each write checks the
-/// value that it replaces, so a later write can't hide a lost one.
+/// follow the cluster as clients do: one redirection for each try, and its Service when that fails. Each write checks
+/// the value that it replaces, so a later write can't hide a lost one.
 /// </summary>
 internal sealed class Workload : IAsyncDisposable
 {
     private const int Writers = 8;
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan s_refreshPause = TimeSpan.FromSeconds(1);
     private readonly LiveCluster _cluster;
     private readonly int _keys;
     private readonly CancellationTokenSource _stopping = new();
@@ -24,15 +22,13 @@ internal sealed class Workload : IAsyncDisposable
     private readonly TimeSpan[] _longest = new TimeSpan[Writers];
     private readonly Task _writing;
     private readonly ConcurrentQueue<string> _lost = new();
-    private readonly Lock _lock = new();
-    private string[] _addresses;
-    private Task _refreshing = Task.CompletedTask;
+    private readonly string _service;
 
-    private Workload(LiveCluster cluster, string[] addresses, int keys, TimeSpan pause)
+    private Workload(LiveCluster cluster, string service, int keys, TimeSpan pause)
     {
         _cluster = cluster;
         _keys = keys;
-        _addresses = addresses;
+        _service = service;
         _writing = Task.WhenAll(Enumerable.Range(0, Writers).Select(w => Task.Run(() => WriteAsync(w, pause))));
     }
 
@@ -53,7 +49,7 @@ internal sealed class Workload : IAsyncDisposable
     /// </param>
     /// <param name="pause">The pause of each writer between two writes.</param>
     public static async Task<Workload> StartAsync(LiveCluster cluster, int keys = 1000, TimeSpan pause = default) =>
-        new(cluster, [.. (await cluster.AddressesAsync()).Values], keys, pause);
+        new(cluster, await cluster.ServiceAsync(), keys, pause);
 
     /// <summary>Until each writer has written all its keys.</summary>
     public Task HasAllKeysAsync(TimeSpan limit) => Poll.UntilAsync(
@@ -83,7 +79,6 @@ internal sealed class Workload : IAsyncDisposable
         await _stopping.CancelAsync();
         await _writing;
         _stopping.Dispose();
-        await _refreshing;
     }
 
     private string Key(int writer, int number) => $"w{writer}:{number % _keys}";
@@ -128,36 +123,10 @@ internal sealed class Workload : IAsyncDisposable
         return lost;
     }
 
-    /// <summary>Looks for pods in the background, at most once a second, because it takes a process.</summary>
-    private void Refresh()
-    {
-        lock (_lock)
-        {
-            if (_refreshing.IsCompleted)
-                _refreshing = Task.Run(RefreshAsync);
-        }
-    }
-
-    private async Task RefreshAsync()
-    {
-        try
-        {
-            if (await _cluster.AddressesAsync() is { Count: > 0 } found)
-                _addresses = [.. found.Values];
-        }
-        catch (XunitException)
-        {
-            // The API server doesn't answer.
-        }
-
-        await Task.Delay(s_refreshPause);
-    }
-
     private sealed class Client(Workload all) : IAsyncDisposable
     {
         private static readonly TimeSpan s_giveUpAfter = TimeSpan.FromSeconds(60);
         private readonly Dictionary<string, RespConnection> _open = new(StringComparer.Ordinal);
-        private int _next;
 
         /// <summary>Whether it goes on when the workload stops.</summary>
         public bool GoesOn { get; init; }
@@ -169,7 +138,7 @@ internal sealed class Workload : IAsyncDisposable
             var slot = KeySlot.Of(command[1]);
             while (!(GoesOn ? limit : all._stopping).IsCancellationRequested)
             {
-                var address = all._owners[slot] ?? Any();
+                var address = all._owners[slot] ?? all._service;
                 try
                 {
                     return await SendAsync(address, RespCommand.Of(command));
@@ -177,7 +146,9 @@ internal sealed class Workload : IAsyncDisposable
                 catch (Exception lost) when (lost is RedisConnectionException or RedisErrorException)
                 {
                     Array.Clear(all._owners);
-                    all.Refresh();
+                    // The Service may choose another member next time.
+                    if (_open.Remove(all._service, out var first))
+                        await first.DisposeAsync();
                     await Task.Delay(s_pause, CancellationToken.None);
                 }
             }
@@ -218,8 +189,6 @@ internal sealed class Workload : IAsyncDisposable
                 Array.Fill(all._owners, range.Items[2].Items[0].Text, first, last - first + 1);
             }
         }
-
-        private string Any() => all._addresses[_next++ % all._addresses.Length];
 
         private async Task<RespConnection> OpenAsync(string address)
         {

@@ -16,6 +16,23 @@ public sealed class ChangeTests(LabCluster lab) : ClusterTrial(lab)
         ThroughAsync($"change: {change}", 0, () => UpAsync(lines));
 
     [LabFact]
+    public Task Up_MemoryAndPlacementWithTls_LosesNothing()
+    {
+        Project.Write("tls: { plainText: true }");
+        return ThroughAsync("change: memory and placement, with TLS", 0, async () =>
+        {
+            Project.WriteDeployment(CliProject.Deployment, """
+                topology: cluster
+                storage: { claims: { size: 100Mi } }
+                resources: { cpu: 20m, memory: 160Mi }
+                topologyKey: topology.kubernetes.io/zone
+                tls: { plainText: true }
+                """);
+            (await Project.UpAsync()).Succeeded().Says("6 pods restarted");
+        });
+    }
+
+    [LabFact]
     public Task Up_LargerVolumes_LosesNothing() =>
         ThroughAsync("change: larger volumes", 0, () => UpAsync(claims: "size: 200Mi"));
 
@@ -30,6 +47,18 @@ public sealed class ChangeTests(LabCluster lab) : ClusterTrial(lab)
                 new DirectoryInfo(volume).GetFileSystemInfos() is [FileInfo { Name: "nodes.conf", Length: 0 }]),
             Poll.Healing, () => "the volume of a member that left is empty");
     });
+
+    /// <summary>Clients have only learned the addresses of the fourth shard from the cluster.</summary>
+    [LabFact]
+    public Task Up_ShardReturnsAndRestarts_LosesNothing() =>
+        ThroughAsync("change: a shard is removed, added again, and restarted", 0, async () =>
+        {
+            await UpAsync(shards: "4");
+            await UpAsync();
+            await UpAsync(shards: "4");
+            await UpAsync("maxMemoryPercent: 40", shards: "4");
+            await UpAsync("maxMemoryPercent: 40");
+        });
 
     [LabFact]
     public async Task Up_NewerRedis_LosesNothing()

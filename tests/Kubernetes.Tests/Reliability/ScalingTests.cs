@@ -103,9 +103,10 @@ public sealed class ScalingTests(LabCluster lab) : ClusterTrial(lab)
     private async Task HasSlotsAsync(Func<long, bool> isMeant)
     {
         var address = (await Cluster.AddressesAsync())[New];
+        var id = await Cluster.AskAsync(address, "CLUSTER", "MYID");
         await Poll.UntilAsync(
             async () => isMeant((await Cluster.ReplyAsync(address, "CLUSTER", "SLOTS")).Items
-                .Where(range => range.Items.Skip(2).Any(node => node.Items[0].Text == address))
+                .Where(range => range.Items.Skip(2).Any(node => node.Items[2].Text == id))
                 .Sum(range => range.Items[1].Integer - range.Items[0].Integer + 1)),
             TimeSpan.FromMinutes(1), () => "slots of the fourth shard");
     }

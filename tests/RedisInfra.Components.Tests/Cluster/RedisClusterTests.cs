@@ -51,6 +51,7 @@ public sealed class RedisClusterTests
                 "cache > redisinfra:index:PodSecret cache-access",
                 "cache > redisinfra:index:Preflight cache-preflight",
                 "cache > redisinfra:index:Rollout cache-rollout",
+                "cache > redisinfra:index:StableIps cache-ips",
                 "cache > redisinfra:index:VolumeExpansion cache-shard-0-volumes",
                 "cache > redisinfra:index:VolumeExpansion cache-shard-1-volumes",
                 "cache > redisinfra:index:VolumeExpansion cache-shard-2-volumes",

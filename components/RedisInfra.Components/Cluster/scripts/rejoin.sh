@@ -155,6 +155,8 @@ while [ "$settled" -lt 5 ]; do
     [ "$(ask PING)" = PONG ] || continue
     tick=$((tick + 1))
     if [ -z "$since" ]; then
+        # The next start needs the port that this node reports now.
+        ask CLUSTER SAVECONFIG >/dev/null
         since=$(ask TIME)
         since=${since%%[!0-9]*}
         continue

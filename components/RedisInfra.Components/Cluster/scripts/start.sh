@@ -41,11 +41,25 @@ run() {
     wait $!
 }
 
-{
+# Prints the port of the cluster bus that this member didn't report last time; its Service has both. Other members may
+# still be connecting to the old pod, which can take minutes. They only start again when the address changes.
+other_bus_port() {
+    [ ! -f /data/nodes.conf ] || while read -r _ address flags _; do
+        case $address,$flags in *@16379,*myself*) echo 16380; return ;; esac
+    done < /data/nodes.conf
+    echo 16379
+}
+
+write_conf() {
+    other_bus_port > /run/redisinfra/bus
     printf 'masteruser redisinfra-replica\n'
     printf 'masterauth %s\n' "$(cat "$access/replica")"
+    # stop.sh needs this address, and a Service may hide it from the master.
+    printf 'replica-announce-ip %s\n' "$POD_IP"
     common_conf
 } > /run/redisinfra/node.conf
+
+write_conf
 carry_over
 
 kept=yes
@@ -56,6 +70,8 @@ if [ "$kept" = no ] || { [ ! -e "$manifest" ] && [ ! -s /data/dump.rdb ]; }; the
     : > /run/redisinfra/empty
     is_member || run /etc/redisinfra/recall.sh
     if is_member && was_master; then run /etc/redisinfra/yield.sh "$kept"; fi
+    # There may be a new nodes.conf now.
+    write_conf
 fi
 if is_member; then sh /etc/redisinfra/rejoin.sh & fi
 rm -f /run/redisinfra/retired

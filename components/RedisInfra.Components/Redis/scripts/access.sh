@@ -114,9 +114,9 @@ ports() {
     printf 'CONFIG SET'
     transport "$port" | while read -r word value; do printf ' %s %s' "$word" "$value"; done
     printf '\n'
-    if [ -e /etc/redisinfra/rejoin.sh ]; then
+    if find_setting "$run/transport.new" cluster-announce-bus-port; then
         # Redis 7.0 only tells others its new port after one of these changes.
-        printf 'CONFIG SET cluster-announce-bus-port %s\n' 0 16379
+        printf 'CONFIG SET cluster-announce-bus-port %s\n' 0 "$value"
     fi
 }
 

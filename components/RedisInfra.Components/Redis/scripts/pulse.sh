@@ -84,7 +84,7 @@ has_cluster_failed() {
 look() {
     printf 'tick\n' >&4
     # Users, ports and certificates can also change while nobody runs an update.
-    if is_outdated || [ -e /run/redisinfra/tls/since ]; then
+    if is_outdated || has_other_ip || [ -e /run/redisinfra/tls/since ]; then
         say "$(sh /etc/redisinfra/access.sh && echo 'users, ports or certificates have changed')"
     fi
     silent=$((silent + 1))

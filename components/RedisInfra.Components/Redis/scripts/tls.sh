@@ -55,7 +55,8 @@ use_certificate() {
 # to report, and an IP at which other members find them.
 reported() {
     name=$POD_NAME.$REDIS_DOMAIN
-    ip=$POD_IP
+    # shellcheck disable=SC2154 # common.sh sets it
+    ip=$(cat "$stable_ip" 2>/dev/null) || ip=$POD_IP
     ports='0 0'
     leaves=
     [ ! -s "$access/external" ] || leaves=yes
@@ -75,6 +76,9 @@ reported() {
     fi
     printf 'cluster-announce-hostname %s\ncluster-announce-ip %s\n' "$name" "$ip"
     printf 'cluster-announce-port %s\ncluster-announce-tls-port %s\n' "${ports% *}" "${ports#* }"
+    bus=16379
+    [ "$ip" = "$POD_IP" ] || bus=$(cat /run/redisinfra/bus)
+    printf 'cluster-announce-bus-port %s\n' "$bus"
 }
 
 # PORT: prints the directives for ports and encryption. PORT is the one for plain text; TLS has the next one. A server
@@ -116,6 +120,7 @@ exporter_socket() {
 
 # PORT: prints all that a server must take up again when it changes.
 transport_state() {
+    [ ! -s "$stable_ip" ] || printf '%s\n' "$(cat "$stable_ip")"
     transport "$1"
     [ ! -d "$tls" ] || cat "$tls/ca.crt" "$tls/tls.crt"
 }

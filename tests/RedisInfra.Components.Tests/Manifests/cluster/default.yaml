@@ -268,6 +268,13 @@ metadata:
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
+# StableIps cache-ips
+name: cache-ips
+kubernetes: {namespace: default}
+labels: {app.kubernetes.io/component: ips, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+pods: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
+ports: '[{"name":"tcp-6379","port":6379,"targetPort":6379,"protocol":"TCP"},{"name":"tcp-6380","port":6380,"targetPort":6380,"protocol":"TCP"},{"name":"tcp-16379","port":16379,"targetPort":16379,"protocol":"TCP"},{"name":"tcp-16380","port":16380,"targetPort":16379,"protocol":"TCP"}]'
+---
 # StatefulSet cache-shard-0
 apiVersion: apps/v1
 kind: StatefulSet
@@ -330,6 +337,7 @@ spec:
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
+        - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
       enableServiceLinks: false
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
@@ -355,6 +363,7 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
       - {name: set, configMap: {name: cache-set}}
+      - {name: ips, configMap: {name: cache-ips}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
@@ -424,6 +433,7 @@ spec:
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
+        - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
       enableServiceLinks: false
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
@@ -449,6 +459,7 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
       - {name: set, configMap: {name: cache-set}}
+      - {name: ips, configMap: {name: cache-ips}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
@@ -518,6 +529,7 @@ spec:
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
+        - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
       enableServiceLinks: false
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
@@ -543,6 +555,7 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
       - {name: set, configMap: {name: cache-set}}
+      - {name: ips, configMap: {name: cache-ips}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:

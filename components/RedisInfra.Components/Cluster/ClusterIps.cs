@@ -1,0 +1,49 @@
+using System.Text.Json;
+using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+
+namespace RedisInfra.Components;
+
+/// <summary>The IPs that members report, which stay the same when their pods are replaced (docs/adr/0020).</summary>
+internal static class ClusterIps
+{
+    private const string Role = "ips";
+
+    /// <summary>Both ports lead to the cluster bus. A member reports the other one after each start.</summary>
+    public static readonly int[] BusPorts = [RedisClusterDefaults.BusPort, RedisClusterDefaults.BusPort + 1];
+
+    /// <summary>Declares the IPs, unless members report those of their pods.</summary>
+    public static Resource[] Of(ClusterScope scope)
+    {
+        if (scope.Spec.EndpointType == RedisEndpointType.PodIp)
+            return [];
+        var args = new StableIpsArgs
+        {
+            Name = NameOf(scope),
+            Kubernetes = scope.Kubernetes,
+            Pods = scope.Layout.Members.Select(member => member.Pod).ToArray(),
+            Ports = JsonSerializer.Serialize(ServerDefaults.Ports.Concat(BusPorts).Select(port => new
+            {
+                name = $"tcp-{port}",
+                port,
+                targetPort = BusPorts.Contains(port) ? RedisClusterDefaults.BusPort : port,
+                protocol = "TCP",
+            })),
+            Labels = Inputs.Map(Labels.Of(scope.Name, Role)),
+        };
+        // The Secret refuses a deployment with the same name that belongs to another state.
+        return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Logins.Secret))];
+    }
+
+    public static void Mount(ClusterScope scope, PodSpecArgs pod, ContainerArgs server)
+    {
+        if (scope.Spec.EndpointType == RedisEndpointType.PodIp)
+            return;
+        pod.Volumes.Add(
+            new VolumeArgs { Name = Role, ConfigMap = new ConfigMapVolumeSourceArgs { Name = NameOf(scope) } });
+        server.VolumeMounts.Add(
+            new VolumeMountArgs { Name = Role, MountPath = "/etc/redisinfra-ips", ReadOnly = true });
+    }
+
+    private static string NameOf(ClusterScope scope) => $"{scope.Name}-{Role}";
+}
