@@ -15,6 +15,7 @@ internal sealed class LiveCluster(CliProject project)
     public const int RedisPort = 6379;
     private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(30);
     private string? _password;
+    private Task<JsonNode>? _ips;
 
     public static IEnumerable<string> Pods => [.. from shard in Enumerable.Range(0, 3)
                                                   from index in Enumerable.Range(0, 2)
@@ -64,7 +65,11 @@ internal sealed class LiveCluster(CliProject project)
         var password = await PasswordAsync();
         // With TLS, redirections have the names of pods, which only pods can resolve.
         if (!IPAddress.TryParse(address, out _))
-            address = (await AddressesAsync())[address.Split('.')[0]];
+        {
+            var pod = address.Split('.')[0];
+            address = (string)((await (_ips ??= IpsAsync()))[pod] ?? (await (_ips = IpsAsync()))[pod])!;
+        }
+
         return await RespConnection.ConnectAsync(new RespConnectionOptions
         {
             Name = $"{address}:{port}",
@@ -114,6 +119,9 @@ internal sealed class LiveCluster(CliProject project)
             limit,
             () => $"a whole cluster; last seen:\n{last}");
     }
+
+    private async Task<JsonNode> IpsAsync() => JsonNode.Parse(
+        await project.KubectlAsync("get", "configmap", $"{CliProject.Deployment}-ips", "-o", "jsonpath={.data}"))!;
 
     private async Task<RespValue> AskOnceAsync(string address, params string[] command)
     {
