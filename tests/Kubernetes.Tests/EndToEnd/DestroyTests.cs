@@ -77,12 +77,13 @@ public sealed class DestroyTests(LabCluster lab)
 
     private static readonly Dictionary<string, int> s_expected = new()
     {
-        ["ConfigMap"] = 2,
+        ["ConfigMap"] = 3,
+        ["NetworkPolicy"] = 1,
         ["PersistentVolumeClaim"] = 6,
         ["Pod"] = 6,
         ["PodDisruptionBudget"] = 3,
-        ["Secret"] = 1,
-        ["Service"] = 2,
+        ["Secret"] = 2,
+        ["Service"] = 8,
         ["ServiceAccount"] = 1,
         ["StatefulSet"] = 3,
     };

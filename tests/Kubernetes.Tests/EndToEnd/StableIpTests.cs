@@ -64,6 +64,18 @@ public sealed class StableIpTests(LabCluster lab)
         Assert.DoesNotContain("-ip", await project.KubectlAsync("get", "services,configmaps", "-o", "name"));
     }
 
+    [LabFact]
+    public async Task Up_ServiceOfSomethingElse_RefusesAndContinuesLater()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        await project.KubectlAsync("create", "service", "clusterip", Service, "--tcp=80");
+
+        (await project.UpAsync()).Failed("RI4653", Service);
+
+        await project.KubectlAsync("delete", "service", Service);
+        (await project.UpAsync()).Succeeded();
+    }
+
     private static Task<string> IpAsync(CliProject project) =>
         project.KubectlAsync("get", "service", Service, "-o", "jsonpath={.spec.clusterIP}");
 }

@@ -32,7 +32,7 @@ public sealed class TakeOverTests(LabCluster lab)
     /// <summary>Objects of the provider aren't in a preview.</summary>
     private static bool IsDeclared(string name) =>
         !name.StartsWith("ConfigMap/orders-config-", StringComparison.Ordinal)
-        && !name.EndsWith("-access", StringComparison.Ordinal)
+        && name.Split('-')[^1] is not ("access" or "ip" or "ips")
         && !name.StartsWith("Pod/", StringComparison.Ordinal)
         && !name.StartsWith("PersistentVolumeClaim/", StringComparison.Ordinal)
         && !name.Contains("-token-", StringComparison.Ordinal);
