@@ -10,7 +10,7 @@ public sealed class RandomFaultTests(LabCluster lab) : ClusterTrial(lab)
     private const int Faults = 90;
     private static readonly TimeSpan s_every = TimeSpan.FromSeconds(20);
 
-    [LabFact]
+    [LabFact(Timeout = 45 * 60 * 1000)]
     public async Task Faults_ForHalfAnHour_EndHealthy()
     {
         var random = new Random(20);
