@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Shared;
 using static RedisInfra.Provider.Shared.SchemaParts;
 
@@ -46,6 +47,17 @@ internal sealed record StableIpsInputs(
     public ObjectText Place(string kind, string name) => new("v1", kind, Kubernetes.Namespace, name, "");
 
     public bool Owns(JsonObject found) => (string?)found["metadata"]?["labels"]?[Label] == Name;
+
+    public bool HasLabelsOf(StableIpsInputs? other) => other is not null && Labels.ToHashSet().SetEquals(other.Labels);
+
+    /// <summary>The pods whose Service is missing, differs from the declared one, or isn't in the ConfigMap.</summary>
+    public ImmutableArray<string> Outdated(IReadOnlyDictionary<string, string> ips, IEnumerable<JsonObject> services)
+    {
+        var specs = services.ToDictionary(service => service.Name(), service => service["spec"]!);
+        return Pods.RemoveAll(pod => ips.TryGetValue(pod, out var ip)
+            && specs.TryGetValue(ServiceNameOf(pod), out var spec)
+            && ServiceOf(pod, ip)["spec"]!.AsObject().All(field => JsonNode.DeepEquals(field.Value, spec[field.Key])));
+    }
 
     public JsonObject MapWith(IReadOnlyDictionary<string, string> ips) =>
         Declared("ConfigMap", Name, "data", JsonSerializer.SerializeToNode(ips)!);

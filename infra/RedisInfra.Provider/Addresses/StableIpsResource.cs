@@ -20,52 +20,46 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var ips = await ListedAsync(objects, inputs, cancellationToken);
-        var services = (await objects.ListAsync("v1", "Service", inputs.Selector, cancellationToken))
-            .ToDictionary(service => service.Name());
-        yield return inputs.Pods.All(IsAsDeclared) ? Drift.None : Drift.Work;
-
-        bool IsAsDeclared(string pod) => ips.TryGetValue(pod, out var ip)
-            && services.TryGetValue(StableIpsInputs.ServiceNameOf(pod), out var found)
-            && inputs.ServiceOf(pod, ip)["spec"]!.AsObject()
-                .All(field => JsonNode.DeepEquals(field.Value, found["spec"]![field.Key]));
+        var services = await ServicesAsync(objects, inputs, cancellationToken);
+        yield return inputs.Outdated(ips, services).IsEmpty ? Drift.None : Drift.Work;
     }
 
     protected override async Task RunAsync(Change<StableIpsInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        try
+        await ActAsync(inputs, "created", async () =>
         {
             var ips = await ListedAsync(objects, inputs, cancellationToken);
-            foreach (var pod in inputs.Pods)
-                ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
-            await objects.ApplyAsync(inputs.MapWith(ips), cancellationToken);
-        }
-        catch (KubeException exception)
-        {
-            throw new DiagnosticException(Failed(inputs, "created", exception.Message));
-        }
+            var services = await ServicesAsync(objects, inputs, cancellationToken);
+            try
+            {
+                foreach (var pod in inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Pods)
+                    ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
+                await objects.ApplyAsync(inputs.MapWith(ips), cancellationToken);
+            }
+            catch (Exception) when (change.Old is null && services.Count == 0)
+            {
+                // A resource whose creation failed isn't in the state, so destroy wouldn't find its Services.
+                await DeleteServicesAsync(objects, inputs, cancellationToken);
+                throw;
+            }
+        });
     }
 
-    protected override async Task RemoveAsync(Urn urn, StableIpsInputs inputs, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-            foreach (var service in await objects.ListAsync("v1", "Service", inputs.Selector, cancellationToken))
-                await objects.DeleteAsync(inputs.Place("Service", service.Name()), cancellationToken);
-            await objects.DeleteAsync(inputs.Map, cancellationToken);
-        }
-        catch (KubeException exception)
-        {
-            throw new DiagnosticException(Failed(inputs, "deleted", exception.Message));
-        }
-        catch (DiagnosticException exception)
-        {
-            // The workloads are deleted already. If the cluster can't be reached, the engine was told to forget them.
-            await log.WarnAsync(urn, $"the Services {inputs.Selector} aren't deleted: {exception.Message}");
-        }
-    }
+    protected override Task RemoveAsync(Urn urn, StableIpsInputs inputs, CancellationToken cancellationToken) =>
+        environment.CleanUpAsync(
+            inputs.Kubernetes,
+            objects => ActAsync(inputs, "deleted", async () =>
+            {
+                await DeleteServicesAsync(objects, inputs, cancellationToken);
+                await objects.DeleteAsync(inputs.Map, cancellationToken);
+            }),
+            why => log.WarnAsync(urn, new Diagnostic(
+                "RI4655", inputs.Where, "the Services of the members aren't deleted", why.TrimEnd('.'),
+                $"If the cluster still exists, delete the Services and the ConfigMap with the label {inputs.Selector}",
+                Severity.Warning).ToString()),
+            cancellationToken);
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
     private async Task<string> ApplyAsync(
@@ -91,6 +85,17 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             ?? throw new DiagnosticException(Failed(inputs, "created", $"{place.Words} has no IP"));
     }
 
+    private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
+        IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken) =>
+        objects.ListAsync("v1", "Service", inputs.Selector, cancellationToken);
+
+    private static async Task DeleteServicesAsync(
+        IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken)
+    {
+        foreach (var service in await ServicesAsync(objects, inputs, cancellationToken))
+            await objects.DeleteAsync(inputs.Place("Service", service.Name()), cancellationToken);
+    }
+
     private static async Task<Dictionary<string, string>> ListedAsync(
         IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken) =>
         (await OwnAsync(objects, inputs, inputs.Map, cancellationToken))?["data"]
@@ -108,7 +113,10 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
 
     private static string? IpOf(JsonObject? service) => (string?)service?["spec"]?["clusterIP"];
 
+    private static Task ActAsync(StableIpsInputs inputs, string verb, Func<Task> act) =>
+        act.ExplainedAsync(why => Failed(inputs, verb, why));
+
     private static Diagnostic Failed(StableIpsInputs inputs, string verb, string why) => new(
-        "RI4652", inputs.Where, $"a Service for each member should be {verb}", $"that failed: {why.TrimEnd('.')}",
+        "RI4652", inputs.Where, $"a Service for each member should be {verb}", $"that failed: {why}",
         "Correct it, and run the command again: it continues");
 }

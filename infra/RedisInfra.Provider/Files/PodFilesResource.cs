@@ -25,24 +25,12 @@ internal sealed class PodFilesResource(ProviderEnvironment environment, EngineLo
             : await base.ReadAsync(request, cancellationToken);
     }
 
-    protected override async Task RemoveAsync(Urn urn, PodFilesInputs inputs, CancellationToken cancellationToken)
-    {
-        IKubernetesObjects objects;
-        try
-        {
-            objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        }
-        catch (DiagnosticException exception)
-        {
-            // The workloads that mounted them are deleted already. If the cluster can't be reached, the engine was told
-            // to forget its resources.
-            await log.WarnAsync(urn, Left(inputs, exception.Message, Severity.Warning));
-            return;
-        }
-
-        await using (objects)
-            await ActAsync(inputs, "deleted", () => RemoveUnusedAsync(objects, inputs, null, cancellationToken));
-    }
+    protected override Task RemoveAsync(Urn urn, PodFilesInputs inputs, CancellationToken cancellationToken) =>
+        environment.CleanUpAsync(
+            inputs.Kubernetes,
+            objects => ActAsync(inputs, "deleted", () => RemoveUnusedAsync(objects, inputs, null, cancellationToken)),
+            why => log.WarnAsync(urn, Left(inputs, why, Severity.Warning)),
+            cancellationToken);
 
     protected override async Task RunAsync(Change<PodFilesInputs> change, CancellationToken cancellationToken)
     {
@@ -87,18 +75,8 @@ internal sealed class PodFilesResource(ProviderEnvironment environment, EngineLo
             await objects.DeleteAsync(inputs.Named(name), cancellationToken);
     }
 
-    private static async Task ActAsync(PodFilesInputs inputs, string verb, Func<Task> act)
-    {
-        try
-        {
-            await act();
-        }
-        catch (KubeException exception)
-        {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4630", inputs.Where, $"ConfigMap {inputs.Kubernetes.Namespace}/{inputs.Name} should be {verb}",
-                $"that failed: {exception.Message.TrimEnd('.')}",
-                "Check that its namespace exists and that you have the right to do this, then run up again"));
-        }
-    }
+    private static Task ActAsync(PodFilesInputs inputs, string verb, Func<Task> act) =>
+        act.ExplainedAsync(why => new Diagnostic(
+            "RI4630", inputs.Where, $"{inputs.Map.Words} should be {verb}", $"that failed: {why}",
+            "Check that its namespace exists and that you have the right to do this, then run up again"));
 }

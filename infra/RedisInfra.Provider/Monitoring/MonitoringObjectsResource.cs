@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -184,21 +183,10 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         await ActAsync(inputs, value, "deleted", () => objects.DeleteAsync(value, cancellationToken));
     }
 
-    private static async Task ActAsync(MonitoringInputs inputs, ObjectText value, string verb, Func<Task> act)
-    {
-        try
-        {
-            await act();
-        }
-        catch (KubeException exception)
-        {
-            throw new DiagnosticException(
-                new Diagnostic(
-                    "RI4614", inputs.Where, $"{value.Words} should be {verb}",
-                    $"that failed: {exception.Message.TrimEnd('.')}",
-                    "Check that its namespace exists and that you have the right to do this, then run up again"));
-        }
-    }
+    private static Task ActAsync(MonitoringInputs inputs, ObjectText value, string verb, Func<Task> act) =>
+        act.ExplainedAsync(why => new Diagnostic(
+            "RI4614", inputs.Where, $"{value.Words} should be {verb}", $"that failed: {why}",
+            "Check that its namespace exists and that you have the right to do this, then run up again"));
 
     private ImmutableArray<ObjectText> MadeIn(PropertyBag outputs) => [.. Read(InputsIn(outputs))?.Made ?? []];
 }

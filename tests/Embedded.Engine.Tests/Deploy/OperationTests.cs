@@ -61,6 +61,31 @@ public sealed class OperationTests
     }
 
     [Fact]
+    public async Task Refresh_OnlyOutputsChanged_SavesThemAndCountsNoChange()
+    {
+        await _stack.DoAsync(Chain);
+        var old = _stack.State("b");
+        var stale = old with { Outputs = old.Outputs.SetItem("echo", new PropertyValue("stale")) };
+        _stack.Snapshot = _stack.Snapshot with { Resources = _stack.Snapshot.Resources.Replace(old, stale) };
+
+        await _stack.RefreshAsync();
+
+        Assert.Equal("Same 3", _stack.Counts);
+        Assert.NotEqual("stale", FakeCloud.Text(_stack.State("b").Outputs, "echo"));
+    }
+
+    [Fact]
+    public async Task Preview_WithRefresh_CountsEachResourceOnce()
+    {
+        await _stack.DoAsync(Chain);
+        _stack.Cloud.Remove("c");
+
+        await _stack.PreviewAsync(Chain, new EngineOptions { Refresh = true });
+
+        Assert.Equal("Same 3, Create 1", _stack.Counts);
+    }
+
+    [Fact]
     public async Task Refresh_NothingChanged_WritesNothing()
     {
         await _stack.DoAsync(Chain);

@@ -11,6 +11,7 @@ public sealed class DriftTests(LabCluster lab)
     {
         await using var project = await CliProject.CreateAsync(lab);
         (await project.UpAsync()).Succeeded();
+        (await project.RunAsync("preview", "--refresh", "--expect-no-changes", "--fail-on", "drift")).Succeeded();
         var pods = await project.PodStartsAsync();
         var id = await project.RedisAsync(Pod, "CLUSTER MYID");
         await project.RedisAsync(Pod, "ACL SETUSER intruder on nopass +@all");

@@ -63,6 +63,7 @@ public abstract class ClusterTrial(LabCluster lab) : IAsyncLifetime
 
             var report = await application.StopAsync();
             string[] lost = [.. report.Lost!, .. await simple.FindLostAsync()];
+            Array.ForEach(lost, write => Console.WriteLine($"lost: {write}"));
             Assert.True(lost.Length <= mayBeLost, $"{lost.Length} lost: {string.Join("; ", lost.Take(5))}");
             return $"{lost.Length} of {report.Writes + simple.Acknowledged} writes lost; longest wait "
                 + $"{report.SlowestMs / 1000.0:0.0} s and {simple.TakeLongest().TotalSeconds:0.0} s; "

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Migration;
 using RedisInfra.Model.Observation;
-using RedisInfra.Model.Slots;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Migration;
@@ -16,6 +15,9 @@ public sealed class HotSlotTests(ITestOutputHelper output)
     private const string Affected = "valkey-9.1.0";
     private const int WritesPerSecond = 40_000;
 
+    /// <summary>Slot 3300, which the first shard owns.</summary>
+    private const string Tag = "{b}";
+
     [NewerServersTheory(Affected)]
     [Trait("Category", "Soak")]
     [InlineData(Affected)]
@@ -27,14 +29,16 @@ public sealed class HotSlotTests(ITestOutputHelper output)
         await cluster.Keys.FillAsync(4000);
         var said = new List<string>();
         var options = new MoveOptions { Say = said.Add };
-        using var writers = Write(version, await TagAsync(cluster), cluster.Master(0).Port, cluster.Master(3).Port);
+        using var writers = Write(version, cluster.Master(0).Port, cluster.Master(3).Port);
         try
         {
             await IsHotAsync(cluster, shard: 0);
-            await cluster.MoveAsync(cluster.Out, options);
-            await cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
+            // All slots of the shard must move. If the planner has a choice, it leaves the hot one where it is.
+            await cluster.MoveAsync(new(cluster.Desired(4).WithWeights([0, 1, 1, 1])), options);
+            await cluster.AssertAtRestAsync(0, 5461, 5461, 5461);
             await IsHotAsync(cluster, shard: 3);
             await cluster.MoveAsync(cluster.In, options);
+            await IsHotAsync(cluster, shard: 0);
         }
         finally
         {
@@ -44,16 +48,6 @@ public sealed class HotSlotTests(ITestOutputHelper output)
         said.ForEach(output.WriteLine);
         await cluster.AssertAtRestAsync(5461, 5461, 5461, 0);
         await cluster.Keys.AssertAllAsync();
-    }
-
-    /// <summary>A hash tag whose slot the first master gives to the fourth.</summary>
-    private static async Task<string> TagAsync(MoveCluster cluster)
-    {
-        var last = (await cluster.ViewAsync(cluster.Master(0))).Self.Slots.Last();
-        var number = 0;
-        while (KeySlot.Of($"hot{number}") != last)
-            number++;
-        return $"hot{number}";
     }
 
     private async Task IsHotAsync(MoveCluster cluster, int shard)
@@ -70,7 +64,7 @@ public sealed class HotSlotTests(ITestOutputHelper output)
     }
 
     /// <summary>redis-benchmark ends at a redirect, so it is started at each port in turn.</summary>
-    private static Process Write(string version, string tag, params int[] ports) => Process.Start(
+    private static Process Write(string version, params int[] ports) => Process.Start(
         "timeout",
         [
             "600", "sh", "-c", $$"""
@@ -79,6 +73,6 @@ public sealed class HotSlotTests(ITestOutputHelper output)
                     SET "$1:__rand_int__" value-of-some-length > /dev/null 2>&1
             done; done
             """,
-            NewerServers.Script, $"{{{tag}}}",
+            NewerServers.Script, Tag,
         ]);
 }

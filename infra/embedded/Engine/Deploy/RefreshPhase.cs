@@ -16,6 +16,13 @@ internal sealed class RefreshPhase(RunContext run, StepExecutor executor)
             throw new RunStoppedException();
     }
 
+    /// <summary>For <c>--refresh</c>. As in Pulumi, the summary only counts the steps after the refresh.</summary>
+    public async Task RunUncountedAsync()
+    {
+        await RunAsync();
+        run.Reporter.ResetChanges();
+    }
+
     private bool IsMeant(ResourceState resource) =>
         resource.Custom && !resource.PendingReplacement && !Urns.IsProviderType(resource.Type)
         && run.Targets.IncludesDeletion(resource.Urn, Targets.NeedsOf(resource));

@@ -37,6 +37,13 @@ internal sealed class RunReporter(EngineHost host, bool isPreview) : IEngine
         }
     }
 
+    /// <summary>Starts to count again.</summary>
+    public void ResetChanges()
+    {
+        lock (_gate)
+            _counts.Clear();
+    }
+
     public void Prelude() => Emit(new EngineEvent.Prelude(isPreview, host.Config.ToImmutableSortedDictionary(
         p => p.Key, p => host.SecretConfigKeys.Contains(p.Key) ? "[secret]" : p.Value, StringComparer.Ordinal)));
 
@@ -151,8 +158,7 @@ internal sealed class RunReporter(EngineHost host, bool isPreview) : IEngine
     {
         StepOp.CreateReplacement or StepOp.DeleteReplaced => null,
         StepOp.Delete when step.Old is { External: true } => null,
-        StepOp.Refresh => step.New is null ? StepOp.Delete
-            : StateEquality.Same(step.Old!, step.New) ? StepOp.Same : StepOp.Update,
+        StepOp.Refresh => step.New is null ? StepOp.Delete : step.HasChanges ? StepOp.Update : StepOp.Same,
         var op => op,
     };
 

@@ -26,7 +26,7 @@ internal sealed class StackEngine(EngineHost host)
             var recovery = new PendingRecovery(run, executor);
             recovery.Warn();
             if (options.Refresh)
-                await new RefreshPhase(run, executor).RunAsync();
+                await new RefreshPhase(run, executor).RunUncountedAsync();
             await new UpdatePhase(run, executor, recovery).RunAsync(program);
         });
 
@@ -48,7 +48,7 @@ internal sealed class StackEngine(EngineHost host)
             var recovery = new PendingRecovery(run, executor);
             recovery.Warn();
             if (options.Refresh)
-                await new RefreshPhase(run, executor).RunAsync();
+                await new RefreshPhase(run, executor).RunUncountedAsync();
             await recovery.RecoverAsync(run.Journal.Pending.Where(o => o.Type == OperationType.Creating
                 && run.Targets.IncludesDeletion(o.Resource.Urn, Targets.NeedsOf(o.Resource))));
             await new DeletePhase(run, executor).RunAsync(run.Journal.Resources);

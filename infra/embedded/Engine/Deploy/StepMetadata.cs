@@ -11,6 +11,9 @@ namespace RedisInfra.Embedded.Engine.Deploy;
 /// </summary>
 internal sealed record StepMetadata(StepOp Op, string Urn, string Type, ResourceState? Old, ResourceState? New)
 {
+    /// <summary>Whether the provider found a difference. Changed outputs alone, such as a status, aren't one.</summary>
+    public bool HasChanges { get; init; }
+
     /// <summary>The inputs that cause a replacement.</summary>
     public ImmutableArray<string> ReplaceKeys { get; init; } = [];
 

@@ -62,7 +62,7 @@ internal sealed class DetailedDisplay(TextWriter output, OperationWords operatio
         }
         else if (step.Op is StepOp.Refresh)
         {
-            if (text.Length > 0 || step.New is null)
+            if (step.HasChanges || step.New is null)
                 output.Write(DiffText.Details(step, Depth(step)) + text);
         }
         else if (text.Length > 0 && _outputs.GetValueOrDefault(step.Urn) != text)

@@ -17,7 +17,7 @@ internal static class DiffText
     {
         if (step is not { Old: { } old, New: { } now } || step.Op is StepOp.Same or StepOp.Read or StepOp.Import)
             return "";
-        var (before, after) = step.Op is StepOp.Refresh ? (old.Outputs, now.Outputs) : (old.Inputs, now.Inputs);
+        var (before, after) = (old.Inputs, now.Inputs);
         var keys = before.Keys.Union(after.Keys).Order(StringComparer.Ordinal)
             .Select(k => !before.ContainsKey(k) ? $"+{k}" : !after.ContainsKey(k) ? $"-{k}"
                 : ValueText.Same(before[k], after[k]) ? null : $"~{k}")

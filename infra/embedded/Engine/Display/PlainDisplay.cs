@@ -93,10 +93,11 @@ internal sealed class PlainDisplay : IRunDisplay
     /// <summary>Writes a line only for what a refresh found changed.</summary>
     private void WriteRefreshed(StepMetadata step)
     {
+        var resource = $"{step.Type} {Urns.Name(step.Urn)}";
         if (step.New is null)
-            WriteLine($" -  {step.Type} {Urns.Name(step.Urn)} {(_isPreview ? "delete" : "deleted")} ");
-        else if (DiffText.Keys(step) is { Length: > 0 } keys)
-            WriteLine($" ~  {step.Type} {Urns.Name(step.Urn)} {(_isPreview ? "update" : "updated")} {keys}");
+            WriteLine($" -  {resource} {(_isPreview ? "delete" : "deleted")} ");
+        else if (step.HasChanges)
+            WriteLine($" ~  {resource} {(_isPreview ? "update" : "updated")} {DiffText.Keys(step)}");
     }
 
     private void Fail(EngineEvent.ResourceFailed failed)

@@ -23,7 +23,7 @@ internal sealed class TreeRow(StepMetadata step, long started)
     public bool IsWorthShowing =>
         RunRecord.IsStack(Step) || HasFailed || Errors + Warnings + Infos > 0
         || Step.Op is not (StepOp.Same or StepOp.Refresh)
-        || (Step.Op is StepOp.Refresh && (IsRunning || Step.New is null || DiffText.Keys(Step).Length > 0));
+        || (Step.Op is StepOp.Refresh && (IsRunning || Step.New is null || Step.HasChanges));
 
     public void Tell(EngineEvent.Diagnostic diagnostic)
     {

@@ -32,6 +32,7 @@ internal sealed record Step(StepOp Op, ResourceState? Old, ResourceState? New)
 
     public StepMetadata Describe() => new(Op, Urn, (New ?? Old)!.Type, Old, New)
     {
+        HasChanges = Difference.HasChanges,
         ReplaceKeys = Difference.ReplaceKeys,
         Diffs = Difference.Diffs,
         DetailedDiff = Difference.Detailed,

@@ -23,9 +23,10 @@ internal sealed class StepExecutor(RunContext run)
         var started = run.Reporter.Started(step.Describe());
         try
         {
-            var result = await CarryOutAsync(step, slot);
-            run.Reporter.Ended((step with { New = result }).Describe(), started);
-            return result;
+            var done = step.Op is StepOp.Refresh
+                ? await RefreshAsync(step) : step with { New = await CarryOutAsync(step, slot) };
+            run.Reporter.Ended(done.Describe(), started);
+            return done.New;
         }
         catch (Exception e)
         {
@@ -61,7 +62,6 @@ internal sealed class StepExecutor(RunContext run)
         StepOp.Replace => Task.FromResult(step.New),
         StepOp.Delete or StepOp.DeleteReplaced => DeleteAsync(step, slot),
         StepOp.Read or StepOp.Import => AdoptAsync(step, slot),
-        StepOp.Refresh => RefreshAsync(step),
         _ => throw new InvalidOperationException($"bug in RedisInfra: no step {step.Op}"),
     };
 
@@ -166,23 +166,24 @@ internal sealed class StepExecutor(RunContext run)
         }, made => PutNew(step, Stamp(made)));
     }
 
-    private async Task<ResourceState?> RefreshAsync(Step step)
+    private async Task<Step> RefreshAsync(Step step)
     {
         var old = step.Old!;
         var provider = (await ProviderAsync(old))!;
         if (await run.CallAsync(token => provider.ReadAsync(old, old.Id, token)) is not { } found)
         {
             run.Journal.Remove(old);
-            return null;
+            return step with { New = null };
         }
 
         var inputs = found.Inputs ?? old.Inputs;
         var read = old with { Id = found.Id, Inputs = inputs, Outputs = found.Outputs, InitErrors = [] };
         // The existing resource is the old side here: the difference shows what an update would change back.
-        await run.CallAsync(token => provider.DiffAsync(read, old.Inputs, old.IgnoreChanges, token));
-        if (StateEquality.Same(old, read))
-            return old;
-        return PutOver(old, Modified(read));
+        return step with
+        {
+            Difference = await run.CallAsync(token => provider.DiffAsync(read, old.Inputs, old.IgnoreChanges, token)),
+            New = StateEquality.Same(old, read) ? old : PutOver(old, Modified(read)),
+        };
     }
 
     private async Task<ResourceState?> WithPendingAsync(

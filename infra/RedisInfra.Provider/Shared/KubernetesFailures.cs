@@ -1,0 +1,44 @@
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>How resources that manage Kubernetes objects handle errors of the API server.</summary>
+internal static class KubernetesFailures
+{
+    /// <summary>Turns an error of the API server into a finding. <paramref name="explain"/> gets its text.</summary>
+    public static async Task ExplainedAsync(this Func<Task> requests, Func<string, Diagnostic> explain)
+    {
+        try
+        {
+            await requests();
+        }
+        catch (KubeException exception)
+        {
+            throw new DiagnosticException(explain(exception.Message.TrimEnd('.')));
+        }
+    }
+
+    /// <summary>
+    /// Deletes objects after the workloads that used them. An unreachable cluster isn't an error here: the engine only
+    /// gets this far without one if the user asked it to forget the workloads.
+    /// </summary>
+    public static async Task CleanUpAsync(
+        this ProviderEnvironment environment, KubernetesSettings kubernetes, Func<IKubernetesObjects, Task> delete,
+        Func<string, Task> unreachable, CancellationToken cancellationToken)
+    {
+        IKubernetesObjects objects;
+        try
+        {
+            objects = await environment.OpenObjects(kubernetes, cancellationToken);
+        }
+        catch (DiagnosticException exception)
+        {
+            await unreachable(exception.Message);
+            return;
+        }
+
+        await using (objects)
+            await delete(objects);
+    }
+}
