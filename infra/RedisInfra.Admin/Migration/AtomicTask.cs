@@ -18,6 +18,11 @@ internal sealed class AtomicTask(
     private static readonly TimeSpan s_trimWithin = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_cancelWithin = TimeSpan.FromSeconds(5);
     private long _counted;
+    private long _mostCounted;
+    private long _lastProgress;
+
+    /// <summary>Whether it made no progress for so long that the whole move is about to stop.</summary>
+    private bool Hangs => context.Nodes.Time.GetElapsedTime(_lastProgress) > context.Options.StallTimeout * 0.75;
 
     public async Task RunAsync()
     {
@@ -145,10 +150,10 @@ internal sealed class AtomicTask(
                 return; // A restarted server has forgotten it; the masters show the result.
             if (task.IsDone)
                 return;
+            if (task.State != state)
+                Progressed();
             if (task.HasEnded)
                 throw Ended(task);
-            if (task.State != state)
-                context.Tally.Step();
             state = task.State;
             context.Tally.Waiting = $"{window.From.Name} to {window.To.Name}: {state}";
             if (poll % PollsBetweenCounts == 0)
@@ -158,6 +163,11 @@ internal sealed class AtomicTask(
                 stopping ??= context.Nodes.Time.GetTimestamp();
                 if (context.Nodes.Time.GetElapsedTime(stopping.Value) > s_finishWithin)
                     await CancelAsync(id);
+            }
+            else if (Hangs && context.Options.Method is null)
+            {
+                context.Failures.HungIn = state;
+                await CancelAsync(id);
             }
             await DelayAsync(id);
         }
@@ -255,8 +265,19 @@ internal sealed class AtomicTask(
         Count(Math.Min(keys, counts.Sum(count => count.Integer)));
     }
 
+    private void Progressed()
+    {
+        context.Tally.Step();
+        _lastProgress = context.Nodes.Time.GetTimestamp();
+    }
+
     private void Count(long keys)
     {
+        if (keys > _mostCounted)
+        {
+            _mostCounted = keys;
+            Progressed();
+        }
         context.Tally.Keys(keys - _counted, (keys - _counted) * window.BytesPerKey);
         _counted = keys;
     }

@@ -17,8 +17,8 @@ internal sealed class MoveContext(
     /// <summary>Measures the latency for clients.</summary>
     public LatencyWatch Latency { get; } = new(nodes, tally, options.LatencyLimit);
 
-    /// <summary>Consecutive failures of atomic migrations.</summary>
-    public FailureCount Failures { get; } = new();
+    /// <summary>Failures of atomic migrations.</summary>
+    public AtomicFailures Failures { get; } = new();
 
     /// <summary>Allows one commit at a time.</summary>
     public CommitGate Commits { get; } = new();

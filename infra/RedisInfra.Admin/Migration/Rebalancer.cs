@@ -16,12 +16,6 @@ namespace RedisInfra.Admin.Migration;
 public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptions? options = null)
 {
     private const int MaxRoundsWithoutSlots = 200;
-
-    /// <summary>
-    /// Consecutive failures of atomic migrations after which windows are used. Some versions of Valkey always fail
-    /// while clients write much to the moving slots.
-    /// </summary>
-    private const int MaxAtomicFailures = 4;
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(200);
     private static readonly string[] s_accessErrors = ["NOAUTH", "WRONGPASS", "NOPERM"];
     private readonly MoveOptions _options = options ?? new MoveOptions();
@@ -132,11 +126,10 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             catch (Exception exception) when (IsTrouble(exception))
             {
                 trouble = exception.Message;
-                if (_method is null && context.Failures.Value >= MaxAtomicFailures)
+                if (_method is null && context.Failures.ReasonToGiveUp is { } reason)
                 {
                     _method = MigrationMethod.Windows;
-                    trouble += $". The servers' own migration failed {MaxAtomicFailures} times, so slots now move with "
-                        + "MIGRATE, which is slower";
+                    trouble += $". The servers' own migration {reason}, so slots now move with MIGRATE, which is slower";
                 }
             }
             Say(context, trouble);

@@ -59,8 +59,7 @@ public sealed class LostDiskTests(LabCluster lab)
         }
 
         await KeepsClaimsAsync(project, "SentinelTopology", "data-cache-", 3);
-        await Poll.UntilAsync(
-            async () => await client.CountAsync("key", Keys) == Keys, Poll.Healing, () => "every key");
+        await client.HasAllAsync("key", Keys);
     }
 
     /// <summary>Until another pod runs in its place.</summary>

@@ -22,6 +22,10 @@ internal sealed class ProxyClient(string address, int port, string password, str
         }
     }
 
+    /// <summary>Waits until all of those keys can be read. A Service reaches a ready pod a moment later.</summary>
+    public Task HasAllAsync(string key, int count) =>
+        Poll.UntilAsync(async () => await CountAsync(key, count) == count, Poll.Healing, () => $"every {key}");
+
     /// <summary>How many of those keys have their values; the others are in error, or gone.</summary>
     public async Task<int> CountAsync(string key, int count)
     {

@@ -12,7 +12,8 @@ public sealed class SecretChangesTests(LabCluster lab, ITestOutputHelper output)
     private const int Changes = 20;
     private const string Name = CliProject.Deployment;
 
-    [LabTheory]
+    [LabTheory(Timeout = 30 * 60 * 1000)]
+    [Trait("Category", "Soak")]
     [InlineData("cluster")]
     [InlineData("sentinel")]
     [InlineData("standalone")]

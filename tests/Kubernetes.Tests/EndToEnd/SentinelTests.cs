@@ -79,7 +79,7 @@ public sealed class SentinelTests(LabCluster lab) : IAsyncLifetime
         await _set.FollowAsync(4);
         await workload.GoesOnAsync(Poll.Healing);
         Assert.Empty(await workload.FindWrongAsync());
-        Assert.Equal(Keys, await client.CountAsync("key", Keys));
+        await client.HasAllAsync("key", Keys);
 
         (await _project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Empty(await _project.ObjectsAsync());

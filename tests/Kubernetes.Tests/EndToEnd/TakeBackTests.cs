@@ -51,7 +51,7 @@ public sealed class TakeBackTests(LabCluster lab)
         (await project.RunAsync("up", "--yes")).Succeeded();
 
         await using (var client = await project.ConnectAsync("cache", Port))
-            Assert.Equal(Keys, await client.CountAsync("key", Keys));
+            await client.HasAllAsync("key", Keys);
         (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         await StartsAgainAsync(project, "cache-0");
     }

@@ -147,7 +147,10 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
         }
 
         Project.Write("config: { maxmemory-samples: \"0\" }");
-        (await Project.UpAsync()).Failed("RI4642", "Redis refuses maxmemory-samples 0: ERR CONFIG SET failed");
+        var refused = await Project.UpAsync();
+        // Other tests use this deployment, too.
+        Project.Write("config: { maxmemory-samples: \"7\" }");
+        refused.Failed("RI4642", "Redis refuses maxmemory-samples 0: argument must be between");
     }
 
     /// <summary>Objects with their versions: those whose state others note in them, or those that nobody else

@@ -204,6 +204,23 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await cluster.Keys.AssertAllAsync();
     }
 
+    [NewerServersTheory]
+    [InlineData("valkey")]
+    public async Task RunAsync_MigrationHangs_CancelsItAndUsesWindows(string version)
+    {
+        await using var cluster = await MoveCluster.StartAsync(version: version);
+        await cluster.Keys.FillAsync(4000);
+        await cluster.SendAsync(cluster.Master(0), "DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1");
+        var said = new List<string>();
+
+        await cluster.MoveAsync(
+            cluster.Some, new MoveOptions { Say = said.Add, StallTimeout = TimeSpan.FromSeconds(20) });
+
+        Assert.Contains(said, text => text.Contains("made no progress") && text.Contains("now move with MIGRATE"));
+        await cluster.AssertAtRestAsync();
+        await cluster.Keys.AssertAllAsync();
+    }
+
     private static Task HoldTakeOverAsync(MoveCluster cluster, bool isHeld) => cluster.SendAsync(
         cluster.Master(3), "DEBUG", "SLOTMIGRATION", "PREVENT-FAILOVER", isHeld ? "1" : "0");
 

@@ -8,8 +8,10 @@ namespace Redis.Tests.Migration;
 
 /// <summary>
 /// Valkey 9.0.5 to 9.1.1 can't finish an atomic migration while clients write very much to its slots and io-threads are
-/// on (valkey #4545).
+/// on (valkey #4545). The write rate needs both cores, so no other test runs at the same time.
 /// </summary>
+[CollectionDefinition(nameof(HotSlotTests), DisableParallelization = true)]
+[Collection(nameof(HotSlotTests))]
 public sealed class HotSlotTests(ITestOutputHelper output)
 {
     private const string Affected = "valkey-9.1.0";
@@ -28,7 +30,7 @@ public sealed class HotSlotTests(ITestOutputHelper output)
             version: version, extra: ["--io-threads", "3", "--save", ""]);
         await cluster.Keys.FillAsync(4000);
         var said = new List<string>();
-        var options = new MoveOptions { Say = said.Add };
+        var options = new MoveOptions { Say = said.Add, StallTimeout = TimeSpan.FromSeconds(30) };
         using var writers = Write(version, cluster.Master(0).Port, cluster.Master(3).Port);
         try
         {

@@ -49,6 +49,20 @@ public sealed class AccessScriptTests : IDisposable
         Assert.Contains("users, ports or certificates have changed", _pods.Log(_pod));
     }
 
+    [Fact]
+    public async Task Access_EarlierRunFailedWithAShortReplTimeout_SetsItBack()
+    {
+        var revision = Give();
+        Start();
+        await ReadyAsync();
+        await AskAsync(("default", s_app.Password), "CONFIG", "SET", "repl-timeout", "1");
+        await File.WriteAllTextAsync(Path.Combine(_pods.Folder, _pod, "run", "repl-timeout"), "45");
+
+        Assert.Equal(0, await AccessAsync(revision));
+
+        Assert.Equal("45", await SettingsAsync("repl-timeout"));
+    }
+
     /// <summary>The server doesn't end again and again, but waits until somebody repairs its file.</summary>
     [Fact]
     public async Task Start_DamagedFile_WaitsForRepair_AndKeepsWhatCanBeRead()

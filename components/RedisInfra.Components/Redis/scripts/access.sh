@@ -214,20 +214,24 @@ is_cut_off() {
 
 # Waits for at most 10 s until a replica has its link again. If it has connected with TLS while its master was about to
 # stop using it, neither says anything, and Redis only tries again after repl-timeout, usually 60 s.
+# The usual value is kept in a file, so that the next run sets it back if this one fails.
+usual=$run/repl-timeout
 relink() {
     tries=0
-    patience=
     while [ "$tries" -lt 20 ] && is_cut_off; do
         tries=$((tries + 1))
-        if [ "$tries" = 4 ]; then
-            patience=$(ask CONFIG GET repl-timeout)
+        if [ "$tries" = 4 ] && found=$(ask CONFIG GET repl-timeout); then
+            [ -s "$usual" ] || value_in "$found" > "$usual"
             ask CONFIG SET repl-timeout 1 > /dev/null
         fi
         sleep 0.5
     done
-    [ -z "$patience" ] || ask CONFIG SET repl-timeout "${patience##*[!0-9]}" > /dev/null
 }
 if [ -n "$is_moved" ] && [ "$port" = 6379 ]; then relink; fi
+if [ -s "$usual" ]; then
+    tell "CONFIG SET repl-timeout $(cat "$usual")" || exit
+    rm "$usual"
+fi
 if [ -n "$is_moved" ] && [ "$port" != 6379 ]; then
     # A Sentinel only reads certificates when it starts. start.sh starts it again, and it keeps its identity.
     sentinel=$(cat "$run/sentinel.pid")
