@@ -108,7 +108,7 @@ internal sealed class Application(int keys, TimeSpan pause) : IAsyncDisposable
             var old = (long?)await redis.GetDatabase().StringGetSetAsync(Key(writer, number), number);
             // An earlier try may have been done without being acknowledged.
             if (number > keys && old != number - keys && old != number)
-                _lost.Enqueue($"{Key(writer, number)} was {old}, not {number - keys}, at {DateTime.UtcNow:T}");
+                _lost.Enqueue($"{TimeProvider.System.GetUtcNow():T} {Key(writer, number)}: {old}, not {number - keys}");
             return true;
         }
         catch (Exception exception) when (exception is RedisException or TimeoutException or ObjectDisposedException)

@@ -126,10 +126,10 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             catch (Exception exception) when (IsTrouble(exception))
             {
                 trouble = exception.Message;
-                if (_method is null && context.Failures.ReasonToGiveUp is { } reason)
+                if (_method is null && context.Failures.ReasonToGiveUp is { } why)
                 {
                     _method = MigrationMethod.Windows;
-                    trouble += $". The servers' own migration {reason}, so slots now move with MIGRATE, which is slower";
+                    trouble += $". The servers' own migration {why}, so slots now move with MIGRATE, which is slower";
                 }
             }
             Say(context, trouble);

@@ -75,6 +75,9 @@ internal sealed class ClientApp : IAsyncDisposable
         return await AskAsync(command);
     }
 
+    /// <summary>Uses an earlier connection string again.</summary>
+    public Task ReturnToAsync(string connectionString) => AskAsync($"connect {connectionString}");
+
     /// <summary>Tries an earlier connection string, which must not work any more.</summary>
     public async Task IsRefusedAsync(string connectionString) =>
         Assert.NotNull((await SendAsync($"connect {connectionString}")).Problem);

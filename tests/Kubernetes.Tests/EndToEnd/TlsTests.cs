@@ -44,6 +44,41 @@ public sealed class TlsTests(LabCluster lab)
         }
     }
 
+    [LabFact(Timeout = 30 * 60 * 1000)]
+    [Trait("Category", "Soak")]
+    public async Task Up_OnlyTlsAndBackWith100000Keys_HealsAndLosesNothing()
+    {
+        const string Name = CliProject.Deployment, BothPorts = "tls: { plainText: true }";
+        await using var project = await CliProject.CreateAsync(lab);
+        (await project.UpAsync()).Succeeded();
+        await using var stored = await Workload.StartAsync(new LiveCluster(project), keys: 12_500);
+        await stored.HasAllKeysAsync(Poll.Healing);
+        Assert.Empty(await stored.FindLostAsync());
+        var plain = (await project.OutputAsync("connectionStrings", Name))!;
+        await using var application = await ClientApp.InsideAsync(project, Name, TimeSpan.FromMilliseconds(5));
+
+        await ChangeAsync(BothPorts);
+        await application.ConnectAsync(Name);
+        await ChangeAsync("tls: {}");
+        await application.IsRefusedAsync(plain);
+        await project.KubectlAsync("delete", "pod", "--all");
+        await Poll.UntilAsync(
+            async () => (await project.RunAsync("status")).Exit == 0, Poll.Healing, () => "a healthy status");
+        await ChangeAsync(BothPorts);
+        await application.ReturnToAsync(plain);
+        await ChangeAsync("");
+
+        Assert.Empty((await application.StopAsync()).Lost!);
+        Assert.Empty(await stored.FindLostAsync());
+
+        async Task ChangeAsync(string lines)
+        {
+            project.Write(lines);
+            (await project.UpAsync()).Succeeded();
+            await application.GoesOnAsync();
+        }
+    }
+
     private static Task<string> AuthorityAsync(CliProject project) =>
         project.SecretAsync($"{CliProject.Deployment}-access", "ca\\.crt");
 

@@ -97,7 +97,7 @@ internal sealed class Workload : IAsyncDisposable
 
             // An earlier try may have been done without being acknowledged.
             if (number > _keys && (old.IsNull || (old.Text != $"{number - _keys}" && old.Text != $"{number}")))
-                _lost.Enqueue($"{Key(writer, number)} of {number - _keys}, at {DateTime.UtcNow:T}");
+                _lost.Enqueue($"{TimeProvider.System.GetUtcNow():T} {Key(writer, number)} of {number - _keys}");
             var took = Stopwatch.GetElapsedTime(began);
             if (took > _longest[writer])
                 _longest[writer] = took;

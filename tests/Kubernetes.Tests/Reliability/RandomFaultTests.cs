@@ -28,7 +28,7 @@ public sealed class RandomFaultTests(LabCluster lab) : ClusterTrial(lab)
     private async Task CauseAsync(int kind, int shard, int member)
     {
         var pod = $"orders-{shard}-{member}";
-        Console.WriteLine($"{DateTime.UtcNow:T}: fault {kind} at {pod}");
+        Console.WriteLine($"{TimeProvider.System.GetUtcNow():T}: fault {kind} at {pod}");
         var uid = await Project.UidAsync(pod);
         try
         {
