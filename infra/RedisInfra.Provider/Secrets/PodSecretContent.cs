@@ -82,8 +82,11 @@ internal sealed record PodSecretContent(
             select KeyValuePair.Create(
                 file.Key, s_accepted[file.Key](Files.GetValueOrDefault(file.Key, ""), file.Value)));
         var used = accepted.SetItems(
-            Files.Where(file =>
-                young.Files.ContainsKey(file.Key) && (file.Key == Shared || !s_accepted.ContainsKey(file.Key))));
+            from file in Files
+            where young.Files.ContainsKey(file.Key) && (file.Key == Shared || !s_accepted.ContainsKey(file.Key))
+            // The first certificate can't wait: servers need it to open the port that others use in the next step.
+            where file is not { Key: "tls.crt" or "tls.key", Value: "" }
+            select file);
         var last = Revision;
         foreach (var step in (PodSecretContent[])[new(both, used), new(both, accepted), young])
         {

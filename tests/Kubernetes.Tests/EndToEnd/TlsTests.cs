@@ -8,6 +8,8 @@ namespace Kubernetes.Tests.EndToEnd;
 [Collection(LightLabCollection.Name)]
 public sealed class TlsTests(LabCluster lab)
 {
+    private const string Name = CliProject.Deployment, BothPorts = "tls: { plainText: true }";
+    private const string Servers = "resources: { cpu: 20m, memory: 128Mi }\nstorage: { ephemeral: {} }";
     private const int Keys = 100;
     private const int TlsPort = LiveCluster.RedisPort + 1;
 
@@ -21,7 +23,7 @@ public sealed class TlsTests(LabCluster lab)
         await using var workload = await Workload.StartAsync(cluster, Keys);
         await workload.HasAllKeysAsync(Poll.Healing);
 
-        await ChangeAsync("tls: { plainText: true }");
+        await ChangeAsync(BothPorts);
         var first = await AuthorityAsync(project);
         Assert.Equal("PONG", await PingAsync(project, first));
         await ChangeAsync("tls: { plainText: true, revision: second }");
@@ -48,7 +50,6 @@ public sealed class TlsTests(LabCluster lab)
     [Trait("Category", "Soak")]
     public async Task Up_OnlyTlsAndBackWith100000Keys_HealsAndLosesNothing()
     {
-        const string Name = CliProject.Deployment, BothPorts = "tls: { plainText: true }";
         await using var project = await CliProject.CreateAsync(lab);
         (await project.UpAsync()).Succeeded();
         await using var stored = await Workload.StartAsync(new LiveCluster(project), keys: 12_500);
@@ -76,6 +77,33 @@ public sealed class TlsTests(LabCluster lab)
             project.Write(lines);
             (await project.UpAsync()).Succeeded();
             await application.GoesOnAsync();
+        }
+    }
+
+    [LabTheory]
+    [InlineData($"topology: sentinel\n{Servers}", Name)]
+    [InlineData($"topology: standalone\n{Servers}", Name)]
+    [InlineData("topology: twemproxy\npools: { a: { shards: 1, storage: { ephemeral: {} } } }", $"{Name}/a")]
+    public async Task Up_TlsOnAndOffForOtherTopologies_LosesNothing(string lines, string connection)
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        await ChangeAsync("");
+        var plain = (await project.OutputAsync("connectionStrings", connection))!;
+        await using var application = await ClientApp.InsideAsync(project, connection, TimeSpan.FromMilliseconds(5));
+
+        await ChangeAsync(BothPorts);
+        await application.ConnectAsync(connection);
+        await application.GoesOnAsync();
+        await application.ReturnToAsync(plain);
+        await ChangeAsync("");
+
+        await application.GoesOnAsync();
+        Assert.Empty((await application.StopAsync()).Lost!);
+
+        async Task ChangeAsync(string tls)
+        {
+            project.WriteDeployment(Name, $"{lines}\n{tls}");
+            Assert.DoesNotContain("RI4641", (await project.UpAsync()).Succeeded().Output);
         }
     }
 

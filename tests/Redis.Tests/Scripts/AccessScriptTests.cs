@@ -63,6 +63,25 @@ public sealed class AccessScriptTests : IDisposable
         Assert.Equal("45", await SettingsAsync("repl-timeout"));
     }
 
+    /// <summary>If the pod noted a port or password that its server lacks, it could never log in again.</summary>
+    [Theory]
+    [InlineData("internal", "tls")]
+    [InlineData("admin", "a-later-password")]
+    public async Task Access_KubeletWritesFilesMeanwhile_ThePodCanStillLogIn(string file, string text)
+    {
+        var revision = Give();
+        Start();
+        await ReadyAsync();
+        // access.sh runs this script before it changes the server.
+        await File.WriteAllTextAsync(
+            Path.Combine(_pods.Folder, _pod, "etc", "drift.sh"), $"echo {text} > {Path.Combine(_pods.Access, file)}");
+
+        Assert.Equal(0, await AccessAsync(revision));
+
+        Assert.Equal(0, await _pods.RunAsync(
+            _pod, $"cli.sh -e -h {_pod} PING", ImmutableDictionary<string, string>.Empty, _deadline.Token));
+    }
+
     /// <summary>The server doesn't end again and again, but waits until somebody repairs its file.</summary>
     [Fact]
     public async Task Start_DamagedFile_WaitsForRepair_AndKeepsWhatCanBeRead()

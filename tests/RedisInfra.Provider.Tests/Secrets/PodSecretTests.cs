@@ -91,6 +91,19 @@ public sealed class PodSecretTests
     }
 
     [Fact]
+    public void To_FirstCertificate_ArrivesBeforeServersUseTls()
+    {
+        static PodSecretContent With(string transport, string certificate) => new(
+            ImmutableSortedDictionary<string, string>.Empty,
+            ImmutableSortedDictionary<string, string>.Empty
+                .Add("ports", transport).Add("internal", transport).Add("tls.crt", certificate));
+
+        var first = With("plain", "").To(With("tls", "certificate")).First().Files;
+
+        Assert.Equal(("plain", "certificate"), (first["internal"], first["tls.crt"]));
+    }
+
+    [Fact]
     public async Task Update_NothingToDo_AsksOnce()
     {
         await CreateAsync("1");

@@ -89,6 +89,14 @@ await_revision "${1:-}" || exit 2
 lock_access
 
 note_revision "$run/access.new"
+
+# The kubelet may write the next revision at any time, so this run uses a copy. With a mix of two revisions, the pod
+# could note a port or password that its server doesn't have, and never log in again.
+given=$(mounted)
+rm -rf "$run/mounted"
+cp -R "$given" "$run/mounted" && [ "$given" = "$(mounted)" ] || exit 2
+access=$run/mounted
+
 cat "$access/settings" > "$run/settings.new" 2>/dev/null
 take_certificates || :
 transport_state "$port" > "$run/transport.new"

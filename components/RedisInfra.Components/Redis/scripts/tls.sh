@@ -18,12 +18,14 @@ note_login() {
     cat "$access/admin" > /run/redisinfra/admin
 }
 
+# Prints the folder with one version of the mounted files. The kubelet replaces it as a whole.
+mounted() { (cd -P "$access/..data" 2>/dev/null && pwd) || printf '%s\n' "$access"; }
+
 # Copies the mounted certificates. If the certificate and its authority change together, other pods don't know the new
 # authority yet. Then both authorities are trusted at once, the new certificate is used later, and at last the old
 # authority isn't trusted any more. Fails while such a change is not complete.
 take_certificates() {
-    # The kubelet replaces all files at once, and this folder has those of one version.
-    given=$(cd -P "$access/..data" 2>/dev/null && pwd) || given=$access
+    given=$(mounted)
     [ -s "$given/tls.crt" ] || { rm -f "$tls/ca.own" "$tls/since"; return 0; }
     mkdir -p "$tls"
     if [ ! -s "$tls/ca.own" ] || same "$given/ca.crt" "$tls/ca.own" || same "$given/tls.crt" "$tls/tls.crt"; then

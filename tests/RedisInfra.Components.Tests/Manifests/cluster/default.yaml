@@ -344,7 +344,7 @@ spec:
       terminationGracePeriodSeconds: 60
       volumes:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - name: access
         secret:
@@ -440,7 +440,7 @@ spec:
       terminationGracePeriodSeconds: 60
       volumes:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - name: access
         secret:
@@ -536,7 +536,7 @@ spec:
       terminationGracePeriodSeconds: 60
       volumes:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - name: access
         secret:

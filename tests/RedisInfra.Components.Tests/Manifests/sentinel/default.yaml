@@ -65,7 +65,7 @@ spec:
         whenUnsatisfiable: ScheduleAnyway
       volumes:
       - {name: config, configMap: {name: cache-proxy-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - {name: access, secret: {defaultMode: 288, items: [{key: proxy, path: proxy}, {key: revision, path: revision}], secretName: cache-access}}
 ---
@@ -581,7 +581,7 @@ spec:
         whenUnsatisfiable: ScheduleAnyway
       volumes:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - name: access
         secret:
@@ -656,7 +656,7 @@ spec:
         whenUnsatisfiable: ScheduleAnyway
       volumes:
       - {name: config, configMap: {name: cache-sentinel-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - name: access
         secret:

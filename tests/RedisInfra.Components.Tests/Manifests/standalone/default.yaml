@@ -201,7 +201,7 @@ spec:
       terminationGracePeriodSeconds: 120
       volumes:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - name: access
         secret:

@@ -61,7 +61,7 @@ spec:
         whenUnsatisfiable: ScheduleAnyway
       volumes:
       - {name: config, configMap: {name: cache-proxy-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - name: access
         secret:
@@ -426,7 +426,7 @@ spec:
         whenUnsatisfiable: ScheduleAnyway
       volumes:
       - {name: config, configMap: {name: cache-main-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - name: access
         secret:

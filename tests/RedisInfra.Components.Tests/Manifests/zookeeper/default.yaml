@@ -220,7 +220,7 @@ spec:
       terminationGracePeriodSeconds: 30
       volumes:
       - {name: config, configMap: {name: zk-config-(digest), defaultMode: 292}}
-      - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+      - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - {name: ensemble, configMap: {name: zk-ensemble, optional: false}}
       - {name: founded, configMap: {name: zk-founded, optional: true}}
