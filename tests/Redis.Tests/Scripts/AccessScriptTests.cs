@@ -43,10 +43,13 @@ public sealed class AccessScriptTests : IDisposable
 
         // Nobody runs access.sh.
         Give(UserLines.Of("app", "~a:* +get", s_young.Password));
-        while (await AskAsync(s_young, "GET", "a:1") != "2")
+        while (!_pods.Log(_pod).Contains("users, ports or certificates have changed")
+            || await AskAsync(s_young, "GET", "a:1") != "2")
+        {
             await Task.Delay(100, _deadline.Token);
+        }
+
         Assert.StartsWith("NOAUTH", await AskAsync(s_app, "GET", "a:1"));
-        Assert.Contains("users, ports or certificates have changed", _pods.Log(_pod));
     }
 
     [Fact]
