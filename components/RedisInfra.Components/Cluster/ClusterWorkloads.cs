@@ -14,7 +14,12 @@ internal static class ClusterWorkloads
                Labels.Of(scope.Name, Labels.NodeComponent, workload.Shard),
                Labels.Selector(scope.Name, workload.Shard), scope.Layout.HeadlessName,
                [.. scope.Layout.PodsOf(workload).Order(StringComparer.Ordinal)],
-               ClusterPod.Template(scope, config, workload.Shard)) { Volumes = [scope.Data] },
+               ClusterPod.Template(scope, config, workload.Shard))
+           {
+               Volumes = [scope.Data],
+               Persists = !scope.Spec.Persistence.IsNone,
+               HasReplicas = scope.Spec.ReplicasPerShard > 0,
+           },
     ];
 
     public static IReadOnlyList<StatefulSet> Declare(

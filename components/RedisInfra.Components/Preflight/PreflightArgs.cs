@@ -23,7 +23,7 @@ public sealed class PreflightArgs : ResourceArgs
 
     /// <summary>
     /// The label selector of the component's pods. Pods that can't start are replaced when their workload changes,
-    /// because a StatefulSet would wait for them forever.
+    /// because a StatefulSet would wait for them forever. Pods with the last copy of some data stay.
     /// </summary>
     /// <value>None unless set.</value>
     [Input("pods")]

@@ -17,7 +17,7 @@ internal static class SentinelWorkloads
         return new ServerSet(
             scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods,
             Template(scope, labels, config, spec))
-        { Volumes = [scope.Data] };
+        { Volumes = [scope.Data], Persists = !scope.Spec.Persistence.IsNone, HasReplicas = scope.Spec.Members > 1 };
     }
 
     public static ServerSet Sentinels(RedisSentinelScope scope, VersionedConfig config)

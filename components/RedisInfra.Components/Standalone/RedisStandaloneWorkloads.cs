@@ -30,7 +30,7 @@ internal static class RedisStandaloneWorkloads
         scope.ChildName("server"),
         new DeploymentArgs
         {
-            Metadata = scope.Meta(scope.Name, scope.Spec.PodLabels),
+            Metadata = Metadata(scope),
             Spec = new DeploymentSpecArgs
             {
                 Replicas = 1,
@@ -51,7 +51,7 @@ internal static class RedisStandaloneWorkloads
             scope.ChildName("server"),
             new StatefulSetArgs
             {
-                Metadata = scope.Meta(scope.Name, scope.Spec.PodLabels),
+                Metadata = Metadata(scope),
                 Spec = new StatefulSetSpecArgs
                 {
                     ServiceName = scope.Spec.NodesName,
@@ -72,6 +72,10 @@ internal static class RedisStandaloneWorkloads
             scope.Meta(scope.Spec.NodesName, Labels.Of(scope.Name, "nodes")), scope.Spec.Selector,
             scope.Args.Service.IpFamilyPolicy, scope.Logins.Ports.OfService()),
         scope.Child());
+
+    private static ObjectMetaArgs Metadata(RedisStandaloneScope scope) =>
+        scope.Meta(scope.Name, scope.Spec.PodLabels).WithDurability(
+            scope.Spec.Storage is not RedisStorage.Ephemeral && !scope.Spec.Persistence.IsNone, hasReplicas: false);
 
     private static LabelSelectorArgs Selector(RedisStandaloneScope scope) =>
         new() { MatchLabels = Inputs.Map(scope.Spec.Selector) };

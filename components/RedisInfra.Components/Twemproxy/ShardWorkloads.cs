@@ -21,7 +21,7 @@ internal static class ShardWorkloads
             scope, ring.Spec.Name, ring.WorkloadName, labels, Selector(scope, ring), scope.Layout.ShardsName,
             [.. ring.Shards.Select(shard => shard.Pod)],
             PodParts.Template(args.Pod, labels, config.Annotations(), spec))
-        { Volumes = [data] };
+        { Volumes = [data], Persists = !ring.Spec.Persistence.IsNone };
     }
 
     /// <param name="scope">The component's scope.</param>

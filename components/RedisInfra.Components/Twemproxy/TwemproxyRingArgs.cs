@@ -85,7 +85,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
 
     /// <summary>
-    /// The data that is written to the storage, which decides what a crash can lose. Existing data is kept when this
+    /// The data that is written to the storage, which decides what a crash can lose. Saved data is kept when this
     /// changes.
     /// </summary>
     /// <value>An append-only file, synced every second, and snapshots unless set.</value>

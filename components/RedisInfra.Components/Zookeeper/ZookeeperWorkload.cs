@@ -23,7 +23,7 @@ internal static class ZookeeperWorkload
             scope, "server", scope.Name, labels, scope.Selector, scope.Spec.ServersName,
             [.. Enumerable.Range(0, scope.Spec.Servers).Select(scope.Spec.Pod)],
             PodParts.Template(args.Pod, labels, config.Annotations(password), spec))
-        { Volumes = scope.Volumes };
+        { Volumes = scope.Volumes, HasReplicas = scope.Spec.Servers > 1 };
     }
 
     private static VolumeArgs Words(string name, string map, bool isOptional) => new()

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 
 namespace RedisInfra.Kubernetes.Readiness;
@@ -8,10 +9,25 @@ public static class PodDiagnosis
     // After so many restarts a container that isn't ready counts as crash-looping, even while it runs.
     private const int LoopRestarts = 3;
 
+    // A new pod gets the condition "not ready" within this time.
+    private static readonly TimeSpan s_atOnce = TimeSpan.FromSeconds(2);
+
     /// <summary>Whether the pod is ready, or has completed.</summary>
     public static bool IsReady(JsonObject pod) =>
         pod.At("metadata", "deletionTimestamp") is null
         && (pod.IsTrue("Ready") || pod.At("status", "phase").Text() == "Succeeded");
+
+    /// <summary>Whether the pod is ready, or has ever been.</summary>
+    public static bool WasReady(JsonObject pod) => pod.IsTrue("Ready")
+        || Time(pod.Condition("Ready")?["lastTransitionTime"]) - Time(pod.At("status", "startTime")) > s_atOnce;
+
+    /// <summary>Whether the container with this name runs.</summary>
+    public static bool IsRunning(JsonObject pod, string container) =>
+        Containers(pod).Any(c => c["name"].Text() == container && c.At("state", "running") is not null);
+
+    /// <summary>Whether the volume "data" or "log" is deleted with the pod.</summary>
+    public static bool IsEphemeral(JsonObject pod) =>
+        pod.At("spec", "volumes").Items().Any(v => v["name"].Text() is "data" or "log" && v["emptyDir"] is not null);
 
     /// <summary>The pod's state in a word or two: Pending, ContainerCreating, Running, not ready, …</summary>
     public static string Describe(JsonObject pod)
@@ -60,6 +76,9 @@ public static class PodDiagnosis
 
     private static IEnumerable<JsonObject> Containers(JsonObject pod) =>
         [.. pod.At("status", "initContainerStatuses").Items(), .. pod.At("status", "containerStatuses").Items()];
+
+    private static DateTimeOffset? Time(JsonNode? value) => DateTimeOffset.TryParse(
+        value.Text(), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;
 
     private static NotReadyReason Failed(JsonObject pod)
     {

@@ -46,7 +46,7 @@ internal static class WorkloadRules
                 ? []
                 : [reason with
                 {
-                    Message = $"{reason.Message} (it has an earlier revision and blocks the update; delete the pod)",
+                    Message = $"{reason.Message} (it has an earlier revision and blocks the update)",
                 }];
         }
     }

@@ -3,13 +3,15 @@ using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;
 
 /// <summary>
 /// The pods of a component that weren't ready before an update. They are watched during the update, and one that can't
-/// start is replaced as soon as its StatefulSet has another revision: see <see cref="StuckPods"/>.
+/// start is replaced as soon as its StatefulSet has another revision (<see cref="StuckPods"/>), unless
+/// <see cref="PodDeleter"/> keeps it for its data.
 /// </summary>
 internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log)
 {
@@ -44,9 +46,12 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
         var start = environment.Time.GetTimestamp();
         var left = names.ToHashSet(StringComparer.Ordinal);
         var outdated = new Dictionary<string, long>(StringComparer.Ordinal);
+        var warned = new HashSet<Diagnostic>();
         try
         {
             await using var objects = await environment.OpenObjects(settings, ct);
+            await using var servers = await environment.OpenKubernetes(settings, ct);
+            var deleter = new PodDeleter(environment, settings, objects, servers);
             while (left.Count > 0 && environment.Time.GetElapsedTime(start) < s_limit)
             {
                 var pods = (await objects.ListAsync("v1", "Pod", selector, ct)).Where(pod => left.Contains(pod.Name()));
@@ -62,7 +67,10 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
                         && StuckPods.IsOutdated(pod, set)
                         && StuckPods.WhyReplaced(pod, set, events, Waited(pod.Uid())) is { } why)
                     {
-                        await ReplaceAsync(urn, objects, settings, why, ct);
+                        if (await deleter.TryDeleteAsync(pod, set, ct) is not { } refusal)
+                            await log.InfoAsync(urn, $"{why}; it is replaced with the new revision");
+                        else if (warned.Add(refusal))
+                            await log.WarnAsync(urn, refusal.ToString());
                     }
                 }
 
@@ -78,7 +86,7 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
             await log.WarnAsync(urn, new Diagnostic(
                 "RI4608", string.Join(", ", left), "pods that can't start should be replaced",
                 $"that failed: {exception.Message.TrimEnd('.')}",
-                "If the update waits for one of them, delete it with kubectl delete pod: its claims stay",
+                "If the update waits for one of them, correct the cause and run up again",
                 Severity.Warning).ToString());
         }
 
@@ -101,13 +109,5 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
         {
             return [];
         }
-    }
-
-    private async Task ReplaceAsync(
-        Urn urn, IKubernetesObjects objects, KubernetesSettings settings, NotReadyReason why,
-        CancellationToken cancellationToken)
-    {
-        await objects.DeleteAsync(new("v1", "Pod", settings.Namespace, why.About, ""), cancellationToken);
-        await log.InfoAsync(urn, $"{why}; it is replaced, because its StatefulSet has a new revision");
     }
 }

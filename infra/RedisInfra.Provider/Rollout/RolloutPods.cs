@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 
@@ -16,21 +17,25 @@ internal sealed class RolloutPods : IAsyncDisposable
         exec bash -c 'exec 3<> /dev/tcp/127.0.0.1/2181 && echo srvr >&3 && cat <&3'
         """;
 
-    private const int MaxAtOnce = 16;
     private static readonly TimeSpan s_askAgain = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_createdWithin = TimeSpan.FromSeconds(10);
     private readonly RolloutInputs _inputs;
     private readonly IKubernetesObjects _objects;
     private readonly IKubernetesPods _pods;
     private readonly TimeProvider _time;
+    private readonly PodDeleter _deleter;
 
-    private RolloutPods(RolloutInputs inputs, IKubernetesObjects objects, IKubernetesPods pods, TimeProvider time) =>
-        (_inputs, _objects, _pods, _time) = (inputs, objects, pods, time);
+    private RolloutPods(
+        ProviderEnvironment environment, RolloutInputs inputs, IKubernetesObjects objects, IKubernetesPods pods)
+    {
+        (_inputs, _objects, _pods, _time) = (inputs, objects, pods, environment.Time);
+        _deleter = new PodDeleter(environment, inputs.Kubernetes, objects, pods);
+    }
 
     public static async Task<RolloutPods> OpenAsync(
         ProviderEnvironment environment, RolloutInputs inputs, CancellationToken cancellationToken) => new(
-        inputs, await environment.OpenObjects(inputs.Kubernetes, cancellationToken),
-        await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken), environment.Time);
+        environment, inputs, await environment.OpenObjects(inputs.Kubernetes, cancellationToken),
+        await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
 
     /// <summary>The pods that have another template than their StatefulSet, in the order of their workloads.</summary>
     /// <param name="changed">StatefulSets whose template will change.</param>
@@ -60,7 +65,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         var containers = (await _pods.PodsAsync(_inputs.Pods, cancellationToken))
             .ToDictionary(pod => pod.Name, pod => pod.Container);
         var asked = new List<RolloutPod>();
-        foreach (var some in outdated.Chunk(MaxAtOnce))
+        foreach (var some in outdated.Chunk(PodDeleter.MaxAtOnce))
             asked.AddRange(await Task.WhenAll(some.Select(AskAsync)));
         return RolloutPlan.Order(asked);
 
@@ -84,23 +89,27 @@ internal sealed class RolloutPods : IAsyncDisposable
         }
     }
 
-    /// <summary>The pods that aren't ready, and have no data that would be deleted with them.</summary>
-    public async Task<IReadOnlyList<string>> BrokenAsync(CancellationToken cancellationToken) =>
-    [
-        .. from pod in await AllAsync(cancellationToken)
-           where !PodDiagnosis.IsReady(pod) && !StuckPods.MayHoldData(pod)
-           select pod.Name(),
-    ];
+    /// <summary>The names of the pods that aren't ready.</summary>
+    public async Task<IReadOnlyList<string>> UnreadyAsync(CancellationToken cancellationToken) =>
+        [.. (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)).Select(pod => pod.Name())];
 
-    /// <summary>Deletes a pod, and waits until its replacement is ready.</summary>
+    /// <summary>Deletes a pod unless data would be lost with it, and waits until its replacement is ready.</summary>
+    /// <returns>Null if it has restarted; otherwise why it stays.</returns>
     /// <exception cref="ReadinessException">It doesn't become ready.</exception>
     /// <exception cref="TimeoutException">It isn't replaced.</exception>
-    public async Task RestartAsync(
+    public async Task<Diagnostic?> TryRestartAsync(
         string name, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
     {
-        var old = (await _objects.GetAsync(PlaceOf(name), cancellationToken))?.Uid();
-        await _objects.DeleteAsync(PlaceOf(name), cancellationToken);
-        await AwaitReplacementAsync(name, old, timeout, progress, cancellationToken);
+        var sets = await SetsAsync(cancellationToken);
+        var pod = await _objects.GetAsync(PlaceOf(name), cancellationToken);
+        if (pod is not null && await _deleter.TryDeleteAsync(
+            pod, sets.First(set => set.Name() == StuckPods.SetOf(pod)), cancellationToken) is { } refusal)
+        {
+            return refusal;
+        }
+
+        await AwaitReplacementAsync(name, pod?.Uid(), timeout, progress, cancellationToken);
+        return null;
     }
 
     /// <summary>Waits until all pods are ready.</summary>

@@ -17,13 +17,18 @@ internal sealed class RolloutWork(
     /// <summary>The time limit for one pod, as in the official provider for Kubernetes.</summary>
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(10);
 
+    /// <summary>How long a pod that can't be deleted safely is tried again: a replica may just be connecting.</summary>
+    private static readonly TimeSpan s_copyWithin = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var start = environment.Time.GetTimestamp();
         var done = new List<string>();
         var timeout = change.TimeoutOr(s_podTimeout);
-        // A pod that fails later isn't among them: it may be a replica whose master has failed, with the last copy.
-        var broken = await pods.BrokenAsync(cancellationToken);
+        // The change may correct these. A pod that fails later stops the restart: the change may be the cause.
+        var broken = await pods.UnreadyAsync(cancellationToken);
+        var progressed = start;
         while (true)
         {
             var left = await pods.OutdatedAsync([], cancellationToken);
@@ -35,17 +40,19 @@ internal sealed class RolloutWork(
             var count = $"restart {done.Count + 1} of {done.Count + left.Length}";
             var progress = new Progress<string>(text => log.Progress(change.Urn, $"{count}: {text}"));
             log.Progress(change.Urn, $"{count}: {next}");
+            Diagnostic? refusal;
             try
             {
                 // After a wait, another pod may be the master.
                 if ((next.IsReady || !broken.Contains(next.Name))
                     && !await pods.AwaitAllAsync(timeout, progress, cancellationToken))
                 {
+                    progressed = environment.Time.GetTimestamp();
                     continue;
                 }
 
                 left = left.RemoveAll(pod => pod.Name == next.Name);
-                await pods.RestartAsync(next.Name, timeout, progress, cancellationToken);
+                refusal = await pods.TryRestartAsync(next.Name, timeout, progress, cancellationToken);
             }
             catch (Exception exception) when (exception is ReadinessException or TimeoutException)
             {
@@ -54,7 +61,20 @@ internal sealed class RolloutWork(
                 throw Stopped(about, done, left.Select(pod => pod.Name));
             }
 
-            done.Add(next.Name);
+            if (refusal is null)
+            {
+                done.Add(next.Name);
+                progressed = environment.Time.GetTimestamp();
+            }
+            else if (environment.Time.GetElapsedTime(progressed) < s_copyWithin)
+            {
+                await Task.Delay(s_askAgain, environment.Time, cancellationToken);
+            }
+            else
+            {
+                var state = State(done, left.Select(pod => pod.Name).Prepend(next.Name));
+                throw new DiagnosticException(refusal with { Fix = $"{state} {refusal.Fix}" });
+            }
         }
 
         if (done.Count > 0)
@@ -69,8 +89,10 @@ internal sealed class RolloutWork(
         new Diagnostic(
             "RI4670", $"restart of \"{change.Inputs.Deployment}\"", "a pod only restarts while all others are ready",
             $"{broken} doesn't become ready: the warning says why",
-            $"Restarted: {Names(done)}. Not restarted: {Names(left)}. Correct the cause, or set the change back, and "
-            + "run up again: it continues"));
+            $"{State(done, left)} Correct the cause, or set the change back, and run up again: it continues"));
+
+    private static string State(List<string> done, IEnumerable<string> left) =>
+        $"Restarted: {Names(done)}. Not restarted: {Names(left)}.";
 
     private static string Names(IEnumerable<string> names) =>
         names.Any() ? Amounts.List(names, MostNamed) : "none";

@@ -28,7 +28,6 @@ public sealed class StuckPodsTests
     {
         Assert.Null(StuckPods.WhyReplaced(Pod(Running), Set(), [], TimeSpan.Zero));
         Assert.Equal("s-0: it runs, but isn't ready", $"{StuckPods.WhyReplaced(Pod(Running), Set(), [], s_long)}");
-        Assert.Null(StuckPods.WhyReplaced(Pod(Running, volume: "emptyDir", since: Later), Set(), [], s_long));
     }
 
     [Fact]
@@ -39,14 +38,16 @@ public sealed class StuckPodsTests
         Assert.Null(StuckPods.WhyReplaced(Pod(Loop), Set(observed: 1), [], TimeSpan.Zero));
     }
 
-    /// <summary>A server that served keeps what it has in the pod, also while it can't start again.</summary>
     [Theory]
-    [InlineData("persistentVolumeClaim", Later, true)]
-    [InlineData("emptyDir", Later, false)]
-    [InlineData("emptyDir", Began, true)]
-    public void WhyReplaced_DataOfThePodItself_GoesOnlyWhenItWasNeverReady(string volume, string since, bool goes) =>
-        Assert.Equal(
-            goes, StuckPods.WhyReplaced(Pod(Loop, volume: volume, since: since), Set(), [], TimeSpan.Zero) is not null);
+    [InlineData("persistentVolumeClaim", Later, false, true)]
+    [InlineData("emptyDir", Later, true, true)]
+    [InlineData("emptyDir", Began, true, false)]
+    public void Pod_ThatCantStart_ShowsWhetherItMayHaveFiles(string volume, string since, bool isEphemeral, bool served)
+    {
+        var pod = Pod(Loop, volume: volume, since: since);
+
+        Assert.Equal((isEphemeral, served), (PodDiagnosis.IsEphemeral(pod), PodDiagnosis.WasReady(pod)));
+    }
 
     private static JsonObject Set(int observed = 2) => JsonNode.Parse($$$"""
         {"metadata":{"name":"s","generation":2},"status":{"observedGeneration":{{{observed}}},"updateRevision":"new"} }

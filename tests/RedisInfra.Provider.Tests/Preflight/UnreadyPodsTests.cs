@@ -16,12 +16,13 @@ public sealed class UnreadyPodsTests : IDisposable
     private readonly CancellationTokenSource _ended = new();
     private readonly FakeEngine _engine = new();
     private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "v1/Event", "apps/v1/StatefulSet" } };
+    private readonly FakePods _pods = new();
     private readonly RedisInfraProvider _provider;
 
     public UnreadyPodsTests()
     {
         _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-            TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()), _ended.Token)
+            TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), _ended.Token)
         {
             OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
         }, (_, _, _) => Task.FromResult(new PreflightFacts()));
@@ -47,6 +48,25 @@ public sealed class UnreadyPodsTests : IDisposable
 
         await GoneAsync();
         await SaidAsync("cache-0: container \"redis\" ended with exit code 1");
+    }
+
+    /// <summary>A container beside the server can't start.</summary>
+    [Theory]
+    [InlineData("role:slave\ndb0:keys=900\nsave\n\nend\n", "its data is only in its memory")]
+    [InlineData("BUSY Redis is busy running a script", "its server doesn't say (BUSY")]
+    public async Task Update_PodThatMayHaveTheLastCopy_StaysAndSaysWhy(string answer, string why)
+    {
+        _pods.Exec = (_, _) => (0, answer);
+        var containers = _cluster.Standing[Pod]["status"]!["containerStatuses"]!.AsArray();
+        containers[0]!["name"] = "exporter";
+        containers.Add(JsonNode.Parse("""{ "name": "redis", "state": { "running": {} } }"""));
+        PutSet("new");
+
+        await UpdateAsync(await CheckAsync(), preview: false);
+
+        await SaidAsync("RI4671 cache-0");
+        Assert.Contains(why, _engine.Lines[^1].Message);
+        Assert.Contains(Pod, _cluster.Standing.Keys);
     }
 
     [Fact]
@@ -130,7 +150,7 @@ public sealed class UnreadyPodsTests : IDisposable
     private void PutPod(bool isReady) => _cluster.Standing[Pod] = JsonNode.Parse($$$"""
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"cache-0","namespace":"prod","labels":{
         "controller-revision-hash":"old","app.kubernetes.io/instance":"cache"},
-        "ownerReferences":[{"kind":"StatefulSet","name":"cache"}]},
+        "ownerReferences":[{"kind":"StatefulSet","name":"cache"}]},"spec":{"containers":[{"name":"redis"}]},
         "status":{"phase":"Running","conditions":[{"type":"Ready","status":"{{{isReady}}}"}],
         "containerStatuses":[{"name":"redis","restartCount":5,"state":{"waiting":{"reason":"CrashLoopBackOff"} },
         "lastState":{"terminated":{"exitCode":1} } }]} }

@@ -18,9 +18,12 @@ public sealed class RolloutTests
     private readonly List<string> _restarted = [];
     private readonly RedisInfraProvider _provider;
 
+    /// <summary>Pods whose master has other data than they.</summary>
+    private readonly HashSet<string> _lastCopies = [];
+
     public RolloutTests()
     {
-        var pods = new FakePods { Exec = (pod, _) => (0, pod is "cache-0-1" or "cache-1-0" ? "master\n0" : "slave\n") };
+        var pods = new FakePods { Exec = (pod, command) => (0, Answer(pod, command)) };
         foreach (var pod in (string[])["cache-0-0", "cache-0-1", "cache-1-0", "cache-1-1"])
         {
             pods.Running.Add(new PodState(pod, IsRunning: true, IsOver: false) { Container = "redis" });
@@ -81,6 +84,28 @@ public sealed class RolloutTests
         Assert.Equal(["cache-0-0"], _restarted);
     }
 
+    /// <summary>The servers have no persistence. In a failed cluster, such a replica is even ready.</summary>
+    [Theory]
+    [InlineData("False", "none")]
+    [InlineData("True", "cache-0-0, cache-0-1")]
+    public async Task Update_ReplicaWithTheLastCopyInMemory_IsNotDeleted_AndTheNextOneContinues(
+        string isReady, string restarted)
+    {
+        _lastCopies.Add("cache-1-1");
+        _cluster.Standing["Pod prod/cache-1-1"]["status"]!["conditions"]![0]!["status"] = isReady;
+
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.StartsWith("RI4671 cache-1-1: ", stopped.Message);
+        Assert.Contains($"Restarted: {restarted}. Not restarted: cache-1-1, ", stopped.Message);
+        Assert.DoesNotContain("cache-1-1", _restarted);
+
+        _lastCopies.Clear();
+        await UpdateAsync();
+
+        Assert.Equal(4, _restarted.Count);
+    }
+
     [Fact]
     public async Task Update_PodThatNeverStops_RestartsNoOther_AndSaysSo()
     {
@@ -116,6 +141,13 @@ public sealed class RolloutTests
         Assert.False((await DiffAsync()).Changes);
     }
 
+    private string Answer(string pod, IReadOnlyList<string> command)
+    {
+        var role = pod is "cache-0-1" or "cache-1-0" ? "master" : "slave";
+        return command[^1].Contains("ROLE") ? $"{role}\n"
+            : $"role:{role}\nmaster_replid:{(_lastCopies.Contains(pod) ? pod : pod[..7])}\ndb0:keys=1\nsave\n\nend\n";
+    }
+
     private Task<DiffResponse> DiffAsync() => _provider.Diff(
         new DiffRequest(s_urn, "prod/cache", Inputs("2"), Inputs("2"), [], Inputs("2")), CancellationToken.None);
 
@@ -140,6 +172,8 @@ public sealed class RolloutTests
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"{{{name}}}","namespace":"prod","uid":"{{{Guid.NewGuid()}}}",
         "labels":{"controller-revision-hash":"{{{revision}}}","app.kubernetes.io/instance":"cache"},
         "ownerReferences":[{"kind":"StatefulSet","name":"{{{name[..7]}}}"}]},
-        "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]} }
+        "spec":{"containers":[{"name":"redis"}]},
+        "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}],
+        "containerStatuses":[{"name":"redis","state":{"running":{} } }]} }
         """)!.AsObject();
 }

@@ -281,6 +281,7 @@ kind: StatefulSet
 metadata:
   name: cache-0
   namespace: default
+  annotations: {redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -377,6 +378,7 @@ kind: StatefulSet
 metadata:
   name: cache-1
   namespace: default
+  annotations: {redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -473,6 +475,7 @@ kind: StatefulSet
 metadata:
   name: cache-2
   namespace: default
+  annotations: {redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

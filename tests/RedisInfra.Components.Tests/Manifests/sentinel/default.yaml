@@ -536,6 +536,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
+  annotations: {redisinfra.io/durability: volume}
   labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   podManagementPolicy: Parallel

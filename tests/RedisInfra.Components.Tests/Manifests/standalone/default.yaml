@@ -157,6 +157,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
+  annotations: {redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

@@ -376,6 +376,7 @@ kind: StatefulSet
 metadata:
   name: cache-main
   namespace: default
+  annotations: {redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

@@ -93,7 +93,7 @@ claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/zookeeper:3.9.3', argument: Image}]
 kubernetes: {namespace: default}
-lasting: {ClusterDomain: cluster.local, LogStorage: claims, Namespace: default, Storage: claims}
+lasting: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
 namespaceDeclared: false
 nodePorts: []
 places: []
@@ -170,6 +170,7 @@ kind: StatefulSet
 metadata:
   name: zk
   namespace: default
+  annotations: {redisinfra.io/durability: volume}
   labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   podManagementPolicy: Parallel

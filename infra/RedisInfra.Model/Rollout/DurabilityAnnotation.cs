@@ -1,0 +1,21 @@
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>
+/// The annotation with the <see cref="Durability"/> of a workload. Components write it; previews and restarts read it.
+/// Workloads without data, such as proxies, don't have it.
+/// </summary>
+public static class DurabilityAnnotation
+{
+    /// <summary>The key of the annotation.</summary>
+    public const string Key = "redisinfra.io/durability";
+
+    /// <summary>Its value: "volume", "replicas" or "none".</summary>
+    /// <param name="isOnVolume">Whether the servers write their data to volumes that outlive the pods.</param>
+    /// <param name="hasReplicas">Whether other pods have copies.</param>
+    public static string Format(bool isOnVolume, bool hasReplicas) =>
+        $"{(isOnVolume ? Durability.Volume : hasReplicas ? Durability.Replicas : Durability.None)}".ToLowerInvariant();
+
+    /// <summary>Reads a value; null if it is none of the three.</summary>
+    public static Durability? Parse(string? value) =>
+        Enum.TryParse<Durability>(value, ignoreCase: true, out var durability) ? durability : null;
+}

@@ -1,0 +1,50 @@
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Slots;
+using static RedisInfra.Model.Rollout.ServerData;
+
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>
+/// Decides whether a pod may be deleted: only if its data outlives it, on a volume or in another pod. Pure.
+/// </summary>
+public static class PodDeletion
+{
+    /// <summary>Whether the pod may be deleted. More other pods never turn a yes into a no.</summary>
+    /// <param name="declared">What its workload declares. With <see cref="Durability.None"/>, every restart loses data,
+    /// and the preview has said so. Even then, a server that runs but isn't ready keeps what it has.</param>
+    /// <param name="pod">The pod.</param>
+    /// <param name="others">Servers of the same cluster, set or ensemble in pods that are ready. They must be asked
+    /// after the pod, so that a master's offset isn't behind that of its replica.</param>
+    public static bool IsAllowed(Durability declared, PodData pod, IReadOnlyCollection<ServerData> others) =>
+        (declared == Durability.None && (pod.IsReady || pod.Server is Stopped)) || pod.Server switch
+        {
+            Redis { IsEmpty: true, IsLoading: false } => true,
+            Redis { IsSaved: true } or Redis { IsLoading: true } when !pod.IsEphemeral => true,
+            Redis { IsLoading: false } server => others.OfType<Redis>().Any(other => HasCopy(other, server)),
+            Redis => ServeEverything(others),
+            Stopped => !pod.IsEphemeral || !pod.WasReady || ServeEverything(others),
+            // A ZooKeeper server is only ready in a majority, which has every confirmed change.
+            ServerData.Zookeeper => !pod.IsEphemeral || !pod.WasReady || others.Count > 0,
+            _ => false,
+        };
+
+    /// <summary>The reason why a pod stays for which <see cref="IsAllowed"/> is false.</summary>
+    public static Diagnostic Refusal(PodData pod) => new(
+        "RI4671", pod.Name, "it has to restart to take up a change",
+        pod.Server is Silent silent
+            ? $"it may have the last copy of some data, and its server doesn't say ({silent.Reason.TrimEnd('.')})"
+            : $"its data is only in {(pod.IsEphemeral ? "the pod" : "its memory")}, and no ready pod has a copy",
+        "It wasn't deleted. Run up again when its server answers and a master or replica has the same data: it "
+        + "continues. If this change also adds replicas, add them in an up of their own first. Deleting the pod by "
+        + "hand gives its data up");
+
+    /// <summary>A master that stops waits until a linked replica has its last writes.</summary>
+    private static bool HasCopy(Redis other, Redis server) => other is { IsEmpty: false, IsLoading: false }
+        && (other.ReplicationId == server.ReplicationId || other.FormerReplicationId == server.ReplicationId)
+        && (other.Offset >= server.Offset || (server.IsMaster && other.IsLinked));
+
+    /// <summary>Files can't be compared. They aren't needed if other masters have data and serve every slot.</summary>
+    private static bool ServeEverything(IEnumerable<ServerData> others) => others.OfType<Redis>()
+        .Where(other => other is { IsEmpty: false, IsLoading: false })
+        .Aggregate(SlotSet.Empty, (slots, other) => slots.Union(other.Slots)).Count == SlotRange.SlotCount;
+}

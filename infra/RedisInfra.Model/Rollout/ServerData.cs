@@ -1,0 +1,81 @@
+using RedisInfra.Model.Observation;
+using RedisInfra.Model.Slots;
+
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>What the server in a pod has in its memory.</summary>
+public abstract record ServerData
+{
+    /// <summary>The commands whose output <see cref="Parse"/> reads, as lines for redis-cli.</summary>
+    public const string Commands = "INFO\nCLUSTER NODES\nCONFIG GET save\nECHO end\n";
+
+    private ServerData()
+    {
+    }
+
+    /// <summary>Reads what redis-cli printed for <see cref="Commands"/>.</summary>
+    public static ServerData Parse(string output)
+    {
+        var (info, lines) = (InfoText.Parse(output), output.Split('\n', StringSplitOptions.TrimEntries).ToList());
+        if (info.Text("role") == "" || !lines.Contains("end"))
+        {
+            var first = lines.Find(line => line != "") ?? "no answer";
+            return info.Text("role") == "" && first.EndsWith("Connection refused", StringComparison.Ordinal)
+                ? new Stopped() : new Silent(first);
+        }
+
+        var isMaster = info.Text("role") == "master";
+        var savesAtStop = lines.SkipWhile(line => line != "save").ElementAtOrDefault(1) is [>= '0' and <= '9', ..];
+        return new Redis(info.Text("master_replid"), info.Number("master_repl_offset"))
+        {
+            IsMaster = isMaster,
+            IsLinked = info.Text("master_link_status") == "up",
+            FormerReplicationId = info.Text("master_replid2"),
+            IsLoading = info.Number("loading") == 1,
+            IsEmpty = info.KeyCount == 0 && info.Number("number_of_libraries") == 0,
+            IsSaved = info.Number("aof_enabled") == 1
+                ? info.Text("aof_last_write_status") == "ok"
+                : savesAtStop && info.Text("rdb_last_bgsave_status") == "ok",
+            Slots = lines.Find(line => line.Contains(" myself,", StringComparison.Ordinal)) is { } self
+                ? ClusterNodesText.ParseLine(self).Slots
+                : isMaster && info.Number("cluster_enabled") == 0 ? SlotSet.All : SlotSet.Empty,
+        };
+    }
+
+    /// <summary>No server runs, so nothing is in memory.</summary>
+    public sealed record Stopped : ServerData;
+
+    /// <summary>A Redis server may run, but it doesn't say what it has.</summary>
+    /// <param name="Reason">Its answer, or why there is none.</param>
+    public sealed record Silent(string Reason) : ServerData;
+
+    /// <summary>A ZooKeeper server. It writes each change to its log before it confirms it.</summary>
+    public sealed record Zookeeper : ServerData;
+
+    /// <summary>A Redis server that has answered.</summary>
+    /// <param name="ReplicationId">The history of its data. A master and its replicas have the same.</param>
+    /// <param name="Offset">How much of this history it has, in bytes.</param>
+    public sealed record Redis(string ReplicationId, long Offset) : ServerData
+    {
+        /// <summary>The history that it continues, if it was promoted.</summary>
+        public string FormerReplicationId { get; init; } = "";
+
+        /// <summary>Whether it is a master.</summary>
+        public bool IsMaster { get; init; }
+
+        /// <summary>Whether it is a replica whose link to its master is up.</summary>
+        public bool IsLinked { get; init; }
+
+        /// <summary>Whether it is loading files, so that it has more than it reports.</summary>
+        public bool IsLoading { get; init; }
+
+        /// <summary>Whether it has neither keys nor functions.</summary>
+        public bool IsEmpty { get; init; }
+
+        /// <summary>Whether its files have all data once it has stopped: persistence is on, and it works.</summary>
+        public bool IsSaved { get; init; }
+
+        /// <summary>The slots that it is the master of. A master outside of a Redis Cluster has all.</summary>
+        public SlotSet Slots { get; init; } = SlotSet.Empty;
+    }
+}

@@ -1,0 +1,108 @@
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Slots;
+using static RedisInfra.Model.Rollout.ServerData;
+
+namespace RedisInfra.Model.Tests.Rollout;
+
+public sealed class PodDeletionTests
+{
+    private static readonly Redis s_master = new("a", 100) { IsMaster = true, Slots = SlotSet.All };
+    private static readonly Redis s_replica = new("a", 100);
+
+    private static readonly Dictionary<string, ServerData> s_servers = new()
+    {
+        ["master"] = s_master,
+        ["saved master"] = s_master with { IsSaved = true },
+        ["empty master"] = s_master with { ReplicationId = "b", Offset = 500, IsEmpty = true },
+        ["unrelated master"] = s_master with { ReplicationId = "b", Offset = 500 },
+        ["promoted replica"] = s_master with { ReplicationId = "b", FormerReplicationId = "a" },
+        ["master of one half"] = s_master with { ReplicationId = "b", Slots = SlotSet.Parse("0-8191") },
+        ["master of the other half"] = s_master with { ReplicationId = "c", Slots = SlotSet.Parse("8192-16383") },
+        ["replica"] = s_replica,
+        ["linked replica that lags"] = s_replica with { Offset = 90, IsLinked = true },
+        ["unlinked replica that lags"] = s_replica with { Offset = 90 },
+        ["loading"] = s_replica with { IsLoading = true, IsEmpty = true },
+        ["stopped"] = new Stopped(),
+        ["silent"] = new Silent("BUSY"),
+        ["zookeeper"] = new ServerData.Zookeeper(),
+    };
+
+    [Theory]
+    [InlineData(false, "replica")]
+    [InlineData(true, "replica", "master")]
+    [InlineData(true, "replica", "promoted replica")]
+    [InlineData(false, "replica", "empty master")]
+    [InlineData(false, "replica", "unrelated master")]
+    [InlineData(false, "replica", "unlinked replica that lags")]
+    [InlineData(false, "replica", "loading", "silent", "stopped")]
+    [InlineData(true, "master", "linked replica that lags")]
+    [InlineData(false, "master", "unlinked replica that lags")]
+    [InlineData(true, "saved master")]
+    [InlineData(true, "empty master")]
+    [InlineData(true, "loading")]
+    [InlineData(true, "stopped")]
+    [InlineData(false, "silent", "master")]
+    [InlineData(true, "zookeeper")]
+    public void IsAllowed_PodWithAVolume_OnlyIfItsMemoryIsSavedOrCopied(bool may, string pod, params string[] others) =>
+        Assert.Equal(may, IsAllowed(new PodData("a-0", IsEphemeral: false, WasReady: true, s_servers[pod]), others));
+
+    [Theory]
+    [InlineData(false, "saved master")]
+    [InlineData(true, "saved master", "replica")]
+    [InlineData(false, "loading")]
+    [InlineData(true, "loading", "master")]
+    [InlineData(false, "stopped", "replica")]
+    [InlineData(false, "stopped", "empty master")]
+    [InlineData(false, "stopped", "master of one half")]
+    [InlineData(true, "stopped", "master of one half", "master of the other half")]
+    [InlineData(false, "zookeeper")]
+    [InlineData(true, "zookeeper", "zookeeper")]
+    public void IsAllowed_EphemeralPod_OnlyIfOthersHaveItsData(bool may, string pod, params string[] others) =>
+        Assert.Equal(may, IsAllowed(new PodData("a-0", IsEphemeral: true, WasReady: true, s_servers[pod]), others));
+
+    /// <summary>A replica may have copied the data before it was ready.</summary>
+    [Theory]
+    [InlineData(true, "stopped")]
+    [InlineData(false, "replica")]
+    public void IsAllowed_NeverReady_OnlyItsMemoryCounts(bool may, string pod) =>
+        Assert.Equal(may, IsAllowed(new PodData("a-0", IsEphemeral: true, WasReady: false, s_servers[pod])));
+
+    [Theory]
+    [InlineData(true, "master", true)]
+    [InlineData(false, "master", false)]
+    [InlineData(true, "stopped", false)]
+    public void IsAllowed_DeclaredToLoseItsData_UnlessItRunsUnready(bool may, string pod, bool isReady) => Assert.Equal(
+        may, PodDeletion.IsAllowed(Durability.None, new("a-0", true, true, s_servers[pod]) { IsReady = isReady }, []));
+
+    [Theory]
+    [InlineData("aof_enabled:1\r\naof_last_write_status:ok", "", true)]
+    [InlineData("aof_enabled:1\r\naof_last_write_status:err\r\nrdb_last_bgsave_status:ok", "60 1", false)]
+    [InlineData("aof_enabled:0\r\nrdb_last_bgsave_status:ok", "60 1", true)]
+    [InlineData("aof_enabled:0\r\nrdb_last_bgsave_status:err", "60 1", false)]
+    [InlineData("aof_enabled:0\r\nrdb_last_bgsave_status:ok", "", false)]
+    public void Parse_Persistence_IsSavedOnlyIfItWorks(string fields, string save, bool isSaved) =>
+        Assert.Equal(isSaved, Assert.IsType<Redis>(Parse($"role:master\r\n{fields}\r\n\nsave\n{save}\nend\n")).IsSaved);
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("db7:keys=1,expires=0", false)]
+    [InlineData("number_of_libraries:1", false)]
+    public void Parse_KeysOfAnyDatabaseAndFunctions_AreData(string field, bool isEmpty) =>
+        Assert.Equal(isEmpty, Assert.IsType<Redis>(Parse($"role:master\r\n{field}\r\nend\n")).IsEmpty);
+
+    [Fact]
+    public void Parse_MemberOfACluster_HasItsOwnSlots() => Assert.Equal("0-99", $"{Assert.IsType<Redis>(Parse(
+        $"role:master\ncluster_enabled:1\n{new string('a', 40)} 10.0.0.1:6379@16379 myself,master - 0 0 1 "
+        + "connected 0-99\nend\n")).Slots}");
+
+    [Theory]
+    [InlineData("Could not connect to Redis at 127.0.0.1:6379: Connection refused", typeof(Stopped))]
+    [InlineData("NOAUTH Authentication required.", typeof(Silent))]
+    [InlineData("role:master\r\n", typeof(Silent))]
+    [InlineData("", typeof(Silent))]
+    public void Parse_NoWholeAnswer_IsStoppedOnlyIfNothingListens(string output, Type expected) =>
+        Assert.IsType(expected, Parse(output));
+
+    private static bool IsAllowed(PodData pod, params string[] others) =>
+        PodDeletion.IsAllowed(Durability.Replicas, pod, [.. others.Select(name => s_servers[name])]);
+}
