@@ -27,7 +27,7 @@ internal static class PreflightParts
             Service = scope.Name,
             Pods = $"{Labels.Instance}={scope.Name}",
             NamespaceDeclared = IsDeclared(component.Namespace, options),
-            Lasting = { ["Namespace"] = scope.Namespace },
+            Lasting = { ["Name"] = scope.Name, ["Namespace"] = scope.Namespace },
         };
         if (service is not null)
             AddNodePort(args, "Service", service, scope.Name);

@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -63,8 +64,20 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             return changed;
         var facts = await AskAsync(
             urn, subject, settings, new PreflightInputs { Service = stood.Service }, cancellationToken);
-        return facts.Stands is false ? [] : changed;
+        return facts.Stands is false && await NeverServedAsync(settings, stood.Pods, cancellationToken) ? [] : changed;
     }
+
+    /// <summary>A missing Service isn't proof enough: somebody may have deleted it.</summary>
+    private async Task<bool> NeverServedAsync(
+        KubernetesSettings settings, string? pods, CancellationToken cancellationToken) =>
+        pods is null || await environment.AskAsync(
+            Timeouts.Preview,
+            async token =>
+            {
+                await using var objects = await environment.OpenObjects(settings, token);
+                return !(await objects.ListAsync("v1", "Pod", pods, token)).Any(PodDiagnosis.WasReady);
+            },
+            _ => Task.CompletedTask, cancellationToken);
 
     private async Task<PreflightFacts> AskAsync(
         Urn urn, string subject, KubernetesSettings settings, PreflightInputs needs,

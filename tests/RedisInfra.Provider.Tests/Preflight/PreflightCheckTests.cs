@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -223,6 +224,24 @@ public sealed class PreflightCheckTests
 
         Assert.Empty(await CheckAsync(young, young));
         Assert.Empty(await CheckAsync(young, Needs()));
+    }
+
+    [Theory]
+    [InlineData("True", 1)]
+    [InlineData("False", 0)]
+    public async Task Check_OtherNameAndNoService_IsRefusedIfAPodHasServed(string isReady, int refused)
+    {
+        _answer = () => new PreflightFacts { Namespace = new("Active", null), Stands = false };
+        _objects.Served.Add("v1/Pod");
+        _objects.Standing["Pod prod/cache-0"] = JsonNode.Parse($$"""
+            { "kind": "Pod", "metadata": { "name": "cache-0", "labels": { "of": "cache" } },
+              "status": { "conditions": [{ "type": "Ready", "status": "{{isReady}}" }] } }
+            """)!.AsObject();
+
+        var failures = await CheckAsync(
+            Lasting(("Name", "queue")), Lasting(("Name", "cache")).SetItem("pods", new PropertyValue("of=cache")));
+
+        Assert.Equal(refused, failures.Count(failure => failure.Reason.Contains("Name would change from cache")));
     }
 
     private static ImmutableDictionary<string, PropertyValue> Lasting(params (string, string)[] entries) =>

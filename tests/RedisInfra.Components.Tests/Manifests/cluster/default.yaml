@@ -192,7 +192,7 @@ claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/redis:7.4.2', argument: Image}]
 kubernetes: {namespace: default}
-lasting: {Namespace: default, Storage: claims}
+lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
 nodePorts: []
 places: []

@@ -367,7 +367,7 @@ claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/redis:7.4.2', argument: Image}, {name: 'docker.io/library/haproxy:2.8.12', argument: Proxy.Image}]
 kubernetes: {namespace: default}
-lasting: {Namespace: default, Storage: claims}
+lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
 nodePorts: []
 places: []

@@ -81,7 +81,7 @@ certificates: []
 claims: [{argument: Storage.StorageClass}]
 images: [{name: 'docker.io/library/redis:7.4.2', argument: Image}]
 kubernetes: {namespace: default}
-lasting: {Namespace: default, Storage: claims, Workload: StatefulSet}
+lasting: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
 namespaceDeclared: false
 nodePorts: []
 places: []

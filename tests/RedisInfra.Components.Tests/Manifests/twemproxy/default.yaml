@@ -245,7 +245,7 @@ claims: [{argument: 'Pools["main"].Storage.StorageClass'}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/redis:7.4.2', argument: Image}, {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}]
 kubernetes: {namespace: default}
-lasting: {Namespace: default, 'Pools["main"].Storage': claims}
+lasting: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
 namespaceDeclared: false
 nodePorts: []
 places: []
