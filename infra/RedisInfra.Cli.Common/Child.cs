@@ -6,8 +6,14 @@ namespace RedisInfra.Cli.Common;
 internal static class Child
 {
     /// <summary>Passes every line of output to <paramref name="line"/> (from one thread at a time).</summary>
+    public static Task<int> RunAsync(
+        string file, IEnumerable<string> arguments, Action<string>? line, CancellationToken cancellationToken) =>
+        RunAsync(file, arguments, line, line, cancellationToken);
+
+    /// <summary>The same, with standard output and standard error apart.</summary>
     public static async Task<int> RunAsync(
-        string file, IEnumerable<string> arguments, Action<string>? line, CancellationToken cancellationToken)
+        string file, IEnumerable<string> arguments, Action<string>? output, Action<string>? error,
+        CancellationToken cancellationToken)
     {
         var start = new ProcessStartInfo(file, arguments)
         {
@@ -18,10 +24,10 @@ internal static class Child
         using var process = Start(start);
         process.StandardInput.Close();
         var gate = new Lock();
-        var readers = Task.WhenAll(Read(process.StandardOutput), Read(process.StandardError));
+        var readers = Task.WhenAll(Read(process.StandardOutput, output), Read(process.StandardError, error));
         return await WaitAsync(process, readers, cancellationToken);
 
-        async Task Read(StreamReader reader)
+        async Task Read(StreamReader reader, Action<string>? line)
         {
             while (await reader.ReadLineAsync(cancellationToken) is { } text)
             {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Cli.Previews;
 
@@ -6,24 +7,23 @@ namespace RedisInfra.Cli.Previews;
 internal sealed record PlannedStep(JsonNode Json)
 {
     /// <summary>"create", "update", "delete", "same", "replace", …</summary>
-    public string Op => (string?)Json["op"] ?? "";
+    public string Op { get; } = (string?)Json["op"] ?? "";
 
-    public string Urn => (string?)Json["urn"] ?? "";
+    public string Urn { get; } = (string?)Json["urn"] ?? "";
 
     /// <summary>The type without its parents: "kubernetes:apps/v1:StatefulSet".</summary>
     public string Type => TypeIn(Urn);
 
     public string Name => NameIn(Urn);
 
-    /// <summary>The name of the component that declares it, or else its own.</summary>
-    public string Deployment
-    {
-        get
-        {
-            var parent = (string?)(Json["newState"] ?? Json["oldState"])?["parent"] ?? "";
-            return parent.Contains("::pulumi:pulumi:Stack::") || parent.Length == 0 ? Name : NameIn(parent);
-        }
-    }
+    /// <summary>The type of the outermost component of RedisInfra that it belongs to; "" for none.</summary>
+    public string Component => TypesIn(Urn).FirstOrDefault(IsOwn) ?? "";
+
+    /// <summary>The name of that component, or else its own.</summary>
+    public string Deployment { get; init; } = "";
+
+    /// <summary>The URN of its parent; "" for none.</summary>
+    public string Parent => (string?)(Json["newState"] ?? Json["oldState"])?["parent"] ?? "";
 
     /// <summary>The inputs before; null for a new resource.</summary>
     public JsonNode? Old => Json["oldState"]?["inputs"];
@@ -35,9 +35,41 @@ internal sealed record PlannedStep(JsonNode Json)
     public bool Replaces => Op is "replace" or "create-replacement" or "delete-replaced";
 
     /// <summary>The properties that require the replacement.</summary>
-    public IEnumerable<string> Reasons => (Json["replaceReasons"] as JsonArray ?? []).Select(reason => (string)reason!);
+    public IReadOnlyList<string> Reasons { get; init; } = [];
 
-    public static string TypeIn(string urn) => urn.Split("::") is [_, _, var types, ..] ? types.Split('$')[^1] : "";
+    /// <summary>Whether a StatefulSet is only replaced for larger claims. Its pods keep running.</summary>
+    public bool OnlyGrowsClaims => Reasons.Count > 0
+        && Reasons.All(path => path.StartsWith("spec.volumeClaimTemplates", StringComparison.Ordinal));
+
+    /// <summary>The paths of the changed properties, also of secret ones, whose values are hidden.</summary>
+    public IEnumerable<string> ChangedPaths => (Json["detailedDiff"] as JsonObject ?? []).Select(path => path.Key);
+
+    /// <summary>Whether a deletion only removes it from the state.</summary>
+    public bool IsRetained => (bool?)Json["oldState"]?["retainOnDelete"] is true;
+
+    /// <summary>What keeps the data of a workload before the step; null for a resource without data.</summary>
+    public Durability? OldDurability => DurabilityIn(Old);
+
+    /// <summary>The same afterwards.</summary>
+    public Durability? NewDurability => DurabilityIn(New);
+
+    public static string TypeIn(string urn) => TypesIn(urn)[^1];
 
     public static string NameIn(string urn) => urn.Split("::")[^1];
+
+    /// <summary>Whether a type is a component or a resource of RedisInfra.</summary>
+    public static bool IsOwn(string type) => type.StartsWith("redisinfra:index:", StringComparison.Ordinal);
+
+    /// <summary>A value in nested maps. A map that is secret or unknown is a text, and has no values.</summary>
+    public static JsonNode? Value(JsonNode? map, params string[] path) =>
+        path.Aggregate(map, (node, key) => (node as JsonObject)?[key]);
+
+    /// <summary>A text in nested maps; null if there is none.</summary>
+    public static string? Text(JsonNode? map, params string[] path) =>
+        Value(map, path) is JsonValue value && value.TryGetValue(out string? text) ? text : null;
+
+    private static string[] TypesIn(string urn) => urn.Split("::") is [_, _, var types, ..] ? types.Split('$') : [""];
+
+    private static Durability? DurabilityIn(JsonNode? inputs) =>
+        DurabilityAnnotation.Parse(Text(inputs, "metadata", "annotations", DurabilityAnnotation.Key));
 }

@@ -4,6 +4,9 @@ namespace RedisInfra.Cli.Previews;
 internal enum EffectKind
 {
     DataLoss,
+
+    /// <summary>Something couldn't be checked, so any other effect may be missing.</summary>
+    Unknown,
     Data,
     Restart,
     Replace,

@@ -2,14 +2,14 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
+using static RedisInfra.Cli.Previews.PlannedStep;
 
 namespace RedisInfra.Cli.Previews;
 
 /// <summary>Finds the effects that a preview shows on data and pods.</summary>
 internal static partial class PreviewEffects
 {
-    /// <summary>Warnings of components without a copy of their keys outside of the pod.</summary>
-    private static readonly string[] s_lostWithThePod = ["RI2051", "RI2251"];
+    private const string StatefulSet = "kubernetes:apps/v1:StatefulSet", Deployment = "kubernetes:apps/v1:Deployment";
 
     /// <summary>Warnings about keys that clients no longer find.</summary>
     private static readonly string[] s_lost = ["RI3462"];
@@ -17,16 +17,17 @@ internal static partial class PreviewEffects
     /// <summary>Warnings about users and settings that were changed by hand.</summary>
     private static readonly string[] s_byHand = ["RI4644", "RI4645"];
 
+    /// <summary>The warning about servers that couldn't be asked.</summary>
+    private const string NotChecked = "RI4690";
+
     /// <summary>Finds the effects of a preview.</summary>
-    /// <param name="document">The document that <c>pulumi preview --json</c> prints.</param>
-    public static IReadOnlyList<PreviewEffect> In(JsonNode document)
+    public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview)
     {
-        List<PlannedStep> steps = [.. Items(document["steps"]).Select(json => new PlannedStep(json))];
-        var orders = OrdersIn(document, steps);
-        PreviewEffect[] restarts = [.. RestartsIn(steps, orders)];
-        restarts = [.. restarts, .. LateRestartsIn(orders, restarts)];
-        var all = MessagesIn(document, steps, restarts).Concat(restarts).Concat(RemovalsIn(steps))
-            .Concat(ReplacementsIn(steps)).Distinct();
+        var orders = OrdersIn(preview);
+        PreviewEffect[] restarts = [.. RestartsIn(preview.Steps, orders)];
+        PreviewEffect[] late = [.. LateRestartsIn(orders, restarts)];
+        var all = MessagesIn(preview).Concat(restarts).Concat(late).Concat(LossesIn(preview.Steps, late))
+            .Concat(Removals.EffectsIn(preview)).Concat(ReplacementsIn(preview.Steps)).Distinct();
         return
         [
             // Shards often have the same effect: it is listed once.
@@ -45,22 +46,17 @@ internal static partial class PreviewEffects
     private static partial Regex Code();
 
     /// <summary>The order in which pods restart, by deployment, as Rollout reports it.</summary>
-    private static ILookup<string, string> OrdersIn(JsonNode document, List<PlannedStep> steps) => (
-        from message in Items(document["diagnostics"])
-        let text = ((string?)message["message"] ?? "").Trim()
-        where text.StartsWith(RolloutPlan.OrderMark, StringComparison.Ordinal)
-        let step = steps.FirstOrDefault(step => step.Urn == (string?)message["urn"])
-        where step is not null
-        select (step.Deployment, Order: text[RolloutPlan.OrderMark.Length..]))
+    private static ILookup<string, string> OrdersIn(PreviewDocument preview) => (
+        from message in preview.Messages
+        where message.Text.StartsWith(RolloutPlan.OrderMark, StringComparison.Ordinal)
+        select (Deployment: preview.DeploymentOf(message), Order: message.Text[RolloutPlan.OrderMark.Length..]))
         .Distinct().ToLookup(one => one.Deployment, one => one.Order);
 
     /// <summary>Pods restart when the template of their workload changes.</summary>
     private static IEnumerable<PreviewEffect> RestartsIn(
-        List<PlannedStep> steps, ILookup<string, string> orders) =>
+        IEnumerable<PlannedStep> steps, ILookup<string, string> orders) =>
         from step in steps
-        where step.Type is "kubernetes:apps/v1:StatefulSet" or "kubernetes:apps/v1:Deployment"
-            && step is { Old: not null, New: not null }
-        let changes = Changes(Value(step.Old, "spec", "template"), Value(step.New, "spec", "template"), "").ToList()
+        let changes = TemplateChanges(step)
         where changes.Count > 0
         group (step, changes) by step.Deployment into workloads
         let pods = workloads.DistinctBy(one => one.step.Urn).Sum(one => Count(Value(one.step.Old, "spec", "replicas")))
@@ -83,75 +79,54 @@ internal static partial class PreviewEffects
             EffectKind.Restart, deployment.Key,
             $"pods restart that an earlier change hasn't reached, one after another: {order}");
 
+    /// <summary>Restarts of pods that have the only copy of their data, before or after the change.</summary>
+    private static IEnumerable<PreviewEffect> LossesIn(IEnumerable<PlannedStep> steps, PreviewEffect[] late) =>
+        from step in steps
+        where step is { Old: not null, New: not null }
+            && (step.OldDurability == Durability.None || step.NewDurability == Durability.None)
+            && (TemplateChanges(step).Count > 0 || late.Any(restart => restart.Deployment == step.Deployment))
+        select new PreviewEffect(
+            EffectKind.DataLoss, step.Deployment,
+            "keys are lost when its pods restart, because neither a volume nor a replica has them");
+
     /// <summary>What the provider reports about existing deployments, and warnings about lost keys.</summary>
-    private static IEnumerable<PreviewEffect> MessagesIn(
-        JsonNode document, List<PlannedStep> steps, PreviewEffect[] restarts)
+    private static IEnumerable<PreviewEffect> MessagesIn(PreviewDocument preview)
     {
-        foreach (var message in Items(document["diagnostics"]))
+        foreach (var message in preview.Messages)
         {
-            var urn = (string?)message["urn"] ?? "";
-            var text = ((string?)message["message"] ?? "").Trim().Split('\n')[0];
-            var step = steps.FirstOrDefault(step => step.Urn == urn);
-            var deployment = step is null || IsComponent(step) ? PlannedStep.NameIn(urn) : step.Deployment;
-            var code = text.Split(' ')[0];
-            if (s_lost.Contains(code)
-                || (s_lostWithThePod.Contains(code) && restarts.Any(restart => restart.Deployment == deployment)))
-            {
-                yield return new(EffectKind.DataLoss, deployment, Code().Replace(text, ""));
-            }
-            else if (step is { Op: "update" } && ReportsData(step.Type))
-            {
-                yield return new(EffectKind.Data, deployment, text);
-            }
-            else if (s_byHand.Contains(code) || ((string?)message["severity"] == "warning"
-                && step is null or { Op: "same" or "refresh" } && ReportsData(PlannedStep.TypeIn(urn))))
-            {
-                yield return new(EffectKind.Drift, deployment, text);
-            }
+            var (op, deployment) = (preview.StepOf(message.Urn)?.Op, preview.DeploymentOf(message));
+            var reportsData = ReportsData(TypeIn(message.Urn));
+            if (s_lost.Contains(message.Code))
+                yield return new(EffectKind.DataLoss, deployment, Code().Replace(message.Text, ""));
+            else if (message.Code == NotChecked)
+                yield return new(EffectKind.Unknown, deployment, message.Text);
+            else if (s_byHand.Contains(message.Code) || (reportsData && message.IsWarning && op is null or "same"))
+                yield return new(EffectKind.Drift, deployment, message.Text);
+            else if (reportsData && op == "update")
+                yield return new(EffectKind.Data, deployment, message.Text);
         }
     }
 
-    /// <summary>The data of removed deployments.</summary>
-    private static IEnumerable<PreviewEffect> RemovalsIn(IEnumerable<PlannedStep> steps) =>
-        from step in steps
-        where step.Op == "delete"
-        group step by step.Deployment into removed
-        let preflight = removed.FirstOrDefault(step => step.Type == "redisinfra:index:Preflight")
-        where preflight is not null
-        let storages = (Value(preflight.Old, "lasting") as JsonObject ?? []).Where(one => one.Key.EndsWith("Storage"))
-        let isEphemeral = storages.Any(storage => (string?)storage.Value == "ephemeral")
-        let isDeleted = removed.Any(step => (string?)Value(step.Old, "kubernetes", "claimPolicy") == "delete")
-        select new PreviewEffect(
-            isEphemeral || isDeleted ? EffectKind.DataLoss : EffectKind.Data, removed.Key,
-            isDeleted ? "it is removed, and its claims are deleted"
-            : isEphemeral ? "it is removed with all its keys, because its storage is ephemeral"
-            : "it is removed; its volumes are kept");
-
     private static IEnumerable<PreviewEffect> ReplacementsIn(IEnumerable<PlannedStep> steps) =>
         from step in steps
-        where step.Replaces && step.Type != "kubernetes:core/v1:ConfigMap"
-        group step by step.Urn into replaced
-        let step = replaced.First()
-        let all = replaced.SelectMany(one => one.Reasons).Distinct().ToList()
-        let reasons = string.Join(", ", all)
-        // Its pods keep running: VolumeExpansion reports it.
-        where all.Count == 0 || !all.All(reason => reason.StartsWith("spec.volumeClaimTemplates"))
+        where step is { Replaces: true, OnlyGrowsClaims: false, Type: not "kubernetes:core/v1:ConfigMap" }
         select new PreviewEffect(
             EffectKind.Replace, step.Deployment,
             $"{step.Type.Split(':')[^1]} {step.Name} is deleted and created again"
-            + (reasons.Length == 0 ? "" : $", because of {reasons}"));
+            + (step.Reasons.Count == 0 ? "" : $", because of {string.Join(", ", step.Reasons)}"));
 
-    private static bool ReportsData(string type) => type.StartsWith("redisinfra:index:", StringComparison.Ordinal)
+    private static bool ReportsData(string type) => IsOwn(type)
         && (type.EndsWith("Topology") || type.EndsWith("Drain") || type.EndsWith("VolumeExpansion"));
 
-    private static bool IsComponent(PlannedStep step) =>
-        (bool?)(step.Json["newState"] ?? step.Json["oldState"])?["custom"] is false;
-
-    private static IEnumerable<JsonNode> Items(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonNode>();
-
-    /// <summary>A value in nested maps. A map that is secret or unknown is a text, and has no values.</summary>
-    private static JsonNode? Value(JsonNode? map, params string[] path) =>
-        path.Aggregate(map, (node, key) => (node as JsonObject)?[key]);
+    /// <summary>The names of what changes in the pod template of an existing workload.</summary>
+    private static List<string> TemplateChanges(PlannedStep step)
+    {
+        if (step is not { Old: not null, New: not null, Type: StatefulSet or Deployment })
+            return [];
+        List<string> names = [.. Changes(Value(step.Old, "spec", "template"), Value(step.New, "spec", "template"), "")];
+        return names.Count == 0 && step.ChangedPaths.Any(path => path.StartsWith("spec.template"))
+            ? ["a hidden value"] : names;
+    }
 
     private static int Count(JsonNode? number) =>
         number is JsonValue value && value.TryGetValue(out double count) ? (int)count : 0;

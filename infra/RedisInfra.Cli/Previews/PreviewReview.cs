@@ -6,7 +6,7 @@ namespace RedisInfra.Cli.Previews;
 
 /// <summary>
 /// Reviews previews: what happens to data and pods, as text and as Markdown for a pull request. Refuses the effects
-/// that <c>--fail-on</c> names.
+/// that <c>--fail-on</c> names, and renames.
 /// </summary>
 internal sealed class PreviewReview
 {
@@ -17,7 +17,7 @@ internal sealed class PreviewReview
     private readonly Option<EffectKind[]> _failOn = new("--fail-on")
     {
         Description = "Exit with 2, before anything is changed, if the preview shows one of these effects: "
-            + $"{Words()}. Separate several with commas.",
+            + $"{Words()}. Separate several with commas. Each also fails if the servers can't be checked.",
         CustomParser = result =>
         {
             string[] words = [.. result.Tokens.SelectMany(token => token.Value.Split(','))];
@@ -59,13 +59,21 @@ internal sealed class PreviewReview
     public (string Text, string? Refusal) Of(ParseResult parsed, string document)
     {
         var json = JsonNode.Parse(document)!;
-        var effects = PreviewEffects.In(json);
+        var preview = PreviewDocument.Read(json);
+        var effects = PreviewEffects.In(preview);
         if (parsed.GetValue(_markdown) is { } file)
             File.WriteAllText(file.FullName, ToMarkdown(effects, json["changeSummary"] as JsonObject ?? []));
         var refused = parsed.GetValue(_failOn) ?? [];
-        string[] reasons = [.. effects.Where(effect => refused.Contains(effect.Kind)).Select(Line)];
-        return (ToText(effects), reasons.Length == 0 ? null
-            : $"RI6051 --fail-on: nothing was changed, because the preview shows:{Lines(reasons)}");
+        string[] reasons =
+        [
+            .. from effect in effects
+               where refused.Contains(effect.Kind) || (effect.Kind == EffectKind.Unknown && refused.Length > 0)
+               select Line(effect),
+        ];
+        List<string> refusals = [.. Removals.RenamesIn(preview).Select(rename => $"{rename}")];
+        if (reasons.Length > 0)
+            refusals.Add($"RI6051 --fail-on: nothing was changed, because the preview shows:{Lines(reasons)}");
+        return (ToText(effects), refusals.Count == 0 ? null : string.Join('\n', refusals));
     }
 
     internal static string ToText(IReadOnlyList<PreviewEffect> effects)

@@ -5,26 +5,28 @@ namespace RedisInfra.Cli.Tests.Previews;
 
 public sealed class PreviewEffectsTests
 {
-    private const string Orders = "redisinfra:index:RedisCluster";
+    private const string Orders = "redisinfra:index:RedisCluster", StatefulSet = "kubernetes:apps/v1:StatefulSet";
+    private const string LostInARestart =
+        "data-loss: orders: keys are lost when its pods restart, because neither a volume nor a replica has them";
     private readonly JsonArray _steps = [];
     private readonly JsonArray _messages = [];
 
     [Fact]
     public void In_NewOrUnchanged_Nothing()
     {
-        Add("create", "kubernetes:apps/v1:StatefulSet", "orders-0", null, Set(2, "a"));
-        Add("same", "kubernetes:apps/v1:StatefulSet", "orders-1", Set(2, "a"), Set(2, "a"));
+        Add("create", StatefulSet, "orders-0", null, Set(2, "a"));
+        Add("same", StatefulSet, "orders-1", Set(2, "a"), Set(2, "a"));
         Say(Add("create", "redisinfra:index:ClusterTopology", "orders-topology", null, "{}"), "forms a cluster");
 
-        Assert.Empty(PreviewEffects.In(Document));
+        Assert.Empty(PreviewEffects.In(Preview));
         Assert.Equal("Effects: no data moves, and no pod restarts.\n", PreviewReview.ToText([]));
     }
 
     [Fact]
     public void In_OtherImageAndMoreShards_SaysWhichPodsRestartAndWhatMoves()
     {
-        Add("update", "kubernetes:apps/v1:StatefulSet", "orders-0", Set(2, "a"), Set(2, "b"));
-        Add("update", "kubernetes:apps/v1:StatefulSet", "orders-1", Set(2, "a"), Set(2, "b"));
+        Add("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));
+        Add("update", StatefulSet, "orders-1", Set(2, "a"), Set(2, "b"));
         Say(Add("update", "redisinfra:index:ClusterTopology", "orders-topology", "{}", "{}"), "4,096 slots move\nso:");
 
         Assert.Equal(
@@ -41,7 +43,7 @@ public sealed class PreviewEffectsTests
                 + "orders-0-0 (master)"],
             Lines());
 
-        Add("update", "kubernetes:apps/v1:StatefulSet", "orders-0", Set(2, "a"), Set(2, "b"));
+        Add("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));
         Assert.Equal(
             ["restart: orders: 2 pods restart, because of image; one after another: orders-0-1, orders-0-0 (master)"],
             Lines());
@@ -54,38 +56,84 @@ public sealed class PreviewEffectsTests
         foreach (var op in new[] { "create-replacement", "replace", "delete-replaced" })
             Add(op, "kubernetes:core/v1:Service", "orders", "{}", "{}", "spec.clusterIP");
         Add("replace", "kubernetes:core/v1:ConfigMap", "orders-set", "{}", "{}", "data");
-        Add("replace", "kubernetes:apps/v1:StatefulSet", "orders-0", "{}", "{}", "spec.volumeClaimTemplates[0].spec");
+        Add("replace", StatefulSet, "orders-0", "{}", "{}", "spec.volumeClaimTemplates[0].spec");
 
         Assert.Equal(
             ["replace: orders: Service orders is deleted and created again, because of spec.clusterIP"], Lines());
     }
 
     [Theory]
-    [InlineData("claims", "retain", "data: orders: it is removed; its volumes are kept")]
-    [InlineData("claims", "delete", "data-loss: orders: it is removed, and its claims are deleted")]
-    [InlineData("ephemeral", "retain",
-        "data-loss: orders: it is removed with all its keys, because its storage is ephemeral")]
-    public void In_Removed_SaysWhatBecomesOfItsData(string storage, string policy, string expected)
+    [InlineData("volume", "retain", "data: orders: it is removed; its volumes are kept")]
+    [InlineData("volume", "delete", "data-loss: orders: it is removed, and its claims are deleted")]
+    [InlineData("replicas", "retain",
+        "data-loss: orders: it is removed with all its keys, because they are only in its pods")]
+    public void In_Removed_SaysWhatBecomesOfItsData(string durability, string policy, string expected)
     {
-        Add("delete", "redisinfra:index:Preflight", "orders-preflight",
-            $$"""{ "lasting": { "Storage": "{{storage}}" } }""", null);
+        Add("delete", StatefulSet, "orders-0", Set(2, "a", durability), null);
         Add("delete", "redisinfra:index:ClusterDrain", "orders-drain",
             $$"""{ "kubernetes": { "claimPolicy": "{{policy}}" } }""", null);
 
         Assert.Equal([expected], Lines());
     }
 
-    /// <summary>A component warns in every preview, but keys are only lost when its pod restarts.</summary>
-    [Theory]
-    [InlineData("a", 0)]
-    [InlineData("b", 1)]
-    public void In_PodWithTheOnlyCopyRestarts_IsDataLoss(string image, int losses)
+    [Fact]
+    public void In_ShardRemovedAfterItsDrain_IsNoLoss()
     {
-        var component = Urn("redisinfra:index:RedisCluster", "orders");
-        Say(component, "RI2051 RedisCluster \"orders\": keys are lost with the pod.");
-        Add("update", "kubernetes:apps/v1:StatefulSet", "orders-0", Set(1, "a"), Set(1, image));
+        Add("delete", StatefulSet, "orders-3", Set(2, "a", "replicas"), null);
 
-        Assert.Equal(losses, Lines().Count(line => line == "data-loss: orders: keys are lost with the pod."));
+        Assert.Empty(Lines());
+    }
+
+    /// <summary>Keys aren't saved before the change, or aren't loaded after it.</summary>
+    [Theory]
+    [InlineData("none", "none", "a", false)]
+    [InlineData("none", "none", "b", true)]
+    [InlineData("none", "volume", "b", true)]
+    [InlineData("volume", "none", "b", true)]
+    [InlineData("replicas", "volume", "b", false)]
+    public void In_PodWithTheOnlyCopyRestarts_IsDataLoss(string before, string after, string image, bool isLoss)
+    {
+        Add("update", StatefulSet, "orders-0", Set(1, "a", before), Set(1, image, after));
+
+        Assert.Equal(isLoss, Lines().Contains(LostInARestart));
+    }
+
+    [Fact]
+    public void In_OnlyCopyRestartsForAnEarlierChange_IsDataLoss()
+    {
+        Add("same", StatefulSet, "orders-0", Set(1, "a", "none"), Set(1, "a", "none"));
+        Say(Add("update", "redisinfra:index:Rollout", "orders-rollout", "{}", "{}"), "restart order: orders-0-0");
+
+        Assert.Contains(LostInARestart, Lines());
+    }
+
+    [Fact]
+    public void In_OnlyCopyRestartsForASecretValue_IsDataLoss()
+    {
+        Add("update", StatefulSet, "orders-0", Set(1, "[secret]", "none"), Set(1, "[secret]", "none"));
+        _steps[0]!["detailedDiff"] = new JsonObject { ["spec.template.spec.containers[0].image"] = new JsonObject() };
+
+        Assert.Equal([LostInARestart, "restart: orders: 1 pod restarts, because of a hidden value"], Lines());
+    }
+
+    [Theory]
+    [InlineData(StatefulSet, "replicas", true)]
+    [InlineData(StatefulSet, "volume", false)]
+    [InlineData("kubernetes:core/v1:PersistentVolumeClaim", "", true)]
+    public void In_ReplacedWithItsData_IsDataLoss(string type, string durability, bool isLoss)
+    {
+        Add("replace", type, "orders-0", Set(2, "a", durability), Set(2, "a", durability));
+
+        Assert.Equal(isLoss, Lines().Any(line => line.StartsWith("data-loss: orders: ")));
+    }
+
+    [Fact]
+    public void In_RefreshBeforeAnUpdate_TheUpdateCounts()
+    {
+        Add("refresh", "redisinfra:index:ClusterTopology", "orders-topology", "{}", "{}");
+        Say(Add("update", "redisinfra:index:ClusterTopology", "orders-topology", "{}", "{}"), "4,096 slots move");
+
+        Assert.Equal(["data: orders: 4,096 slots move"], Lines());
     }
 
     [Fact]
@@ -100,14 +148,17 @@ public sealed class PreviewEffectsTests
         """,
         PreviewReview.ToMarkdown([new(EffectKind.DataLoss, "orders", "a | b")], new JsonObject { ["same"] = 3 }));
 
-    private JsonObject Document => new() { ["steps"] = _steps.DeepClone(), ["diagnostics"] = _messages.DeepClone() };
+    private PreviewDocument Preview => PreviewDocument.Read(
+        new JsonObject { ["steps"] = _steps.DeepClone(), ["diagnostics"] = _messages.DeepClone() });
 
-    private string[] Lines() => [.. PreviewReview.ToText(PreviewEffects.In(Document)).Split('\n')[1..^1]
+    private string[] Lines() => [.. PreviewReview.ToText(PreviewEffects.In(Preview)).Split('\n')[1..^1]
         .Select(line => line.Trim())];
 
-    private static string Set(int replicas, string image) =>
+    private static string Set(int replicas, string image, string durability = "volume") =>
         $$"""
-        { "spec": { "replicas": {{replicas}}, "template": { "spec": { "containers": [{ "image": "{{image}}" }] } } } }
+        { "metadata": { "annotations": { "redisinfra.io/durability": "{{durability}}" } },
+          "spec": { "replicas": {{replicas}},
+          "template": { "spec": { "containers": [{ "image": "{{image}}" }] } } } }
         """;
 
     private static string Urn(string type, string name) => $"urn:pulumi:dev::shop::{type}::{name}";

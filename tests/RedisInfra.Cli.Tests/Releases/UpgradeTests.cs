@@ -30,9 +30,11 @@ public sealed class UpgradeTests : IDisposable
 
         await RunAsync("stack", "init", "release");
         await RunAsync("stack", "import", "--file", Path.Combine(_folder, "state.json"));
-        var said = await RunAsync("preview", "--fail-on", $"data-loss,replace{(isAnnounced ? "" : ",restart")}");
+        // Without --fail-on, which fails if the servers can't be checked.
+        var said = await RunAsync("preview");
 
         Assert.Contains("unchanged", said);
+        Assert.DoesNotMatch($@"\n +(data-loss|replace{(isAnnounced ? "" : "|restart")}): ", said);
     }
 
     private async Task<string> RunAsync(params string[] arguments)

@@ -57,10 +57,11 @@ internal static class HostCommands
         PreviewReview review, ParseResult parsed, string[] arguments, string folder, IAnsiConsole console,
         CancellationToken cancellationToken)
     {
-        var lines = new List<string>();
+        var (lines, errors) = (new List<string>(), new List<string>());
         var exit = await Child.RunAsync(
-            "pulumi", ["preview", "--json", "--cwd", folder, .. arguments.Except(s_onlyOfUp)], lines.Add,
-            cancellationToken);
+            "pulumi", ["preview", "--json", "--show-sames", "--cwd", folder, .. arguments.Except(s_onlyOfUp)],
+            lines.Add, errors.Add, cancellationToken);
+        errors.ForEach(Console.Error.WriteLine);
         var output = string.Join('\n', lines);
         if (exit != ExitCodes.Done)
         {

@@ -108,6 +108,15 @@ internal sealed class JsonDisplay(TextWriter output, OperationWords operation, s
         WriteState(json, "newState", step.New);
         WriteTexts(json, "replaceReasons", step.ReplaceKeys);
         WriteTexts(json, "diffReasons", step.Diffs);
+        json.WriteStartObject("detailedDiff");
+        foreach (var (path, kind) in step.DetailedDiff)
+        {
+            json.WriteStartObject(path);
+            json.WriteString("kind", JsonNamingPolicy.KebabCaseLower.ConvertName($"{kind}"));
+            json.WriteEndObject();
+        }
+
+        json.WriteEndObject();
         json.WriteEndObject();
     }
 
@@ -129,6 +138,8 @@ internal sealed class JsonDisplay(TextWriter output, OperationWords operation, s
             json.WriteString("parent", state.Parent);
         if (state.Protect)
             json.WriteBoolean("protect", true);
+        if (state.RetainOnDelete)
+            json.WriteBoolean("retainOnDelete", true);
         json.WriteEndObject();
     }
 
@@ -140,8 +151,9 @@ internal sealed class JsonDisplay(TextWriter output, OperationWords operation, s
             json.WriteStartObject();
             if (diagnostic.Urn.Length > 0)
                 json.WriteString("urn", diagnostic.Urn);
-            json.WriteString("message", diagnostic.Message);
-            json.WriteString("severity", diagnostic.Severity.ToString().ToLowerInvariant());
+            var severity = diagnostic.Severity.ToString().ToLowerInvariant();
+            json.WriteString("message", $"{(severity == "info" ? "" : $"{severity}: ")}{diagnostic.Message}\n");
+            json.WriteString("severity", severity);
             json.WriteEndObject();
         }
 

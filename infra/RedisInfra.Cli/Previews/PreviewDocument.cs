@@ -1,0 +1,37 @@
+using System.Text.Json.Nodes;
+
+namespace RedisInfra.Cli.Previews;
+
+/// <summary>The document that <c>pulumi preview --json --show-sames</c> prints.</summary>
+/// <param name="Steps">The steps, without those of a refresh: they only change the state.</param>
+/// <param name="Messages">The messages of the program and the providers.</param>
+internal sealed record PreviewDocument(IReadOnlyList<PlannedStep> Steps, IReadOnlyList<PreviewMessage> Messages)
+{
+    public static PreviewDocument Read(JsonNode json)
+    {
+        var steps = Items(json["steps"]).Select(step => new PlannedStep(step)).Where(step => step.Op != "refresh")
+            .ToList();
+        var byUrn = steps.ToLookup(step => step.Urn);
+        return new(
+            [.. steps.Select(step => step with { Deployment = DeploymentOf(step.Urn), Reasons = ReasonsOf(step.Urn) })],
+            [.. Items(json["diagnostics"]).Select(PreviewMessage.Read)]);
+
+        // A shard with replicas is a component in a component.
+        string DeploymentOf(string urn) =>
+            byUrn[urn].FirstOrDefault()?.Parent is { } parent && PlannedStep.IsOwn(PlannedStep.TypeIn(parent))
+                ? DeploymentOf(parent) : PlannedStep.NameIn(urn);
+
+        // Not every step of a replacement has them.
+        string[] ReasonsOf(string urn) =>
+            [.. byUrn[urn].SelectMany(step => Items(step.Json["replaceReasons"])).Select(path => $"{path}").Distinct()];
+    }
+
+    /// <summary>The step of a resource; null if there is none.</summary>
+    public PlannedStep? StepOf(string urn) => Steps.FirstOrDefault(step => step.Urn == urn);
+
+    /// <summary>The name of the deployment that a message is about.</summary>
+    public string DeploymentOf(PreviewMessage message) =>
+        StepOf(message.Urn)?.Deployment ?? PlannedStep.NameIn(message.Urn);
+
+    private static IEnumerable<JsonNode> Items(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonNode>();
+}

@@ -1,0 +1,85 @@
+using System.CommandLine;
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Previews;
+
+namespace RedisInfra.Cli.Tests.Previews;
+
+/// <summary>
+/// Reviews what the Pulumi CLI 3.125 printed for <c>preview --json --show-sames</c>, without outputs and pods' files.
+/// The change: the ephemeral server "cache", which has a hand-made user, gets more memory. The server "jobs", whose
+/// claim is deleted with it, is renamed to "queue". The server "archive" is removed. Of the pools of "pages", "alpha"
+/// gets a shard with <c>onRingChange: remap</c>, and "beta" is removed with its claims.
+/// </summary>
+public sealed class PreviewReviewTests
+{
+    private readonly JsonNode _document = Recorded();
+
+    [Theory]
+    [InlineData("data-loss", "data-loss: cache: keys are lost when its pods restart")]
+    [InlineData("data-loss", "data-loss: jobs: it is removed, and its claims are deleted")]
+    [InlineData("data-loss", "data-loss: pages: pages-alpha-1 is new, but about 51 % of its keys")]
+    [InlineData("data-loss", "data-loss: pages: pages/beta is removed, and its claims are deleted")]
+    [InlineData("drift", "drift: cache: RI4644 cache-0: the user guest was changed by hand")]
+    [InlineData("restart", "restart: cache: 1 pod restarts, because of ")]
+    public void Of_FailOn_RefusesTheEffect(string effect, string line) =>
+        Assert.Contains($"\n    {line}", Review("--fail-on", effect).Refusal);
+
+    [Fact]
+    public void Of_RetainedClaim_IsKept() =>
+        Assert.Contains("\n    data: archive: it is removed; its volumes are kept", Review().Text);
+
+    [Fact]
+    public void Of_Rename_IsRefusedWithoutFailOn()
+    {
+        Assert.Contains("RI6052 jobs: it is removed while queue is created", Review().Refusal);
+
+        Drop("::queue");
+
+        Assert.Null(Review().Refusal);
+    }
+
+    [Fact]
+    public void Of_RenamedPool_IsRefused()
+    {
+        Drop("::queue");
+        var alpha = Steps.Single(step => $"{step!["urn"]}".EndsWith("::pages-alpha-drain"))!;
+        alpha["op"] = "create";
+
+        Assert.StartsWith("RI6052 pages/beta: it is removed while pages/alpha is created", Review().Refusal);
+    }
+
+    [Theory]
+    [InlineData(true, "--fail-on", "replace")]
+    [InlineData(false)]
+    public void Of_ServersThatCouldntBeChecked_FailEveryFailOn(bool isRefused, params string[] options)
+    {
+        Drop("::queue");
+        var warning = _document["diagnostics"]![0]!;
+        warning["message"] = "warning: RI4690 cache: no answer\n";
+
+        var (text, refusal) = Review(options);
+
+        Assert.Contains("\n    unknown: cache: RI4690 cache: no answer", text);
+        Assert.Equal(isRefused, refusal is not null);
+    }
+
+    private JsonArray Steps => _document["steps"]!.AsArray();
+
+    private void Drop(string name) => Steps.RemoveAll(step => $"{step!["urn"]}".Contains(name));
+
+    private (string Text, string? Refusal) Review(params string[] options)
+    {
+        var (review, command) = (new PreviewReview(), new Command("preview"));
+        review.AddTo(command);
+        return review.Of(command.Parse(options), _document.ToJsonString());
+    }
+
+    private static JsonNode Recorded()
+    {
+        var file = Path.Combine(Repository.Root, "tests/RedisInfra.Cli.Tests/Previews/pulumi-3.125-preview.json.gz");
+        using var packed = new GZipStream(File.OpenRead(file), CompressionMode.Decompress);
+        return JsonNode.Parse(packed)!;
+    }
+}
