@@ -35,6 +35,18 @@ internal sealed class ScriptPods : IDisposable
         _running[pod] = Launch(pod, "start.sh", environment);
     }
 
+    /// <summary>Gives a pod that doesn't run an append-only file with these commands. Words are separated by |.
+    /// </summary>
+    public async Task SeedAsync(string pod, IEnumerable<string> commands, CancellationToken deadline)
+    {
+        var files = Directory.CreateDirectory(Path.Combine(Folder, pod, "data", "appendonlydir")).FullName;
+        var text = string.Concat(commands.Select(command => command.Split('|')).Select(
+            words => $"*{words.Length}\r\n" + string.Concat(words.Select(word => $"${word.Length}\r\n{word}\r\n"))));
+        await File.WriteAllTextAsync(Path.Combine(files, "appendonly.aof.1.incr.aof"), text, deadline);
+        await File.WriteAllTextAsync(
+            Path.Combine(files, "appendonly.aof.manifest"), "file appendonly.aof.1.incr.aof seq 1 type i\n", deadline);
+    }
+
     /// <summary>Runs a script of it until it ends, as preStop, and returns its exit code.</summary>
     public async Task<int> RunAsync(
         string pod, string script, IReadOnlyDictionary<string, string> environment, CancellationToken deadline)

@@ -96,6 +96,9 @@ read_persistence() {
 }
 
 carry_over() {
+    # What a killed server was writing. Redis only uses such a file after renaming it, and never deletes it. Members
+    # that share an NFS export have a folder each.
+    rm -f /data/temp-[0-9]*.rdb /data/temp-rewriteaof-*.aof /data/nodes.conf.tmp-* "$files"/temp-appendonly.aof.* || :
     read_persistence
     if [ "$appendonly" = yes ] && [ ! -e "$manifest" ] && [ -s /data/dump.rdb ]; then
         snapshot_to_file
