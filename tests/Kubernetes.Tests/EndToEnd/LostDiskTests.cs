@@ -62,6 +62,45 @@ public sealed class LostDiskTests(LabCluster lab)
         await client.HasAllAsync("key", Keys);
     }
 
+    /// <summary>The delay stands for a large data set: the master needs 90 s to load it.</summary>
+    [LabFact]
+    public async Task SentinelSet_BothReplicasLoseTheirDisksWhileTheMasterLoads_KeepsEveryKey()
+    {
+        const int keys = 900;
+        await using var project = await CliProject.CreateAsync(lab);
+        project.WriteDeployment("cache", """
+            topology: sentinel
+            config: { key-load-delay: "100000", loading-process-events-interval-bytes: "1024" }
+            storage: { claims: { size: 1Gi, onDelete: delete } }
+            resources: { cpu: 20m, memory: 64Mi }
+            """);
+        (await project.UpAsync()).Succeeded();
+        var set = new LiveSet(project, "cache");
+        await set.FollowAsync(3);
+        await using (var writer = await set.ConnectAsync("cache"))
+            await writer.WriteAsync("key", keys, Poll.Healing);
+        var master = await set.MasterAsync();
+        await project.RedisAsync(master, "BGREWRITEAOF");
+        await Poll.UntilAsync(
+            async () => await project.RedisAsync(master, "INFO persistence") is var info
+                && info.Contains("aof_rewrite_in_progress:0") && info.Contains("aof_rewrite_scheduled:0"),
+            Poll.Healing, () => "the end of the rewrite");
+        var replicas = Enumerable.Range(0, 3).Select(index => $"cache-{index}").Where(pod => pod != master).ToList();
+
+        PodFaults.KillProcess(await project.UidAsync(master));
+        await Task.WhenAll(replicas.Select(pod => LoseDiskAsync(project, pod)));
+
+        await Poll.UntilAsync(async () => await set.MasterAsync() != "", Poll.Healing * 2, () => "a master");
+        Assert.Equal(master, await set.MasterAsync());
+        // The replicas would need as long again.
+        foreach (var pod in replicas)
+            await project.RedisAsync(pod, "CONFIG SET key-load-delay 0");
+        await set.FollowAsync(3);
+        await using var reader = await set.ConnectAsync("cache");
+        await reader.WriteAsync("later", 1, Poll.Healing);
+        await reader.HasAllAsync("key", keys);
+    }
+
     /// <summary>Until another pod runs in its place.</summary>
     private static async Task LoseDiskAsync(CliProject project, string pod)
     {

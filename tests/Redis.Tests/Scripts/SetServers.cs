@@ -63,12 +63,25 @@ internal sealed class SetServers : IDisposable
 
     public string Sentinel(int index) => $"127.{_net}.{20 + index}.1";
 
-    public void StartMember(int index) => Start(
-        Member(index), SentinelConfigs.MemberScripts, "redis.conf", SentinelConfigs.Member(
+    /// <summary>Whether members wait for missing ones for 2 rounds instead of 10 or 30, and look more often.</summary>
+    public bool IsImpatient { get; init; }
+
+    /// <param name="index">Its number.</param>
+    /// <param name="directives">More lines for its redis.conf.</param>
+    public void StartMember(int index, string directives = "") => Start(
+        Member(index),
+        IsImpatient ? SentinelConfigs.MemberScripts.ToDictionary(script => script.Key, Hurry)
+            : SentinelConfigs.MemberScripts,
+        "redis.conf",
+        SentinelConfigs.Member(
             new RedisStorage.Claims(), _persistence, 1,
             new ServerConfigValues(
-                Quantity.Mebibytes(256), 50, ImmutableDictionary<string, string>.Empty, [])),
+                Quantity.Mebibytes(256), 50, ImmutableDictionary<string, string>.Empty, [])) + directives,
         Environment());
+
+    private static string Hurry(KeyValuePair<string, string> script) => script.Key != "watch.sh" ? script.Value
+        : script.Value.Replace("is_decided 10", "is_decided 2").Replace("is_decided 30", "is_decided 2")
+            .Replace("% 10", "% 3").Replace("% 30", "% 3").Replace("sleep 1", "sleep 0.3");
 
     public void StartSentinel(int index) => Start(
         Sentinel(index),
@@ -119,7 +132,6 @@ internal sealed class SetServers : IDisposable
         AskAsync([
             "-h", Sentinel(index), "-p", "26379", "--user", user.Name, "--pass", user.Password, .. command]);
 
-    /// <summary>See <see cref="ScriptPods.Log"/>.</summary>
     /// <summary>Damages a member's append-only file. It starts, ends by itself, and starts again.</summary>
     public async Task DamageAsync(int index)
     {
@@ -129,6 +141,10 @@ internal sealed class SetServers : IDisposable
         StartMember(index);
     }
 
+    /// <summary>See <see cref="ScriptPods.SeedAsync"/>.</summary>
+    public Task SeedAsync(int index, params string[] commands) => _pods.SeedAsync(Member(index), commands, _deadline);
+
+    /// <summary>See <see cref="ScriptPods.Log"/>.</summary>
     public string Log(string pod) => _pods.Log(pod);
 
     public async Task<IReadOnlyList<int>> MastersAsync()

@@ -25,6 +25,7 @@ state() {
             # Scripts and the provider change these.
             replicaof | replica-priority | min-replicas-* | repl-diskless-sync-delay | proc-title-template) ;;
             cluster-node-timeout | cluster-replica-no-failover | cluster-allow-replica-migration) ;;
+            masteruser | primaryuser) [ -n "${MASTER_NAME:-}" ] || printf '%s %s\n' "$name" "$value" ;;
             *) printf '%s %s\n' "$name" "$value" ;;
         esac
     done

@@ -19,7 +19,9 @@ ask_member() {
     ask "$1" > "$answers/$2" 2>/dev/null <<COMMANDS || :
 INFO replication
 INFO persistence
+INFO memory
 INFO keyspace
+EXISTS redisinfra:master redisinfra:ring redisinfra:ring-move
 CONFIG GET replica-priority
 GET redisinfra:master
 ECHO complete
@@ -59,7 +61,7 @@ wait_for_answers() {
 }
 
 # HOST: reads the answer of a member. Fails if there is none, or if it is incomplete, for example while the member loads
-# data.
+# data. Sets data to 2 if it has keys other than those of RedisInfra, to 1 if it only has functions, and otherwise to 0.
 read_member() {
     role=
     link=
@@ -67,6 +69,7 @@ read_member() {
     offset=0
     appends=0
     keys=0
+    data=0
     priority=
     followers=0
     term=0
@@ -85,7 +88,9 @@ read_member() {
             connected_slaves:*) followers=${line#*:} ;;
             aof_enabled:*) appends=${line#*:} ;;
             loading:1) return 1 ;;
-            db[0-9]*:keys=*) keys=1 ;;
+            number_of_functions:[1-9]*) data=1 ;;
+            db[0-9]*:keys=*) count=${line#*=}; keys=$((keys + ${count%%,*})) ;;
+            [0-3]) [ "$previous" = replica-priority ] || [ "$keys" -le "$line" ] || data=2 ;;
             'term '[0-9]*' '*) master=${line#term } ;;
             LOADING\ * | BUSY\ * | MASTERDOWN\ * | NOAUTH\ * | NOPERM\ * | WRONGPASS\ * | ERR\ *) return 1 ;;
             complete) complete=yes ;;

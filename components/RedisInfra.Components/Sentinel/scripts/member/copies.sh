@@ -7,7 +7,7 @@ trap 'rm -rf "$answers"' EXIT
 
 ask_members
 while read -r other; do
-    if [ "$other" != "$self" ] && read_member "$other" && [ "$keys" = 1 ] && [ "$role" = "${1:-$role}" ]; then
+    if [ "$other" != "$self" ] && read_member "$other" && [ "$data" = 2 ] && [ "$role" = "${1:-$role}" ]; then
         printf '%s\n' "$other"
         exit 0
     fi

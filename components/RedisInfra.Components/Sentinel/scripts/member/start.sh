@@ -1,6 +1,7 @@
 #!/bin/sh
 # Writes the settings of this pod into a file in memory, then runs the server. It always starts as a replica without a
 # master, which keeps its data, accepts no writes and can't be promoted (priority 0). watch.sh finds its master.
+# Until then it has no valid user for replication, so that Sentinels can't make it copy a master that lacks its data.
 set -eu
 umask 077
 # shellcheck source=../../../Redis/scripts/server.sh
@@ -8,7 +9,7 @@ umask 077
 
 rm -f /run/redisinfra/leaving
 {
-    printf 'masteruser redisinfra-replica\n'
+    printf 'masteruser redisinfra-waiting\n'
     printf 'masterauth %s\n' "$(cat "$access/replica")"
     printf 'replica-announce-ip %s\n' "$POD_NAME.$REDIS_DOMAIN"
     common_conf

@@ -1,8 +1,8 @@
 #!/bin/sh
 # Finds the master of this member, and records the master's term in the data. If most Sentinels know a master, they
 # decide. If they don't, because all members were unavailable at once, the members compare their data, and the one with
-# the newest data makes itself the master. An empty member never becomes the master if another one has data. If all
-# members are empty, they wait until all of them have answered.
+# the newest data makes itself the master. A member that is loading, silent or away may have data: no empty member ever
+# becomes the master of one that has.
 set -u
 # shellcheck source=../set.sh
 . /etc/redisinfra/set.sh
@@ -13,6 +13,7 @@ unnamed=0
 refused=0
 raised=
 settled=
+user=waiting
 
 say() { printf 'watch: %s\n' "$*"; }
 
@@ -23,7 +24,10 @@ note_term() {
     say "master of term $1"
 }
 
+# HOST USER: becomes a replica of this master. It only copies the master with the user "replica": see start.sh.
 follow() {
+    user=$2
+    do_here CONFIG SET masteruser "redisinfra-$user" > /dev/null
     port=$(replication_port)
     [ "$upstream" != "$1 $port" ] || return 0
     say "is a replica of $1 now: $(do_here REPLICAOF "$1" "$port")"
@@ -53,15 +57,15 @@ be_master() {
         note_term "$epoch"
         return 0
     fi
-    # Another member became the master while this one was unavailable.
+    # Another member became the master while this one was unavailable. decide checks whether it may be copied.
     ask_member "$named" "$named"
     if read_member "$named" && [ "$role" = master ]; then
         upstream=
-        follow "$named"
+        follow "$named" waiting
     fi
 }
 
-# "TERM KEYS WHOLE OFFSET LIVE" of two members: whether the data of the first one is newer.
+# "DATA TERM WHOLE OFFSET LIVE" of two members: whether the data of the first one is newer.
 outranks() {
     # shellcheck disable=SC2086 # a list of numbers
     set -- $1 $2
@@ -88,7 +92,7 @@ find_best() {
         read_member "$host" || continue
         answered=$((answered + 1))
         whole=0
-        if [ "$keys" = 1 ] && [ "$appends" = 1 ]; then
+        if [ "$data" = 2 ] && [ "$appends" = 1 ]; then
             if [ "$host" = "$named" ] && [ "$epoch" -gt "$term" ]; then
                 term=$epoch
                 master=$host
@@ -97,7 +101,7 @@ find_best() {
         fi
         live=1
         [ "$priority" != 0 ] || live=0
-        rank="$term $keys $whole $offset $live"
+        rank="$data $term $whole $offset $live"
         if [ -z "$best" ] || outranks "$rank" "$best_rank"; then
             best=$host
             best_rank=$rank
@@ -118,8 +122,9 @@ declare_master() {
     needed=$(do_here CONFIG GET min-replicas-to-write)
     case $needed in *[0-9]) ;; *) return 0 ;; esac
     raised=yes
+    user=replica
     $cli -h "$here" -p 6379 > /dev/null 2>&1 <<COMMANDS
-CONFIG SET replica-priority 100
+CONFIG SET replica-priority 100 masteruser redisinfra-replica
 CONFIG SET min-replicas-to-write 0
 REPLICAOF NO ONE
 SET redisinfra:master "term $term $self"
@@ -137,11 +142,16 @@ hand_over() {
     say "$best has newer data than $self, and the Sentinels were asked to promote: $said"
 }
 
+# ROUNDS MEMBERS: whether the best member is known. After so many rounds, so many answers are enough if it has keys.
+is_decided() {
+    [ "$answered" -eq "$all" ] || { [ "${best_rank%% *}" = 2 ] && [ "$waited" -ge "$1" ] && [ "$answered" -ge "$2" ]; }
+}
+
 # Runs if the Sentinels know a master, but no member is the master.
 with_sentinels() {
     case $flags in *failover_in_progress* | *force_failover*) return 0 ;; esac
     if [ "$named" = "$self" ]; then
-        [ "$answered" -eq "$all" ] || [ "$waited" -ge 10 ] || return 0
+        is_decided 10 1 || return 0
         if [ "$best" = "$self" ]; then
             case $flags in *down*) return 0 ;; esac
             declare_master
@@ -157,54 +167,53 @@ with_sentinels() {
         [ "$known" -eq 0 ] || return 0
         case $flags in *down*) ;; *) return 0 ;; esac
     fi
-    if [ "$answered" -eq "$all" ] || { [ "$waited" -ge 30 ] && [ $((answered * 2)) -gt "$all" ]; }; then
-        declare_master
-    fi
+    by_majority
 }
 
-without_sentinels() {
-    [ "$best" = "$self" ] || return 0
-    case $best_rank in
-        '0 0 '*) [ "$answered" -eq "$all" ] || return 0 ;;
-    esac
-    if [ "$answered" -eq "$all" ] || { [ "$waited" -ge 30 ] && [ $((answered * 2)) -gt "$all" ]; }; then
-        declare_master
-    fi
+by_majority() { if [ "$best" = "$self" ] && is_decided 30 $((all / 2 + 1)); then declare_master; fi; }
+
+# Whether copying the master that was read last would delete data that only this member has: the others chose it while
+# this member was unavailable. It may also just not have recorded its term yet. The master that wrote this data may have
+# deleted it, and the Sentinels have compared the offsets of replicas that were running.
+would_lose_data() {
+    [ "$own_data" -gt 0 ] || return 1
+    [ "$own_data" -lt "$data" ] || [ "$term" -ge "$own_term" ] || return 0
+    [ "$user" = waiting ] && [ "$data" -lt "$own_data" ] && [ "$term $found" != "$own_term $own_master" ]
 }
 
 decide() {
     own_upstream=$upstream
     own_term=$term
+    own_data=$data
+    own_master=$master
     ask_members
     hear_sentinels
     find_master any
-    upstream=$own_upstream
     if [ -n "$named" ] && [ "$named" != "$self" ] && read_member "$named" && [ "$role" = master ] \
         && [ "$found_term" -le "$epoch" ]; then
         found=$named
         found_term=$term
     fi
-    upstream=$own_upstream
-    if [ -n "$found" ] && [ "$found" != "$self" ]; then
-        # The master may not have recorded its term yet. If this doesn't change, the others chose a master while this
-        # member was unavailable, and becoming its replica would delete data that only this member has.
-        if [ "$found_term" -lt "$own_term" ]; then
+    if [ -n "$found" ] && [ "$found" != "$self" ] && read_member "$found"; then
+        upstream=$own_upstream
+        if would_lose_data; then
             refused=$((refused + 1))
-            [ $((refused % 30)) -ne 0 ] \
-                || say "ignores $found: its data is older (term $found_term, here $own_term). Save /data, empty it"
+            [ $((refused % 30)) -ne 0 ] || say "does not copy $found, which is empty or older (term $term, here" \
+                "$own_term). To keep the data here, see 'If the newest data was missing' in docs/sentinel-component.md"
             return 0
         fi
         refused=0
         waited=0
         if [ -z "$named" ] || [ "$named" = "$found" ] || [ "$found_term" -gt "$epoch" ]; then
-            follow "$found"
+            follow "$found" replica
         fi
         return 0
     fi
     waited=$((waited + 1))
     find_best
-    [ $((waited % 10)) -ne 0 ] || say "no master: $answered of $all members, $heard of $sentinels Sentinels"
-    if [ $((heard * 2)) -gt "$sentinels" ]; then with_sentinels; else without_sentinels; fi
+    [ $((waited % 10)) -ne 0 ] || say "no master: $answered of $all members, $heard of $sentinels Sentinels." \
+        "A member that loads or is away may have data. If it is lost for good, delete its claim and its pod"
+    if [ $((heard * 2)) -gt "$sentinels" ]; then with_sentinels; else by_majority; fi
 }
 
 # A master with all its replicas, and a connected replica, only wait for a change and don't ask others.
