@@ -108,6 +108,15 @@ public class SetPlannerTests
     }
 
     [Fact]
+    public void Plan_AReplicaHasNotCopiedItsMasterYet_ItStaysUnpromotable()
+    {
+        var one = Follower(2, 0) with { Priority = 0, IsLinkUp = false, Keys = 0 };
+        one = one with { Settings = one.Settings.SetItem("replica-priority", "0") };
+
+        Assert.IsNotType<SetPlan.Steps>(Plan(Running().With(one)));
+    }
+
+    [Fact]
     public void Plan_SomeAreGone_AreForgottenOnceTheyAreDownForAll()
     {
         var down = Running(members: 4, sentinels: 5).Each(one => one with

@@ -45,12 +45,16 @@ public static class SetPlanner
             yield return step;
     }
 
-    /// <summary>Steps for options of servers. A cancelled drain leaves a priority of 0, which is reset.</summary>
+    /// <summary>
+    /// Steps for options of servers. A cancelled drain leaves a priority of 0, which is reset. A replica without a link
+    /// keeps it: it may be empty, and Sentinels must not promote it.
+    /// </summary>
     internal static IEnumerable<SetStep> ServerOptions(SetView view) =>
         from one in view.Members
         from option in view.Declared.ServerOptions.Append((Option: Priority, Value: "100"))
         let was = one.Settings.GetValueOrDefault(option.Option, "")
-        where option.Option == Priority ? was == "0" : was.Length > 0 && was != option.Value
+        where option.Option == Priority ? was == "0" && (one.IsMaster || one.IsLinkUp)
+            : was.Length > 0 && was != option.Value
         select (SetStep)new SetStep.Configure(one.Endpoint, option.Option, option.Value, was);
 
     private static SetPlan Settle(SetView view, ImmutableArray<Diagnostic> missing)
