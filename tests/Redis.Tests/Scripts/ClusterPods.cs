@@ -73,9 +73,12 @@ internal sealed class ClusterPods : IAsyncDisposable
     }
 
     /// <summary>Its pod and its disk are gone at once.</summary>
-    public async Task LoseAsync(Member member)
+    public Task LoseAsync(Member member) => KillAsync(member, withDisk: true);
+
+    /// <summary>Its pod is gone at once.</summary>
+    public async Task KillAsync(Member member, bool withDisk = false)
     {
-        _pods.Kill(member.Host, withDisk: true);
+        _pods.Kill(member.Host, withDisk);
         while (IsReady(member))
             await Task.Delay(20, _deadline);
     }

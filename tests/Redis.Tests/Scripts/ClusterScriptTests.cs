@@ -62,6 +62,41 @@ public sealed class ClusterScriptTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Master_RestartsWithAnEmptySnapshot_ItsReplicaTakesOverAndIsCopied()
+    {
+        await FormAsync(RedisPersistence.Rdb());
+        var master = _pods.Of(0, 0);
+        Assert.Equal("OK", await _pods.CliAsync(master, "FLUSHALL"));
+        Assert.Equal("OK", await _pods.CliAsync(master, ["MSET", .. Keys("b").SelectMany(key => new[] { key, "1" })]));
+        while (await _pods.CliAsync(_pods.Of(0, 1), "DBSIZE") != "100")
+            await Task.Delay(20, _deadline.Token);
+
+        await _pods.KillAsync(master);
+        _pods.Start(master);
+        await _pods.UntilReadyAsync(master);
+
+        await HasAllAsync();
+    }
+
+    /// <summary>Redis itself ensures this, unless cluster-replica-validity-factor is 0.</summary>
+    [Fact]
+    public async Task Replica_LosesItsDiskWhileItsMasterIsAway_IsNotElected()
+    {
+        await FormAsync(RedisPersistence.Aof(AofSync.Always));
+        var (master, replica) = (_pods.Of(0, 0), _pods.Of(0, 1));
+
+        await _pods.LoseAsync(replica);
+        await _pods.KillAsync(master);
+        _pods.Start(replica);
+        while (!_pods.Log(replica).Contains("Disconnected from master for longer than allowed"))
+            await Task.Delay(20, _deadline.Token);
+        _pods.Start(master);
+        await _pods.UntilReadyAsync(master, replica);
+
+        await HasAllAsync();
+    }
+
+    [Fact]
     public async Task Member_DamagedFile_CopiesTheData_UnlessNoOtherHasIt()
     {
         await FormAsync(RedisPersistence.Aof(AofSync.Always));

@@ -13,7 +13,7 @@ for other in $others; do
         case $id,$flags in
             "${other%%:*}",*myself*"${1:-}"*) is_it=yes ;;
             loading:1*) break ;;
-            db0:keys=*) [ -z "$is_it" ] || { printf '%s\n' "${other#*:}"; exit 0; } ;;
+            db[0-9]*:keys=*) [ -z "$is_it" ] || { printf '%s\n' "${other#*:}"; exit 0; } ;;
         esac
     done <"$answers.${other%%:*}"
 done

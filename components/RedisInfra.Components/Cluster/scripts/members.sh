@@ -84,7 +84,9 @@ CLUSTER INFO
 CLUSTER NODES
 INFO replication
 INFO persistence
+INFO memory
 INFO keyspace
+ECHO complete
 COMMANDS
         asked="$asked $!"
     done

@@ -26,7 +26,7 @@ choose() {
 is_answer() {
     while read -r line; do
         case $line in
-            cluster_known_nodes:* | ERR*) return 0 ;;
+            cluster_known_nodes:* | 'ERR unknown command'*) return 0 ;;
         esac
     done <"$1"
     return 1

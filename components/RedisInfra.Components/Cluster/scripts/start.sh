@@ -26,6 +26,12 @@ was_master() {
     return 1
 }
 
+# Whether the server would load a snapshot from before its first key. One that takes long to read isn't empty.
+has_empty_snapshot() {
+    [ "$appendonly" = no ] || return 1
+    case $(timeout 5 redis-check-rdb /data/dump.rdb 2>&1) in *'looks OK'*'] 0 keys read'*) ;; *) return 1 ;; esac
+}
+
 # Empties the disk of a member that has left the cluster, so that a new member can use the volume.
 empty_if_retired() {
     [ -e /run/redisinfra/retired ] && ! was_master || return 0
@@ -69,8 +75,11 @@ rm -f /run/redisinfra/empty
 if [ "$kept" = no ] || { [ ! -e "$manifest" ] && [ ! -s /data/dump.rdb ]; }; then
     : > /run/redisinfra/empty
     is_member || run /etc/redisinfra/recall.sh
-    if is_member && was_master; then run /etc/redisinfra/yield.sh "$kept"; fi
+    if is_member && was_master; then run /etc/redisinfra/yield.sh; fi
     # There may be a new nodes.conf now.
+    write_conf
+elif is_member && was_master && has_empty_snapshot; then
+    run /etc/redisinfra/yield.sh
     write_conf
 fi
 if is_member; then sh /etc/redisinfra/rejoin.sh & fi

@@ -1,28 +1,30 @@
 #!/bin/sh
-# yield.sh KEPT: runs before the restart of a master without data. KEPT is "no" if nothing is persisted; otherwise the
-# master has lost its disk. If it started now, its replicas would copy the empty data set (redis.io, "Replication",
-# Safety). So it waits until a replica has taken over, and then becomes its replica, or until no replica has data. If no
-# replica is elected, because most masters failed at once, the script makes the replica with the most data the master.
-# This is safe, because the old master only starts after this script.
+# Runs before the restart of a master without data. If it started now, its replicas would copy the empty data set
+# (redis.io, "Replication", Safety). So it waits until a replica has taken over, and then becomes its replica, or until
+# no replica has data. If no replica is elected, because most masters failed at once, the script makes the replica with
+# the most data the master. This is safe, because the old master only starts after this script.
 set -u
 # shellcheck source=members.sh
 . /etc/redisinfra/members.sh
 
-# Sets the state of the replica $1: taken (it is a master now), empty, gone (it has lost its disk), silent (no answer),
-# or its replication offset.
+# Sets the state of the replica $1: taken (it is a master now), empty, gone (it has lost its disk), silent (it loads,
+# or its answer is incomplete), or its replication offset.
 judge() {
     state=silent
     offset=0
+    so_far=silent
     while read -r id _ flags _; do
         case $id,$flags in
             "$1",*myself*master*) state=taken ;;
-            "$1",*myself*) state=empty ;;
-            *,*myself* | ERR,*) state=gone ;;
+            "$1",*myself*) so_far=empty ;;
+            *,*myself* | ERR,command) state=gone ;;
+            loading:1*) break ;;
             slave_repl_offset:*)
                 offset=${id#*:}
                 offset=${offset%"$cr"}
                 ;;
-            db0:keys=*) [ "$state" != empty ] || state=$offset ;;
+            number_of_functions:[1-9]* | db[0-9]*:keys=*) [ "$so_far" = silent ] || so_far=$offset ;;
+            complete,) [ "$state" != silent ] || state=$so_far ;;
         esac
     done <"$answers.$1"
 }
@@ -61,5 +63,5 @@ while [ "$waited" -lt 240 ]; do
     sleep 1
 done
 # The next start tries again, because an unavailable replica may return with its data.
-[ -z "$best" ] && [ "$1" = no ] || exit 1
-printf 'starts without data: there was no answer for %s s from%s\n' "$waited" "$silent"
+printf 'a replica that does not answer may have data. If it is lost for good, delete its claim and its pod\n'
+exit 1
