@@ -52,8 +52,13 @@ internal static class FormationPredecessors
             + "give these slots to one of them (CLUSTER ADDSLOTSRANGE), and run up again"))]);
     }
 
-    private static ImmutableArray<Member> Heirs(FormationSituation situation, NodeRecord record) =>
-        [.. situation.Observed.Live.Where(view => view.Self.Master == record.Id).Select(view => view.Member)];
+    /// <summary>Its replicas with keys, or all if none has any. After a restart, offsets don't show which.</summary>
+    private static ImmutableArray<Member> Heirs(FormationSituation situation, NodeRecord record)
+    {
+        var replicas = situation.Observed.Live.Where(view => view.Self.Master == record.Id).ToList();
+        var areEmpty = replicas.All(view => view.KeyCount == 0);
+        return [.. replicas.Where(view => areEmpty || view.KeyCount > 0).Select(view => view.Member)];
+    }
 
     private static bool IsNeverCalledDead(FormationSituation situation, FormationStep.TakeOver step) =>
         step.Heirs.Select(situation.View).Any(view => view.Peers.Any(record =>

@@ -77,6 +77,20 @@ public sealed class LostDiskPlanTests
     }
 
     [Fact]
+    public void Plan_OneOfTwoReplicasIsEmpty_OnlyTheOtherMayTakeOver()
+    {
+        var (cluster, slots) = WithoutMaster();
+        cluster["m-2-1"].Master = s_old;
+        cluster["m-1-1"].Keys = 5;
+        Remember(cluster, Old(NodeFlags.Master | NodeFlags.NoAddress, slots), except: "m-1-0");
+
+        var plan = Assert.IsType<FormationResult.Steps>(FormationPlan.Plan(cluster.Observe(), cluster.Desired));
+
+        var step = Assert.IsType<FormationStep.TakeOver>(Assert.Single(plan.Items));
+        Assert.Equal(["m-1-1"], step.Heirs.Select(member => member.Name));
+    }
+
+    [Fact]
     public void Plan_AMasterWithoutAReplica_RefusesAndNamesTheSlots()
     {
         var (cluster, slots) = WithoutMaster();
