@@ -163,5 +163,13 @@ internal static class ServerRules
                 "a directive of redis.conf has only one line",
                 "Write its values on one line; use \"\" for an empty value");
         }
+        else if (directive.ToLowerInvariant() is "cluster-replica-validity-factor" or "cluster-slave-validity-factor"
+            && value.Trim(' ', '"', '\'') == "0")
+        {
+            found.Add(
+                "RI3550", $"{prefix}Config sets \"{directive}\" to 0",
+                "a replica that has never copied its master could then replace it, and delete its keys",
+                "Remove it, or use a large number such as 1000");
+        }
     }
 }

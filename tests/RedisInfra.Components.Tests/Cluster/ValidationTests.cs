@@ -53,6 +53,19 @@ public sealed class ValidationTests
             new() { Type = RedisExternalType.NodePort, Host = host, FirstNodePort = first };
     }
 
+    [Theory]
+    [InlineData("cluster-replica-validity-factor", "0", true)]
+    [InlineData("Cluster-Slave-Validity-Factor", "\"0\"", true)]
+    [InlineData("cluster-replica-validity-factor", "100", false)]
+    public async Task Check_EmptyReplicasCouldBeElected_Refused(string directive, string value, bool isRefused)
+    {
+        var args = new RedisClusterArgs { Config = { [directive] = value } };
+
+        var found = await RedisClusterValidation.Check("cache", args).AllAsync();
+
+        Assert.Equal(isRefused ? ["RI3550"] : [], found.Select(one => one.Code));
+    }
+
     [Fact]
     public void CheckShape_TooLargeAndTooLong_SaysByHowMuch() => Snapshots.CheckText(
         "too-large-and-too-long",
