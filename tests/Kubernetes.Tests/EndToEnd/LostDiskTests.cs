@@ -101,6 +101,49 @@ public sealed class LostDiskTests(LabCluster lab)
         await reader.HasAllAsync("key", keys);
     }
 
+    [LabFact]
+    public async Task Ensemble_TwoServersLoseTheirDisksWhileTheThirdIsAway_WaitsForACopyOfItsFiles()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        project.WriteDeployment("zk", $$"""
+            topology: zookeeper
+            image: {{LabCluster.ZookeeperImage}}
+            storage: { claims: { size: 100Mi, onDelete: delete } }
+            resources: { cpu: 20m, memory: 256Mi }
+            """);
+        (await project.UpAsync()).Succeeded();
+        await using (var writer = new ZookeeperClient(await project.AddressAsync("zk")))
+            await writer.CreateAsync("/kept", "yes");
+        await Poll.UntilAsync(
+            async () => (await InAsync("zk-2", "grep -rl /kept /log/version-2 || :")).Length > 0, Poll.Healing,
+            () => "the node in the log of zk-2");
+
+        await project.KubectlAsync("delete", "pvc", "log-zk-0", "log-zk-1", "--wait=false");
+        await Task.WhenAll(
+            LoseDiskAsync(project, "zk-0"), LoseDiskAsync(project, "zk-1"),
+            project.KubectlAsync("delete", "pod", "zk-2"));
+        foreach (var (pod, text) in new[] { ("zk-0", "it waits"), ("zk-1", "it waits"), ("zk-2", "server 3: /data") })
+        {
+            await Poll.UntilAsync(
+                async () => (await lab.TryKubectlAsync("logs", "-n", project.Namespace, pod)).Output.Contains(text),
+                Poll.Healing, () => $"{pod} says: {text}");
+        }
+
+        Assert.DoesNotContain(await project.PodsAsync(), pod => pod.Ready);
+
+        // As docs/zookeeper.md advises.
+        var files = await InAsync("zk-2", "tar -czC / data/conf data/version-2 log/version-2 | gzip | base64 -w0");
+        await InAsync("zk-1", $"echo {files} | base64 -d | gunzip | tar -xzC /");
+        await project.KubectlAsync("delete", "pod", "zk-1");
+        await Poll.UntilAsync(
+            async () => (await project.PodsAsync()).Count(pod => pod.Ready) == 3, Poll.Healing, () => "3 ready pods");
+        await using var reader = new ZookeeperClient(await project.AddressAsync("zk"));
+        Assert.Equal("yes", await reader.ReadAsync("/kept"));
+
+        Task<string> InAsync(string pod, string script) =>
+            project.KubectlAsync("exec", pod, "-c", "zookeeper", "--", "sh", "-c", script);
+    }
+
     /// <summary>Until another pod runs in its place.</summary>
     private static async Task LoseDiskAsync(CliProject project, string pod)
     {
