@@ -37,7 +37,11 @@ public sealed class EmptyMemberTests : IDisposable
         _set.StartMember(0, "key-load-delay 1000\nloading-process-events-interval-bytes 1024\n");
         _set.StartMember(1);
         _set.StartMember(2);
+        // Sentinels give up a master that calls itself a replica for two such periods. They find nobody to promote.
+        for (var index = 0; index < SetServers.Size; index++)
+            await _set.AskAsync(index, "SENTINEL", "DEBUG", "INFO-PERIOD", "500");
         await NobodyIsElectedAsync(1);
+        await UntilAsync(async () => (await _set.AskAsync(0, "SENTINEL", "MASTERS")).Contains("s_down"));
 
         Assert.Equal("OK", await _set.CliAsync(0, "CONFIG", "SET", "key-load-delay", "0"));
         await UntilAsync(async () => await _set.CliAsync(1, "EXISTS", "key:0", "key:49999") == "2");

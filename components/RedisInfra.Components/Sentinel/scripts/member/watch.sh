@@ -85,6 +85,7 @@ find_best() {
     best=
     best_rank=
     best_live=
+    promotable=0
     all=0
     answered=0
     while read -r host; do
@@ -101,6 +102,7 @@ find_best() {
         fi
         live=1
         [ "$priority" != 0 ] || live=0
+        [ "$host" = "$self" ] || promotable=$((promotable + live))
         rank="$data $term $whole $offset $live"
         if [ -z "$best" ] || outranks "$rank" "$best_rank"; then
             best=$host
@@ -153,8 +155,8 @@ with_sentinels() {
     if [ "$named" = "$self" ]; then
         is_decided 10 1 || return 0
         if [ "$best" = "$self" ]; then
-            case $flags in *down*) return 0 ;; esac
-            declare_master
+            # Sentinels give up a master that loads for long. If they can promote nobody, it must return by itself.
+            case $flags in *down*) [ "$promotable" -gt 0 ] || by_majority ;; *) declare_master ;; esac
         elif [ "$best_live" = 1 ]; then
             hand_over
         fi
