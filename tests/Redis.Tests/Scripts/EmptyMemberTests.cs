@@ -57,6 +57,10 @@ public sealed class EmptyMemberTests : IDisposable
         KillMembers(0, 2);
         _set.StartMember(0);
         await NobodyIsElectedAsync(0);
+        // As a Sentinel that has chosen a member before its pod was replaced.
+        await _set.CliAsync(
+            0, (OwnUser.Sentinel.Name, AccessFiles.PasswordOf(OwnUser.Sentinel)), "SLAVEOF", "NO", "ONE");
+        Assert.Empty(await _set.MastersAsync());
 
         // One of them is gone for good, and an empty one replaces it.
         _set.StartMember(1);

@@ -24,10 +24,14 @@ note_term() {
     say "master of term $1"
 }
 
-# HOST USER: becomes a replica of this master. It only copies the master with the user "replica": see start.sh.
-follow() {
-    user=$2
+# replica|waiting: whether this member may copy a master. From now on, it obeys the Sentinels: see start.sh.
+copy_as() {
+    user=$1
     do_here CONFIG SET masteruser "redisinfra-$user" > /dev/null
+    [ -n "$raised" ] || do_here ACL SETUSER redisinfra-sentinel +slaveof > /dev/null
+}
+
+follow() {
     port=$(replication_port)
     [ "$upstream" != "$1 $port" ] || return 0
     say "is a replica of $1 now: $(do_here REPLICAOF "$1" "$port")"
@@ -61,7 +65,8 @@ be_master() {
     ask_member "$named" "$named"
     if read_member "$named" && [ "$role" = master ]; then
         upstream=
-        follow "$named" waiting
+        copy_as waiting
+        follow "$named"
     fi
 }
 
@@ -123,10 +128,10 @@ declare_master() {
     fi
     needed=$(do_here CONFIG GET min-replicas-to-write)
     case $needed in *[0-9]) ;; *) return 0 ;; esac
+    copy_as replica
     raised=yes
-    user=replica
     $cli -h "$here" -p 6379 > /dev/null 2>&1 <<COMMANDS
-CONFIG SET replica-priority 100 masteruser redisinfra-replica
+CONFIG SET replica-priority 100
 CONFIG SET min-replicas-to-write 0
 REPLICAOF NO ONE
 SET redisinfra:master "term $term $self"
@@ -206,8 +211,9 @@ decide() {
         fi
         refused=0
         waited=0
+        copy_as replica
         if [ -z "$named" ] || [ "$named" = "$found" ] || [ "$found_term" -gt "$epoch" ]; then
-            follow "$found" replica
+            follow "$found"
         fi
         return 0
     fi
