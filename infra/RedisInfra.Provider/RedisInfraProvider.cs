@@ -45,7 +45,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new PreflightResource(environment, log, readFacts ?? PreflightReader.ReadAsync),
             new PodFilesResource(environment, log),
             new PodSecretResource(environment, log),
-            new ServerCertificateResource(environment),
+            new ServerCertificateResource(environment, log),
             new IssuedCertificateResource(environment, log),
             new ServiceAddressesResource(environment, log),
             new StableIpsResource(environment, log),
