@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -83,17 +85,19 @@ internal sealed class KubernetesPods : IKubernetesPods
         return [.. found.Items.Select(Name).Order(StringComparer.Ordinal)];
     }
 
-    private static PodState Read(JsonObject pod)
+    internal static PodState Read(JsonObject pod)
     {
         var (spec, status) = (pod["spec"], pod["status"]);
-        var server = (string?)spec?["containers"]?[0]?["name"] ?? "";
+        var server = ServerContainers.Among(Items(spec?["containers"]).Select(one => (string?)one?["name"]));
         return new PodState(
             Name(pod),
+            // Without a container of that name, any other may run the server.
             Items(status?["containerStatuses"]).Any(
-                one => (string?)one?["name"] == server && one["state"]?["running"] is not null),
+                one => (server == "" || (string?)one?["name"] == server) && one?["state"]?["running"] is not null),
             (string?)status?["phase"] is "Succeeded" or "Failed")
         {
             Container = server,
+            IsReady = server != "" && PodDiagnosis.IsReady(pod),
             Secrets =
             [
                 .. Items(spec?["volumes"]).Select(one => (string?)one?["secret"]?["secretName"])

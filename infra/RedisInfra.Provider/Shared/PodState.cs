@@ -8,8 +8,11 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="IsOver">Whether its containers have ended for good.</param>
 internal sealed record PodState(string Name, bool IsRunning, bool IsOver)
 {
-    /// <summary>Its first container, which runs the server.</summary>
+    /// <summary>The container that runs the server; "" if it has none with such a name.</summary>
     public string Container { get; init; } = "";
+
+    /// <summary>Whether it has that container, and Services send clients to it.</summary>
+    public bool IsReady { get; init; }
 
     /// <summary>The Secrets that it mounts.</summary>
     public ImmutableArray<string> Secrets { get; init; } = [];

@@ -1,0 +1,54 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Tests.Shared;
+
+/// <summary>A service mesh may put its container before ours.</summary>
+public sealed class KubernetesPodsTests
+{
+    [Theory]
+    [InlineData("linkerd-proxy", "redis")]
+    [InlineData("haproxy", "redis")]
+    [InlineData("istio-proxy", "sentinel")]
+    [InlineData("istio-proxy", "haproxy")]
+    [InlineData("redis", "nutcracker")]
+    [InlineData("istio-proxy", "zookeeper")]
+    public void Read_SidecarInFirstPlace_FindsTheServerByName(string sidecar, string server)
+    {
+        var pod = KubernetesPods.Read(Pod((sidecar, false), (server, true)));
+
+        Assert.Equal((server, true, true), (pod.Container, pod.IsRunning, pod.IsReady));
+    }
+
+    [Fact]
+    public void Read_OnlyTheSidecarRuns_DoesntRun() =>
+        Assert.False(KubernetesPods.Read(Pod(("istio-proxy", true), ("redis", false))).IsRunning);
+
+    [Fact]
+    public void Read_NoContainerOfOurs_NamesNone_AndMayRunAServer()
+    {
+        var pod = KubernetesPods.Read(Pod(("renamed", true)));
+
+        Assert.Equal(("", true, false), (pod.Container, pod.IsRunning, pod.IsReady));
+    }
+
+    private static JsonObject Pod(params (string Name, bool Runs)[] containers) => new()
+    {
+        ["spec"] = new JsonObject
+        {
+            ["containers"] = new JsonArray([.. containers.Select(one => new JsonObject { ["name"] = one.Name })]),
+        },
+        ["status"] = new JsonObject
+        {
+            ["conditions"] = new JsonArray(new JsonObject { ["type"] = "Ready", ["status"] = "True" }),
+            ["containerStatuses"] = new JsonArray(
+            [
+                .. containers.Select(one => new JsonObject
+                {
+                    ["name"] = one.Name,
+                    ["state"] = new JsonObject { [one.Runs ? "running" : "waiting"] = new JsonObject() },
+                }),
+            ]),
+        },
+    };
+}
