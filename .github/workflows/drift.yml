@@ -1,4 +1,5 @@
-# Fails if something in Kubernetes or Redis isn't as declared any more.
+# Fails if something in Kubernetes or Redis isn't as declared any more, or couldn't be checked.
+# The role "view" isn't enough for KUBECONFIG_READ: see "Rights of previews" in docs/production.md.
 name: Drift
 on:
   schedule:

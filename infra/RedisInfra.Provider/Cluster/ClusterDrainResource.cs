@@ -23,6 +23,8 @@ namespace RedisInfra.Provider.Cluster;
 internal sealed class ClusterDrainResource(ProviderEnvironment environment, EngineLog log)
     : Resource<TopologyInputs>(TopologyInputs.Drain)
 {
+    private const string Moving = "the slots and keys that move";
+
     /// <summary>A node may need half of the usual node timeout to learn of another's new role.</summary>
     private static readonly TimeSpan s_settleWithin = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(200);
@@ -54,7 +56,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         if (RequestOf(change) is not { } request)
             return;
         change.Outputs["unreached"] = PropertyValue.Computed;
-        await PreviewAsync(change.Urn, change.Old!, change.Inputs.Access, request, cancellationToken);
+        await PreviewAsync(change.Urn, change.Old!, change.Inputs, request, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
@@ -143,8 +145,8 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     {
         var urn = change.Urn;
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await using var session = await OpenAsync(
-            before, change.Inputs.Access, request, Timeouts.Make, either.Token);
+        await using var session = await TopologySession.OpenAsync(
+            environment, before, change.Inputs, Timeouts.Make, either.Token);
         var options = new DrainOptions
         {
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), before.Id),
@@ -161,13 +163,14 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     }
 
     private Task PreviewAsync(
-        Urn urn, TopologyInputs before, ClusterAccess access, DepartureRequest request,
+        Urn urn, TopologyInputs before, TopologyInputs declared, DepartureRequest request,
         CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Plan,
             async token =>
             {
-                await using var session = await OpenAsync(before, access, request, Timeouts.Preview, token);
+                await using var session = await TopologySession.OpenAsync(
+                    environment, before, declared, Timeouts.Preview, token);
                 var plan = await PlanAsync(session, request, token);
                 environment.Plans.Keep(PlanKey(urn), before.Id, plan.Fingerprint);
                 var lines = DrainWords.Lines(plan, request);
@@ -177,8 +180,15 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
                     await log.InfoAsync(urn, string.Join('\n', lines));
                 else
                     await log.WarnAsync(urn, string.Join('\n', lines));
+                if (plan.Moves is RebalanceResult.NotReady waiting)
+                    await log.UncheckedAsync(urn, new Unchecked(Moving, waiting.Reason));
             },
-            why => log.InfoAsync(urn, $"{DrainWords.Who(request)}; unknown until deployed: {why}"), cancellationToken);
+            async why =>
+            {
+                await log.InfoAsync(urn, $"{DrainWords.Who(request)}; unknown until deployed");
+                await log.UncheckedAsync(urn, new Unchecked(Moving, why));
+            },
+            cancellationToken);
 
     /// <summary>Right after a failover some nodes don't know of it yet, so this looks several times.</summary>
     private async Task<DrainPlan> PlanAsync(
@@ -236,22 +246,6 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
 
     private static bool Is(NodeRecord record, Member member) =>
         record.Hostname == member.Host || (record.Ip == member.Host && record.Port == member.Port);
-
-    private async Task<TopologySession> OpenAsync(
-        TopologyInputs before, ClusterAccess access, DepartureRequest request, TimeSpan timeout,
-        CancellationToken cancellationToken)
-    {
-        var session = await TopologySession.OpenAsync(
-            environment, before with { Access = access }, timeout, cancellationToken);
-        if (access.User == before.Access.User)
-            return session;
-        var observed = await session.Connections.ObserveAsync(request.Members, cancellationToken);
-        if (observed.Silent.All(view => view.Reason != SilentReason.AccessDenied))
-            return session;
-        // The new user doesn't exist yet.
-        await session.DisposeAsync();
-        return await TopologySession.OpenAsync(environment, before, timeout, cancellationToken);
-    }
 
     private static string Summary(DrainOutcome outcome, DepartureRequest request)
     {

@@ -34,9 +34,9 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
             environment, inputs, Timeouts.Preview, cancellationToken);
         while (true)
         {
-            yield return DriftOf(
-                await session.Connections.ObserveAsync(inputs.Desired, cancellationToken), inputs.Desired,
-                WasAdopted(request.OldOutputs) is true);
+            var observed = await session.Connections.ObserveAsync(inputs.Desired, cancellationToken);
+            yield return observed.Silent.Any() ? Drift.Unknown(TopologySession.Unseen(observed.Silent))
+                : DriftOf(observed, inputs.Desired, WasAdopted(request.OldOutputs) is true);
         }
     }
 
@@ -45,8 +45,6 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
         {
             FormationResult.Steps => Drift.Work,
             FormationResult.Refused refused => Drift.Stuck(refused.Diagnostics),
-            FormationResult.NotReady when observed.Silent.Any() => Drift.Stuck(observed.Silent.Select(
-                view => Drift.Silent($"Redis Cluster \"{desired.Name}\"", view.Member.Name))),
             FormationResult.NotReady => Drift.Unsettled,
             // Slots were moved by hand, or by a change that was set back half way. An adopted cluster keeps them,
             // unless a declared shard has none.
@@ -71,7 +69,7 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
         if (WasAdopted(change.OldOutputs) is { } adopted)
             change.Outputs["adopted"] = new PropertyValue(adopted);
         return new TopologyPreview(environment, log).RunAsync(
-            change.Urn, change.Inputs, [.. change.Old?.Desired.Members ?? []], cancellationToken);
+            change.Urn, change.Inputs, change.Old, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)

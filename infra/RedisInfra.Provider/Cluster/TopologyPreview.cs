@@ -18,26 +18,26 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     /// <summary>Observes the cluster and reports.</summary>
     /// <param name="urn">The resource.</param>
     /// <param name="inputs">The declared inputs.</param>
-    /// <param name="before">The members that were declared before; those that are missing now are drained
-    /// first.</param>
+    /// <param name="old">The inputs that were declared before; null for a new cluster. Members that are missing now
+    /// are drained first.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
-    public Task RunAsync(
-        Urn urn, TopologyInputs inputs, IReadOnlyCollection<Member> before, CancellationToken cancellationToken)
+    public Task RunAsync(Urn urn, TopologyInputs inputs, TopologyInputs? old, CancellationToken cancellationToken)
     {
-        var unknown = before.Count > 0 ? "unknown until deployed"
+        var unknown = old is not null ? "unknown until deployed"
             : $"unknown until deployed; when the members are new, {FormationWords.Plan(inputs.Desired)}";
         return environment.TryAsync(
-            before.Count > 0 ? Timeouts.Plan : Timeouts.Preview,
-            token => LookAsync(urn, inputs, before, unknown, token),
-            _ => log.InfoAsync(urn, unknown), cancellationToken);
+            old is not null ? Timeouts.Plan : Timeouts.Preview,
+            token => LookAsync(urn, inputs, old, unknown, token),
+            why => old is null ? log.InfoAsync(urn, unknown) : log.UncheckedAsync(urn, new Unchecked("its state", why)),
+            cancellationToken);
     }
 
     private async Task LookAsync(
-        Urn urn, TopologyInputs inputs, IReadOnlyCollection<Member> before, string unknown,
-        CancellationToken cancellationToken)
+        Urn urn, TopologyInputs inputs, TopologyInputs? old, string unknown, CancellationToken cancellationToken)
     {
+        IReadOnlyCollection<Member> before = [.. old?.Desired.Members ?? []];
         await using var session = await TopologySession.OpenAsync(
-            environment, inputs, Timeouts.Preview, cancellationToken);
+            environment, old ?? inputs, inputs, Timeouts.Preview, cancellationToken);
         if (MemberChanges.Of(before, inputs.Desired.Members).Moves(inputs.Desired.Members) is { Length: > 0 } moves)
         {
             // The slots' owners depend on which replica takes over. The drain's plan shows what happens first.
@@ -52,6 +52,9 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             await ScaleAsync(urn, session, inputs, before, leaving, observed, cancellationToken);
         else
             await FormAsync(urn, inputs, observed, unknown);
+        await log.UncheckedAsync(
+            urn,
+            TopologySession.Unseen(observed.Silent.Where(view => before.Any(one => one.Name == view.Member.Name))));
     }
 
     private async Task FormAsync(Urn urn, TopologyInputs inputs, ObservedCluster observed, string unknown)

@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Cluster;
+using RedisInfra.Model.Observation;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
@@ -21,6 +22,34 @@ internal sealed class TopologySession : IAsyncDisposable
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         return new TopologySession(inputs, pods, new ClusterConnections(reach, access, environment.Time));
     }
+
+    /// <summary>
+    /// Opens connections to the members of <paramref name="before"/> while a change is under way: they have the new
+    /// login and TLS, or still the old ones.
+    /// </summary>
+    public static async Task<TopologySession> OpenAsync(
+        ProviderEnvironment environment, TopologyInputs before, TopologyInputs declared, TimeSpan timeout,
+        CancellationToken cancellationToken)
+    {
+        var inputs = before with
+        {
+            Access = declared.Access,
+            Kubernetes = declared.Kubernetes?.WithTlsOf(before.Kubernetes),
+        };
+        var session = await OpenAsync(environment, inputs, timeout, cancellationToken);
+        if ((declared.Access.User, declared.Access.Password) == (before.Access.User, before.Access.Password))
+            return session;
+        var observed = await session.Connections.ObserveAsync(before.Desired, cancellationToken);
+        if (observed.Silent.All(view => view.Reason != SilentReason.AccessDenied))
+            return session;
+        await session.DisposeAsync();
+        return await OpenAsync(environment, inputs with { Access = before.Access }, timeout, cancellationToken);
+    }
+
+    /// <summary>The members that didn't answer.</summary>
+    public static IEnumerable<Unchecked> Unseen(IEnumerable<NodeView.Silent> silent) => Unchecked.Of(
+        "the state",
+        silent.Select(view => (view.Member.Name, view.Detail)));
 
     /// <summary>Whether Kubernetes says that none of the members' pods exists.</summary>
     public async Task<bool> ArePodsGoneAsync(CancellationToken cancellationToken)

@@ -24,7 +24,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         var bag = request.NewInputs.Remove(MonitoringInputs.ServedName);
         if (inputs is null)
             return bag;
-        if (await AskAsync(request.Urn, inputs, cancellationToken) is not { } served)
+        if (await AskAsync(request.Urn, inputs, !request.OldInputs.IsEmpty, cancellationToken) is not { } served)
         {
             return request.OldInputs.Find(MonitoringInputs.ServedName) is { } before
                 ? bag.SetItem(MonitoringInputs.ServedName, before) : bag;
@@ -94,7 +94,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private Task<ImmutableArray<string>?> AskAsync(
-        Urn urn, MonitoringInputs inputs, CancellationToken cancellationToken) =>
+        Urn urn, MonitoringInputs inputs, bool exists, CancellationToken cancellationToken) =>
         environment.AskAsync<ImmutableArray<string>?>(
             s_askTimeout,
             async token =>
@@ -102,10 +102,11 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
                 await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
                 return await ServedAsync(objects, inputs, token);
             },
-            why => log.InfoAsync(urn, new Diagnostic(
-                "RI4612", inputs.Where, "the cluster should be asked which kinds it serves",
-                $"that failed: {why}", "Nothing has to be done: it is asked again when the objects are created",
-                Severity.Info).ToString()),
+            why => exists ? log.UncheckedAsync(urn, new Unchecked("the kinds that the cluster serves", why))
+                : log.InfoAsync(urn, new Diagnostic(
+                    "RI4612", inputs.Where, "the cluster should be asked which kinds it serves",
+                    $"that failed: {why}", "Nothing has to be done: it is asked again when the objects are created",
+                    Severity.Info).ToString()),
             cancellationToken);
 
     private static async Task<ImmutableArray<string>> ServedAsync(

@@ -37,7 +37,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         if (PropertyValues.HasUnknown(access) || settings is null or { Namespace: "" })
             await SkippedAsync(urn, subject, "the cluster", "its kubeconfig, context or namespace isn't known yet");
         else if (!isKnown || needs.AsksCluster)
-            facts = await AskAsync(urn, subject, settings, needs, cancellationToken);
+            facts = await AskAsync(urn, subject, settings, needs, isKnown, cancellationToken);
         var found = PreflightRules.Evaluate(
             subject, settings?.Namespace ?? "", needs, facts with { Now = environment.Time.GetUtcNow() });
         if (!isKnown && facts.Stands is true)
@@ -63,7 +63,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         if (changed.Count == 0 || stood.Kubernetes is not { } settings)
             return changed;
         var facts = await AskAsync(
-            urn, subject, settings, new PreflightInputs { Service = stood.Service }, cancellationToken);
+            urn, subject, settings, new PreflightInputs { Service = stood.Service }, isKnown: true, cancellationToken);
         return facts.Stands is false && await NeverServedAsync(settings, stood.Pods, cancellationToken) ? [] : changed;
     }
 
@@ -80,7 +80,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             _ => Task.CompletedTask, cancellationToken);
 
     private async Task<PreflightFacts> AskAsync(
-        Urn urn, string subject, KubernetesSettings settings, PreflightInputs needs,
+        Urn urn, string subject, KubernetesSettings settings, PreflightInputs needs, bool isKnown,
         CancellationToken cancellationToken) =>
         await environment.AskAsync(
             Timeouts.Preview,
@@ -95,7 +95,9 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
                 }
                 return facts;
             },
-            why => SkippedAsync(urn, subject, "the cluster", why), cancellationToken) ?? new PreflightFacts();
+            why => isKnown ? log.UncheckedAsync(urn, new Unchecked("the Kubernetes cluster", why))
+                : SkippedAsync(urn, subject, "the cluster", why),
+            cancellationToken) ?? new PreflightFacts();
 
     private Task SkippedAsync(Urn urn, string subject, string what, string why) => log.InfoAsync(urn, new Diagnostic(
         NotChecked, subject, $"{what} should be checked before anything is created",

@@ -34,7 +34,7 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
             return pods.Where(pod => !PodDiagnosis.IsReady(pod) && StuckPods.SetOf(pod) is not null)
                 .Select(pod => pod.Name()).Order(StringComparer.Ordinal).ToList();
         },
-        why => log.InfoAsync(urn, $"the pods that aren't ready couldn't be listed: {why}"), cancellationToken) ?? [];
+        why => log.UncheckedAsync(urn, new Unchecked("its pods", why)), cancellationToken) ?? [];
 
     /// <summary>
     /// Watches pods until each is ready or replaced, or the engine has ended. Nothing waits for this: the StatefulSets

@@ -23,9 +23,10 @@ internal sealed class RingTopologyResource(ProviderEnvironment environment, Engi
     {
         await using var session = await RingSession.OpenAsync(
             environment, inputs, inputs, inputs.Access, Timeouts.Preview, cancellationToken);
-        yield return await _work.LookAsync(session, inputs, inputs, cancellationToken) is { Steps.IsEmpty: false }
-            ? Drift.Work
-            : Drift.None;
+        if (await RingWork.UnseenAsync(session, inputs, cancellationToken) is [_, ..] unseen)
+            yield return Drift.Unknown(unseen);
+        else if (await _work.LookAsync(session, inputs, inputs, cancellationToken) is { Steps.IsEmpty: false })
+            yield return Drift.Work;
     }
 
     protected override Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken) =>

@@ -24,6 +24,14 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
         return known.Count == 0 ? null : await session.Serving.LookAsync(known, old?.Ring, cancellationToken);
     }
 
+    /// <summary>The shards that aren't asked, because they have no pod.</summary>
+    public static async Task<List<Unchecked>> UnseenAsync(
+        RingSession session, RingInputs inputs, CancellationToken cancellationToken)
+    {
+        var missing = inputs.Ring.Servers.Except(await session.StandingAsync(inputs.Ring.Servers, cancellationToken));
+        return [.. Unchecked.Of("the state", missing.Select(server => (server.Name, "there is no such pod")))];
+    }
+
     /// <summary>Carries out the view's steps.</summary>
     public async Task RunAsync(
         Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
@@ -52,23 +60,24 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
             Timeouts.Plan,
             async token =>
             {
+                await using var session = await RingSession.OpenAsync(
+                    environment, inputs, old, (old ?? inputs).Access, Timeouts.Preview, token);
+                if (old is not null)
+                    await log.UncheckedAsync(urn, await UnseenAsync(session, old, token));
+                RingView? view = null;
                 try
                 {
-                    await using var session = await RingSession.OpenAsync(
-                        environment, inputs, old, (old ?? inputs).Access, Timeouts.Preview, token);
-                    if (await LookAsync(session, inputs, old, token) is { } view
-                        && view.CanBegin == (resource == RingInputs.Drain))
-                    {
-                        await TellAsync(urn, session, inputs, view, token);
-                    }
+                    view = await LookAsync(session, inputs, old, token);
                 }
                 catch (DiagnosticException refused)
                 {
                     await log.WarnAsync(urn, refused.Message);
                 }
+
+                if (view?.CanBegin == (resource == RingInputs.Drain))
+                    await TellAsync(urn, session, inputs, view, token);
             },
-            why => old is null || RingCourse.Same(old.Ring, inputs.Ring) ? Task.CompletedTask
-                : log.InfoAsync(urn, $"{inputs.Where}: the moves are unknown until deployed: {why}"),
+            why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("its shards", why)),
             cancellationToken);
     }
 

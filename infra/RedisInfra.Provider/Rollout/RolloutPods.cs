@@ -1,9 +1,11 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;
@@ -31,6 +33,9 @@ internal sealed class RolloutPods : IAsyncDisposable
         (_inputs, _objects, _pods, _time) = (inputs, objects, pods, environment.Time);
         _deleter = new PodDeleter(environment, inputs.Kubernetes, objects, pods);
     }
+
+    /// <summary>The pods that couldn't be asked for their roles.</summary>
+    public ConcurrentBag<(string Pod, string Why)> Unasked { get; } = [];
 
     public static async Task<RolloutPods> OpenAsync(
         ProviderEnvironment environment, RolloutInputs inputs, CancellationToken cancellationToken) => new(
@@ -75,6 +80,8 @@ internal sealed class RolloutPods : IAsyncDisposable
                 return pod;
             try
             {
+                if (container == "")
+                    throw new IOException(ServerContainers.Missing);
                 var (_, said) = await _pods.ExecAsync(pod.Name, container, ["sh", "-c", Role], cancellationToken);
                 return pod with
                 {
@@ -84,6 +91,7 @@ internal sealed class RolloutPods : IAsyncDisposable
             }
             catch (Exception exception) when (exception is IOException or KubeException)
             {
+                Unasked.Add((pod.Name, exception.Message));
                 return pod; // The order is less good, but every order is safe.
             }
         }

@@ -21,11 +21,10 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
 
     protected override Task PreviewAsync(Change<RolloutInputs> change, CancellationToken cancellationToken)
     {
-        // Without earlier inputs, the deployment is new, or its last update was made by an earlier version.
         string[] changed = change.Old is { } old
             ? [.. change.Inputs.Digests.Except(old.Digests).Select(RolloutInputs.NameIn)] : [];
         return environment.TryAsync(
-            Timeouts.Preview,
+            change.IsNew ? Timeouts.Preview : Timeouts.Plan,
             async token =>
             {
                 await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, token);
@@ -35,8 +34,10 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 var order = await pods.WithRolesAsync(outdated, token);
                 var names = Amounts.List(order.Select(pod => $"{pod}"), RolloutWork.MostNamed);
                 await log.InfoAsync(change.Urn, $"{RolloutPlan.OrderMark}{names}");
+                await log.UncheckedAsync(change.Urn, Unchecked.Of("the role", pods.Unasked.Order()));
             },
-            why => log.InfoAsync(change.Urn, $"the order in which pods restart is unknown until deployed: {why}"),
+            why => change.IsNew ? Task.CompletedTask
+                : log.UncheckedAsync(change.Urn, new Unchecked("the pods that restart", why)),
             cancellationToken);
     }
 

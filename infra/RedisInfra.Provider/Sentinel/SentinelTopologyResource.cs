@@ -27,19 +27,17 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
             environment, inputs, [], Timeouts.Preview, cancellationToken);
         while (true)
         {
-            yield return SetPlanner.Plan(
-                await session.LookAsync(inputs.Set, null, cancellationToken), inputs.Set, []) switch
+            var seen = await session.LookAsync(inputs.Set, null, cancellationToken);
+            var unseen = SentinelWork.Unseen(seen, inputs.Set).ToList();
+            yield return unseen.Count > 0 ? Drift.Unknown(unseen) : SetPlanner.Plan(seen, inputs.Set, []) switch
             {
                 SetPlan.Steps => Drift.Work,
                 SetPlan.Refused refused => Drift.Stuck(refused.Reasons),
-                SetPlan.NotReady wait when wait.Reasons.Any(IsSilence) => Drift.Stuck(wait.Reasons.Where(IsSilence)),
                 SetPlan.NotReady => Drift.Unsettled,
                 _ => Drift.None,
             };
         }
     }
-
-    private static bool IsSilence(Diagnostic found) => found.Code == SetPlanner.Silence;
 
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
         PropertyBag bag, SentinelInputs? inputs) => SentinelOutputs.Expect(inputs);
@@ -98,6 +96,7 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
         var errors = SentinelHealth.Check(seen).Where(one => one.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(10))
             await log.WarnAsync(request.Urn, error.ToString());
+        await log.UncheckedAsync(request.Urn, SentinelWork.Unseen(seen, inputs.Set));
         var outputs = OutputsOf(bag, inputs);
         SentinelOutputs.See(outputs, inputs, seen, errors.Count == 0 ? "ok" : "degraded");
         return new ReadResponse { Id = inputs.Id, Inputs = bag, Outputs = outputs };

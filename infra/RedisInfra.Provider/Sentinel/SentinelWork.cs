@@ -45,8 +45,13 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
         Func<ObservedSet, SetPlan> plan, CancellationToken cancellationToken)
     {
         var (urn, inputs, old) = (change.Urn, change.Inputs, change.Old);
-        // The servers still have the passwords that they were started with.
-        var now = old is null ? inputs : inputs with { Servers = old.Servers, Sentinels = old.Sentinels };
+        // The servers still have the passwords and the TLS of the last update.
+        var now = old is null ? inputs : inputs with
+        {
+            Servers = old.Servers,
+            Sentinels = old.Sentinels,
+            Kubernetes = inputs.Kubernetes?.WithTlsOf(old.Kubernetes),
+        };
         return environment.TryAsync(
             Timeouts.Plan,
             async token =>
@@ -65,9 +70,28 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
                     SetPlan.NotReady => log.InfoAsync(urn, unknown),
                     _ => Task.CompletedTask,
                 });
+                if (old is not null)
+                    await log.UncheckedAsync(urn, Unseen(seen, old.Set));
             },
-            _ => log.InfoAsync(urn, unknown), cancellationToken);
+            async why =>
+            {
+                await log.InfoAsync(urn, unknown);
+                if (old is not null)
+                    await log.UncheckedAsync(urn, new Unchecked("its state", why));
+            },
+            cancellationToken);
     }
+
+    /// <summary>The servers and Sentinels of <paramref name="set"/> that didn't report their state.</summary>
+    public static IEnumerable<Unchecked> Unseen(ObservedSet seen, DeclaredSet set) => Unchecked.Of(
+        "the state",
+        from one in set.Members.Concat(set.Sentinels)
+        join found in seen.Sentinels.Select(sentinel => (sentinel.Endpoint, sentinel.Problem)).Concat(
+            seen.Servers.Select(server =>
+                (server.Endpoint, Problem: server.IsLoading ? "it is still loading its data" : server.Problem)))
+            on one.Endpoint equals found.Endpoint
+        where found.Problem is not null
+        select (one.Name, found.Problem));
 
     private static bool Answers(ObservedSet seen) => seen.Answering.Any() || seen.Watching.Any();
 }

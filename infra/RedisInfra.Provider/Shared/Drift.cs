@@ -19,8 +19,9 @@ internal sealed record Drift(bool? HasWork, ImmutableArray<Diagnostic> Warnings)
     public static Drift Stuck(params IEnumerable<Diagnostic> why) =>
         new(false, [.. why.Select(one => one with { Severity = Severity.Warning })]);
 
-    /// <summary>The warning about a declared server that doesn't answer.</summary>
-    public static Diagnostic Silent(string where, string who) => new(
-        "RI3032", where, $"{who} can't be reached", "nothing else has changed, so up doesn't wait for it",
-        "Look at its pod, and run up again when it answers", Severity.Warning);
+    /// <summary>Nobody knows whether there is a difference, so <c>up</c> has to look again.</summary>
+    public static Drift Unknown(params IEnumerable<Unchecked> parts) => Work with { Unchecked = [.. parts] };
+
+    /// <summary>The parts that couldn't be looked at.</summary>
+    public ImmutableArray<Unchecked> Unchecked { get; init; } = [];
 }

@@ -3,8 +3,8 @@ using Pulumi;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// Finds out whether servers need an update although their declaration hasn't changed. Servers that can't be reached
-/// count as unchanged: a preview neither fails nor waits because of them.
+/// Finds out whether servers need an update although their declaration hasn't changed. What can't be looked at counts
+/// as changed, so that --expect-no-changes fails. It isn't an error, because the update may be what repairs it.
 /// </summary>
 internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
 {
@@ -12,12 +12,11 @@ internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
     private static readonly TimeSpan s_settleWithin = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
 
-    public Task<bool> RunAsync(
+    public async Task<bool> RunAsync(
         Urn urn, Func<CancellationToken, IAsyncEnumerable<Drift>> watch, CancellationToken cancellationToken) =>
-        environment.AskAsync(
-            Timeouts.Read, token => LookAsync(urn, watch(token), token),
-            why => log.InfoAsync(urn, $"its servers can't be reached, so it counts as unchanged: {why}"),
-            cancellationToken);
+        await environment.AskAsync<bool?>(
+            Timeouts.Plan, async token => await LookAsync(urn, watch(token), token),
+            why => log.UncheckedAsync(urn, new Unchecked("its state", why)), cancellationToken) ?? true;
 
     private async Task<bool> LookAsync(Urn urn, IAsyncEnumerable<Drift> looks, CancellationToken cancellationToken)
     {
@@ -31,6 +30,7 @@ internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
             }
             foreach (var warning in found.Warnings)
                 await log.WarnAsync(urn, warning.ToString());
+            await log.UncheckedAsync(urn, found.Unchecked);
             return found.HasWork ?? true;
         }
         return false;

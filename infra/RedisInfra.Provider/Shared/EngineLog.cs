@@ -15,6 +15,13 @@ internal sealed class EngineLog(IEngine engine)
 
     public Task WarnAsync(Urn urn, string message) => WriteAsync(LogSeverity.Warning, urn, message, ephemeral: false);
 
+    /// <summary>Warns that parts of an existing deployment couldn't be looked at.</summary>
+    public async Task UncheckedAsync(Urn urn, params IEnumerable<Unchecked> parts)
+    {
+        foreach (var part in parts)
+            await WarnAsync(urn, part.At(urn).ToString());
+    }
+
     /// <summary>Shows progress, only live. Nothing waits for it, so that it doesn't slow the work down.</summary>
     public void Progress(Urn urn, string message) => _ = WriteAsync(LogSeverity.Info, urn, message, ephemeral: true);
 

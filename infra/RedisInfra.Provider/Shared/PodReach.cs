@@ -7,6 +7,13 @@ namespace RedisInfra.Provider.Shared;
 internal static class PodReach
 {
     /// <summary>
+    /// The settings for pods that still have the TLS of <paramref name="before"/>, or already the declared one. With
+    /// an authority, servers without TLS are reached too.
+    /// </summary>
+    public static KubernetesSettings WithTlsOf(this KubernetesSettings declared, KubernetesSettings? before) =>
+        declared with { CaSecret = before?.CaSecret ?? declared.CaSecret };
+
+    /// <summary>
     /// Through tunnels of the Kubernetes API, or directly if the servers aren't on Kubernetes; with TLS if the servers
     /// have it.
     /// </summary>

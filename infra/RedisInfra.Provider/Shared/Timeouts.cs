@@ -12,6 +12,6 @@ internal static class Timeouts
     /// <summary>For a whole preview, so that nobody waits for a cluster that doesn't exist.</summary>
     public static readonly TimeSpan Preview = TimeSpan.FromSeconds(5);
 
-    /// <summary>For a preview of an existing cluster, whose keys are counted slot by slot.</summary>
+    /// <summary>For a preview of an existing deployment, which may count keys slot by slot.</summary>
     public static readonly TimeSpan Plan = TimeSpan.FromSeconds(30);
 }

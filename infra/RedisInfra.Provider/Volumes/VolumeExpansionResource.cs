@@ -33,7 +33,9 @@ internal sealed class VolumeExpansionResource(
     {
         var refusals = await environment.AskAsync(
             Timeouts.Preview, token => RefusalsAsync(urn, inputs, old, token),
-            why => _growth.UnaskedAsync(urn, inputs, why), cancellationToken);
+            why => old is not null && inputs.Differs(old) ? log.UncheckedAsync(urn, new Unchecked("its claims", why))
+                : _growth.UnaskedAsync(urn, inputs, why),
+            cancellationToken);
         refusals ??= [.. ExpansionPlan.Of(inputs, old, new VolumeFacts()).Refusals.Select(one => one.ToString())];
         return refusals.Select(refusal => new CheckFailure("", refusal));
     }

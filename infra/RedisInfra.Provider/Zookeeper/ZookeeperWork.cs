@@ -33,8 +33,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     public Task PreviewAsync(Change<ZookeeperInputs> change, bool joins, CancellationToken cancellationToken)
     {
         var (urn, inputs, old) = (change.Urn, change.Inputs, change.Old!);
-        Task Unknown(string why) => inputs.Servers.SequenceEqual(old.Servers) ? Task.CompletedTask
-            : log.InfoAsync(urn, $"{inputs.Where}: the changes of votes are unknown until deployed: {why}");
+        Task Unknown(string why) => log.UncheckedAsync(urn, new Unchecked("the votes", why));
 
         return environment.TryAsync(
             Timeouts.Plan,
@@ -64,7 +63,8 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
             var silent = inputs.Servers.Where(server => view.Roles[server.Id] == ZookeeperRole.None).ToList();
             if (silent.Count > 0)
             {
-                yield return Drift.Stuck(silent.Select(server => Drift.Silent(inputs.Where, server.Pod)));
+                yield return Drift.Unknown(Unchecked.Of(
+                    "the state", silent.Select(server => (server.Pod, "no answer, or no leader"))));
             }
             else if (view.Configuration is not { } now)
             {

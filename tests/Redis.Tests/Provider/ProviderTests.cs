@@ -78,14 +78,14 @@ public sealed class ProviderTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Diff_AMemberIsDown_WarnsAndChangesNothing()
+    public async Task Diff_AMemberIsDown_IsAChangeAndAWarning()
     {
         var created = await CreateAsync(preview: false);
         _servers.Of(_servers.Members.Single(member => member is { Shard: 1, Index: 1 })).Kill();
 
-        Assert.False(await DiffersAsync(created));
+        Assert.True(await DiffersAsync(created));
 
-        Assert.StartsWith("RI3032 Redis Cluster \"cache\": cache-1-1 can't be reached", _engine.Kept[1]);
+        Assert.Matches("^RI4690 .*: the state of cache-1-1 should be checked", _engine.Kept[1]);
     }
 
     [Fact]

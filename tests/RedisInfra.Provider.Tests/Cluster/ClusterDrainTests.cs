@@ -78,7 +78,7 @@ public sealed class ClusterDrainTests : IDisposable
         var outputs = (await UpdateAsync(Keeping(3, 3), checkedInputs, preview: true)).Outputs!;
 
         Assert.Contains("cache-6, cache-7, cache-8 leave, cache-2 moves from shard 0 to 2, cache-5 moves from shard 1 "
-            + "to 2; unknown until deployed", Assert.Single(_engine.Lines).Message);
+            + "to 2; unknown until deployed", _engine.Lines[0].Message);
         Assert.True(outputs["safeMembers"].TryGetArray(out var names));
         Assert.Equal(6, names.Length);
         Assert.Equal("002112", Shards(outputs));
@@ -93,7 +93,8 @@ public sealed class ClusterDrainTests : IDisposable
     {
         var outputs = (await UpdateAsync(Inputs(4, 1), Inputs(3, 1), preview: true)).Outputs!;
 
-        Assert.Contains("cache-3-0, cache-3-1 leave; unknown until deployed", Assert.Single(_engine.Lines).Message);
+        Assert.Contains("cache-3-0, cache-3-1 leave; unknown until deployed", _engine.Lines[0].Message);
+        Assert.Single(_engine.Unchecked);
         Assert.True(outputs["safeMembers"].TryGetArray(out var names));
         Assert.Equal(6, names.Length);
     }

@@ -65,9 +65,9 @@ public sealed class ClusterTopologyTests
     }
 
     [Fact]
-    public async Task Diff_Same_NoChangesWhateverIsSecret() =>
-        Assert.False((await DiffAsync(Bags.Valid(), Bags.Valid()
-            .SetItem("password", new PropertyValue("a-long-password")))).Changes);
+    public async Task Diff_Same_NoInputDiffersWhateverIsSecret() =>
+        Assert.Empty((await DiffAsync(Bags.Valid(), Bags.Valid()
+            .SetItem("password", new PropertyValue("a-long-password")))).Diffs!);
 
     [Fact]
     public async Task Diff_NewPasswordOrWorkload_AnUpdate()

@@ -81,7 +81,7 @@ public sealed class MonitoringObjectsTests
 
         Assert.Equal([Monitor, Rule], Texts((await CheckAsync(old, Inputs()))["served"]));
         Assert.DoesNotContain("served", (await CheckAsync(s_none, Inputs())).Keys);
-        Assert.All(_engine.Lines, line => Assert.StartsWith("RI4612", line.Message, StringComparison.Ordinal));
+        Assert.Equal(["RI4690", "RI4612"], _engine.Lines.Select(line => line.Message[..6]));
     }
 
     [Fact]

@@ -81,6 +81,16 @@ public sealed class PreflightCheckTests
     }
 
     [Fact]
+    public async Task Check_ClusterOfAnExistingComponentDoesntAnswer_Warns()
+    {
+        _answer = () => throw new IOException("no route");
+
+        Assert.Empty(await CheckAsync(Needs(), Needs().Remove("rules")));
+
+        Assert.Contains("wasn't possible: no route", Assert.Single(_engine.Unchecked));
+    }
+
+    [Fact]
     public async Task Check_NoRightToListNodes_IsInformationNotARefusal()
     {
         _answer = () => new PreflightFacts

@@ -16,6 +16,7 @@ public sealed class RolloutTests
     private readonly FakeEngine _engine = new();
     private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "apps/v1/StatefulSet" } };
     private readonly List<string> _restarted = [];
+    private readonly FakePods _pods = new();
     private readonly RedisInfraProvider _provider;
 
     /// <summary>Pods whose master has other data than they.</summary>
@@ -23,10 +24,10 @@ public sealed class RolloutTests
 
     public RolloutTests()
     {
-        var pods = new FakePods { Exec = (pod, command) => (0, Answer(pod, command)) };
+        _pods.Exec = (pod, command) => (0, Answer(pod, command));
         foreach (var pod in (string[])["cache-0-0", "cache-0-1", "cache-1-0", "cache-1-1"])
         {
-            pods.Running.Add(new PodState(pod, IsRunning: true, IsOver: false) { Container = "redis" });
+            _pods.Running.Add(new PodState(pod, IsRunning: true, IsOver: false) { Container = "redis" });
             PutPod(pod, "old");
         }
 
@@ -38,7 +39,7 @@ public sealed class RolloutTests
             PutPod(pod.Name, "new");
         };
         _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-            new HastyTime(), (_, _) => Task.FromResult<IKubernetesPods>(pods), CancellationToken.None)
+            new HastyTime(), (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None)
         {
             OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
         }, (_, _, _) => Task.FromResult(new PreflightFacts()));
@@ -128,6 +129,16 @@ public sealed class RolloutTests
         Assert.Contains(
             _engine.Lines, line => line.Message == "restart order: cache-1-1, cache-1-0 (master)");
         Assert.Empty(_restarted);
+    }
+
+    [Fact]
+    public async Task Preview_RolesCantBeAsked_Warns()
+    {
+        _pods.Exec = (_, _) => throw new IOException("no route");
+
+        await UpdateAsync(preview: true);
+
+        Assert.Contains("wasn't possible: no route", Assert.Single(_engine.Unchecked));
     }
 
     /// <summary>An interrupted update, or a template that somebody has changed.</summary>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Shared;
@@ -16,27 +17,48 @@ public sealed class DriftTests
     [InlineData("SentinelTopology")]
     [InlineData("RingTopology")]
     [InlineData("ZookeeperTopology")]
-    public async Task Diff_ClusterCantBeReached_TakenForUnchangedAndSaid(string kind)
+    public async Task Diff_ClusterCantBeReached_IsAChangeAndAWarning(string kind)
     {
-        Assert.False(await DiffersAsync(kind, () => throw new IOException("connection refused")));
+        Assert.True(await DiffersAsync(kind, () => throw new IOException("connection refused")));
 
-        Assert.Equal("its servers can't be reached, so it counts as unchanged: connection refused",
-            Assert.Single(_engine.Lines).Message);
+        Assert.Contains("wasn't possible: connection refused. ", Assert.Single(_engine.Unchecked));
     }
 
     [Theory]
-    [InlineData("ClusterTopology", "RI3032 Redis Cluster \"cache\": cache-0-0 can't be reached")]
-    [InlineData("SentinelTopology", "RI3540 sentinel cache-sentinel-0")]
-    [InlineData("ZookeeperTopology", "RI3032 ZookeeperEnsemble \"cache\": cache-0 can't be reached")]
-    public async Task Diff_NobodyAnswers_WarnsAndNobodyWaits(string kind, string warning)
+    [InlineData("ClusterTopology", "cache-0-0")]
+    [InlineData("SentinelTopology", "cache-0, cache-1, cache-sentinel-0")]
+    [InlineData("RingTopology", "cache-0")]
+    [InlineData("ZookeeperTopology", "cache-0")]
+    public async Task Diff_NobodyAnswers_IsAChangeAndAWarning(string kind, string pod)
     {
-        Assert.False(await DiffersAsync(kind, () => new FakePods()));
+        Assert.True(await DiffersAsync(kind, () => new FakePods()));
 
-        Assert.All(_engine.Lines, line => Assert.Equal(LogSeverity.Warning, line.Severity));
-        Assert.StartsWith(warning, _engine.Lines[0].Message);
+        Assert.Contains(_engine.Unchecked, warning => warning.Contains(pod, StringComparison.Ordinal));
     }
 
-    /// <summary>A state of an earlier version has no digest, or another one.</summary>
+    [Theory]
+    [InlineData("ClusterTopology", false)]
+    [InlineData("ClusterTopology", true)]
+    [InlineData("SentinelTopology", false)]
+    [InlineData("SentinelTopology", true)]
+    [InlineData("RingTopology", false)]
+    [InlineData("RingTopology", true)]
+    [InlineData("ZookeeperTopology", false)]
+    [InlineData("ZookeeperTopology", true)]
+    public async Task Preview_CantLook_WarnsOnlyIfTheDeploymentExists(string kind, bool isClusterThere)
+    {
+        var inputs = TopologyBags.Of(kind).SetItem("kubernetes", Bags.Kubernetes());
+        var provider = Provider(() => isClusterThere ? new FakePods()
+            : throw new DiagnosticException(new Diagnostic("RI4005", "context", "a", "no answer", "b")));
+
+        await provider.Create(new CreateRequest(UrnOf(kind), inputs, TimeSpan.Zero, preview: true), default);
+        Assert.DoesNotContain(_engine.Lines, line => line.Severity == LogSeverity.Warning);
+        await provider.Update(
+            new UpdateRequest(UrnOf(kind), "prod/cache", inputs, inputs, TimeSpan.Zero, [], true, inputs), default);
+
+        Assert.NotEmpty(_engine.Unchecked);
+    }
+
     [Theory]
     [InlineData("ClusterTopology")]
     [InlineData("SentinelTopology")]
@@ -60,11 +82,11 @@ public sealed class DriftTests
 
     private Task<DiffResponse> DiffAsync(
         string kind, Func<IKubernetesPods> open, ImmutableDictionary<string, PropertyValue> old,
-        ImmutableDictionary<string, PropertyValue> young)
-    {
-        var provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-            TimeProvider.System, (_, _) => Task.FromResult(open()), CancellationToken.None));
-        var urn = new Urn($"urn:pulumi:dev::redis::redisinfra:index:{kind}::cache");
-        return provider.Diff(new DiffRequest(urn, "prod/cache", old, young, [], old), CancellationToken.None);
-    }
+        ImmutableDictionary<string, PropertyValue> young) =>
+        Provider(open).Diff(new DiffRequest(UrnOf(kind), "prod/cache", old, young, [], old), CancellationToken.None);
+
+    private RedisInfraProvider Provider(Func<IKubernetesPods> open) => new(_engine, new ProviderEnvironment(
+        TimeProvider.System, (_, _) => Task.FromResult(open()), CancellationToken.None));
+
+    private static Urn UrnOf(string kind) => new($"urn:pulumi:dev::redis::redisinfra:index:{kind}::cache");
 }

@@ -226,7 +226,7 @@ public sealed class VolumeExpansionTests
 
         Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs("2Gi")));
 
-        Assert.StartsWith("RI4624", Assert.Single(_engine.Lines).Message);
+        Assert.Single(_engine.Unchecked);
         await Assert.ThrowsAsync<IOException>(() => UpdateAsync(Inputs("1Gi"), Inputs("2Gi")));
     }
 

@@ -50,8 +50,7 @@ public sealed class ZookeeperTests
         await UpdateAsync(s_drain, Ensemble(5), Ensemble(3), preview: true);
         await UpdateAsync(s_topology, Ensemble(3), Ensemble(5), preview: true);
 
-        Assert.Equal(2, _engine.Lines.Count);
-        Assert.All(_engine.Lines, line => Assert.Contains("are unknown until deployed", line.Message));
+        Assert.Equal(2, _engine.Unchecked.Count());
     }
 
     private Task<UpdateResponse> UpdateAsync(

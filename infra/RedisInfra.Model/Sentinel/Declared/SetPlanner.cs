@@ -6,9 +6,6 @@ namespace RedisInfra.Model.Sentinel.Declared;
 /// <summary>Plans the steps that form a declared set or correct differences; usually there are none.</summary>
 public static class SetPlanner
 {
-    /// <summary>The code for a declared instance that doesn't answer.</summary>
-    public const string Silence = "RI3540";
-
     private const string Priority = "replica-priority";
 
     /// <summary>The plan.</summary>
@@ -104,7 +101,7 @@ public static class SetPlanner
         }
     }
 
-    private static Diagnostic Gone(string what, SetMember one, string problem) => new(Silence,
+    private static Diagnostic Gone(string what, SetMember one, string problem) => new("RI3540",
         $"{what} {one.Name} ({one.Endpoint})", problem.TrimEnd('.'), "every declared one must answer",
         "Check its pod, and run up again");
 
