@@ -1,3 +1,4 @@
+using RedisInfra.Model.Topology;
 using RedisInfra.Model.Users;
 using RedisInfra.Provider.Shared;
 
@@ -19,41 +20,34 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
     private static readonly TimeSpan s_scriptTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
 
+    /// <summary>A server that is just starting may have read the old files, so it gets this time to answer.</summary>
+    private static readonly TimeSpan s_startsWithin = TimeSpan.FromSeconds(10);
+
     /// <summary>Pods that didn't answer in time. They aren't waited for again.</summary>
     private readonly HashSet<string> _silent = [];
-
-    /// <summary>
-    /// Introduces the component's own users to pods of versions that had no such Secret. An update replaces these pods
-    /// one after another. Until then, new pods log in to them.
-    /// </summary>
-    public Task<IReadOnlyList<PodAnswer>> IntroduceAsync(CancellationToken cancellationToken)
-    {
-        string[] command = ["sh", "-c", EarlierPods.Script, "sh", .. EarlierPods.Commands(inputs.Content)];
-        return AskAllAsync(
-            pod => !IsMounted(pod) && IsServer(pod), (pod, token) => RunAsync(pod, command, token), cancellationToken);
-    }
 
     /// <summary>Asks running servers whether they accept the users and settings that have changed.</summary>
     /// <param name="now">The current content of the Secret.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
-    /// <returns>The answer of Redis if it refuses one; otherwise null, also if no server answers.</returns>
-    public async Task<string?> CheckAsync(PodSecretContent now, CancellationToken cancellationToken)
+    /// <returns>A refusal, or the silence of a ready server if none answers; otherwise null.</returns>
+    public async Task<PodAnswer?> CheckAsync(PodSecretContent now, CancellationToken cancellationToken)
     {
-        var running = await RunningAsync(pod => IsMounted(pod) && IsServer(pod), cancellationToken);
+        var running = await RunningAsync(cancellationToken);
         foreach (var (file, lines) in inputs.Content.Users)
         {
             var rules = AclLines.NewRules(now.Users.GetValueOrDefault(file, ""), lines);
-            var ofSentinels = file.StartsWith("sentinel", StringComparison.Ordinal);
-            var servers = running.Where(pod => rules != "" && pod.Container == "sentinel" == ofSentinels);
+            var container = file.StartsWith("sentinel", StringComparison.Ordinal)
+                ? ServerContainers.Sentinel : ServerContainers.Redis;
+            var servers = running.Where(pod => rules != "" && pod.Container == container);
             if (await RefusalAsync(servers, "check", rules, cancellationToken) is { } refusal)
-                return $"user {refusal}";
+                return refusal.Code == PodAnswer.Refused ? refusal with { Said = $"user {refusal.Said}" } : refusal;
         }
 
-        foreach (var (file, lines) in inputs.Content.Files.Where(file => file.Key.EndsWith("settings")))
+        foreach (var (file, lines) in inputs.Content.Files.Where(file => PodSecretContent.IsSettings(file.Key)))
         {
             var old = now.Files.GetValueOrDefault(file, "").Split('\n');
             var changed = string.Join('\n', lines.Split('\n').Except(old));
-            var servers = running.Where(pod => changed != "" && pod.Container == "redis");
+            var servers = running.Where(pod => changed != "" && pod.Container == ServerContainers.Redis);
             if (await RefusalAsync(servers, "try", changed, cancellationToken) is { } refusal)
                 return refusal;
         }
@@ -61,70 +55,65 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
         return null;
     }
 
-    /// <summary>The answer of the first server that answers, if it refuses the lines; otherwise null.</summary>
-    private async Task<string?> RefusalAsync(
+    private async Task<PodAnswer?> RefusalAsync(
         IEnumerable<PodState> servers, string verb, string lines, CancellationToken cancellationToken)
     {
+        PodAnswer? silence = null;
         foreach (var pod in servers)
         {
             var answer = await RunAsync(pod, ["sh", Script, verb, lines], cancellationToken);
-            if (answer.Code == PodAnswer.Refused)
-                return answer.Said;
-            if (answer.Code == PodAnswer.Done)
-                break;
+            if (answer.Code is PodAnswer.Refused or PodAnswer.Done)
+                return answer.Code == PodAnswer.Done ? null : answer;
+            if (answer.IsReady)
+                silence = answer;
         }
 
-        return null;
+        return silence;
     }
 
     /// <summary>Asks running servers once which users and settings were changed by hand.</summary>
-    public async Task<Drift> FindDriftAsync(CancellationToken cancellationToken)
-    {
-        var answers = new List<PodAnswer>();
-        var servers = await RunningAsync(pod => IsMounted(pod) && IsServer(pod), cancellationToken);
-        foreach (var some in servers.Chunk(MaxAtOnce))
-        {
-            answers.AddRange(
-                await Task.WhenAll(some.Select(pod => RunAsync(pod, ["sh", ServerDrift.Script], cancellationToken))));
-        }
-
-        return ServerDrift.Of(answers);
-    }
+    public async Task<IReadOnlyList<PodAnswer>> FindDriftAsync(CancellationToken cancellationToken) =>
+        await AskAllAsync(
+            (await RunningAsync(cancellationToken))
+                .Where(pod => pod.Container is ServerContainers.Redis or ServerContainers.Sentinel or ""),
+            pod => RunAsync(pod, ["sh", ServerDrift.Script], cancellationToken));
 
     /// <summary>Waits until all running pods use a revision of the Secret.</summary>
     /// <returns>The answers of pods that don't use it.</returns>
-    public Task<IReadOnlyList<PodAnswer>> SpreadAsync(string revision, CancellationToken cancellationToken) =>
-        AskAllAsync(
-            IsMounted, (pod, token) => RunAsync(pod, ["sh", Script, revision], token, isRefreshed: true),
-            cancellationToken);
-
-    private async Task<IReadOnlyList<PodAnswer>> AskAllAsync(
-        Func<PodState, bool> isMeant, Func<PodState, CancellationToken, Task<PodAnswer>> ask,
-        CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<PodAnswer>> SpreadAsync(string revision, CancellationToken cancellationToken)
     {
-        var answers = new List<PodAnswer>();
-        foreach (var some in (await RunningAsync(isMeant, cancellationToken)).Chunk(MaxAtOnce))
-            answers.AddRange(await Task.WhenAll(some.Select(pod => AskAsync(pod, isMeant, ask, cancellationToken))));
-        var failed = answers.Where(answer => answer.Code != PodAnswer.Done).ToList();
-        _silent.UnionWith(failed.Select(answer => answer.Pod));
-        return failed;
+        var answers = await AskAllAsync(
+            await RunningAsync(cancellationToken), pod => ConfirmAsync(pod, revision, cancellationToken));
+        answers.RemoveAll(answer => answer.Code == PodAnswer.Done);
+        _silent.UnionWith(answers.Where(answer => answer.Code != PodAnswer.Refused).Select(answer => answer.Pod));
+        return answers;
     }
 
-    /// <summary>Asks a pod until it has done its work or doesn't run any more.</summary>
-    private async Task<PodAnswer> AskAsync(
-        PodState pod, Func<PodState, bool> isMeant, Func<PodState, CancellationToken, Task<PodAnswer>> ask,
-        CancellationToken cancellationToken)
+    private static async Task<List<PodAnswer>> AskAllAsync(
+        IEnumerable<PodState> running, Func<PodState, Task<PodAnswer>> ask)
+    {
+        var answers = new List<PodAnswer>();
+        foreach (var some in running.Chunk(MaxAtOnce))
+            answers.AddRange(await Task.WhenAll(some.Select(ask)));
+        return answers;
+    }
+
+    /// <summary>Asks a pod until it uses the revision, or has no running server that could use another one.</summary>
+    private async Task<PodAnswer> ConfirmAsync(PodState pod, string revision, CancellationToken cancellationToken)
     {
         var start = environment.Time.GetTimestamp();
         while (true)
         {
-            var answer = await ask(pod, cancellationToken);
-            if (answer.Code is PodAnswer.Done or PodAnswer.Refused)
+            var answer = await RunAsync(pod, ["sh", Script, revision], cancellationToken, isRefreshed: true);
+            if (answer.Code is PodAnswer.Done or PodAnswer.Refused || pod.Container == "")
                 return answer;
-            if ((await RunningAsync(isMeant, cancellationToken)).All(other => other.Name != pod.Name))
+            var now = (await RunningAsync(cancellationToken)).Find(other => other.Name == pod.Name);
+            var waited = environment.Time.GetElapsedTime(start);
+            if (now is null || (answer.HasNoServer && waited > s_startsWithin))
                 return answer with { Code = PodAnswer.Done };
-            if (environment.Time.GetElapsedTime(start) > s_podTimeout)
+            if (waited > s_podTimeout)
                 return answer;
+            pod = now;
             await Task.Delay(s_askAgain, environment.Time, cancellationToken);
         }
     }
@@ -136,27 +125,25 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
     private async Task<PodAnswer> RunAsync(
         PodState pod, IReadOnlyList<string> command, CancellationToken cancellationToken, bool isRefreshed = false)
     {
-        var reason = "";
-        var (code, said) = await environment.AskAsync(
+        var reason = ServerContainers.Missing;
+        var answer = pod.Container == "" ? null : await environment.AskAsync(
             s_scriptTimeout,
             async token =>
             {
                 if (isRefreshed)
                     await pods.RefreshAsync(pod.Name, $"{environment.Time.GetTimestamp()}", token);
-                return await pods.ExecAsync(pod.Name, pod.Container, command, token);
+                var (code, said) = await pods.ExecAsync(pod.Name, pod.Container, command, token);
+                return PodAnswer.Of(pod, code, said);
             },
             why => Task.FromResult(reason = why), cancellationToken);
-        return reason == "" ? new PodAnswer(pod.Name, code, said.Trim().ReplaceLineEndings("; "))
-            : new PodAnswer(pod.Name, PodAnswer.Silent, reason);
+        return answer ?? new PodAnswer(pod.Name, PodAnswer.Silent, reason) { IsReady = pod.IsReady };
     }
 
-    private async Task<List<PodState>> RunningAsync(Func<PodState, bool> isMeant, CancellationToken cancellationToken)
-    {
-        var all = await pods.PodsAsync(inputs.Pods, cancellationToken);
-        return [.. all.Where(pod => pod.IsRunning && isMeant(pod) && !_silent.Contains(pod.Name))];
-    }
-
-    private bool IsMounted(PodState pod) => pod.Secrets.Contains(inputs.Name);
-
-    private static bool IsServer(PodState pod) => pod.Container is "redis" or "sentinel";
+    /// <summary>The running pods that mount the Secret.</summary>
+    private async Task<List<PodState>> RunningAsync(CancellationToken cancellationToken) =>
+    [
+        .. from pod in await pods.PodsAsync(inputs.Pods, cancellationToken)
+           where pod.IsRunning && pod.Secrets.Contains(inputs.Name) && !_silent.Contains(pod.Name)
+           select pod,
+    ];
 }

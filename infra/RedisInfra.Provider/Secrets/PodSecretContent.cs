@@ -17,7 +17,6 @@ internal sealed record PodSecretContent(
     public const string RevisionFile = "revision";
 
     private const string Deployment = "deployment";
-    private const string Administrator = "admin";
     private const string Exporter = "exporter.json";
     private const int RevisionLength = 16;
 
@@ -36,15 +35,14 @@ internal sealed record PodSecretContent(
         [Shared] = (old, young) => Joined('\n', old, young),
     };
 
+    /// <summary>Whether a file has settings. Pods don't depend on each other's, so they change at once.</summary>
+    public static bool IsSettings(string file) => file.EndsWith("settings", StringComparison.Ordinal);
+
     /// <summary>
-    /// Whether both belong to the same deployment. A second state would give running servers other passwords. Early
-    /// versions wrote no such key, but the same password of the administrator.
+    /// Whether both belong to the same deployment. A second state would give running servers other passwords.
     /// </summary>
-    public bool IsOfSameDeployment(PodSecretContent other)
-    {
-        var key = Files.ContainsKey(Deployment) ? Deployment : Administrator;
-        return Files.GetValueOrDefault(key) == other.Files.GetValueOrDefault(key);
-    }
+    public bool IsOfSameDeployment(PodSecretContent other) =>
+        Files.GetValueOrDefault(Deployment) == other.Files.GetValueOrDefault(Deployment);
 
     /// <summary>
     /// Whether a change to <paramref name="young"/> restarts twemproxy: HAProxy starts or stops in front of it, or
@@ -69,7 +67,8 @@ internal sealed record PodSecretContent(
     /// <summary>
     /// The contents that lead from this one to <paramref name="young"/> while clients and pods use the servers: first
     /// servers accept both, then pods use the new passwords, and at last servers refuse the old ones. A stopped change
-    /// continues from the content that it reached, also back to where it began.
+    /// continues from the content that it reached, also back to where it began. That content may come first again,
+    /// because nobody knows whether all pods have confirmed it.
     /// </summary>
     public IEnumerable<PodSecretContent> To(PodSecretContent young)
     {
@@ -84,16 +83,11 @@ internal sealed record PodSecretContent(
         var used = accepted.SetItems(
             from file in Files
             where young.Files.ContainsKey(file.Key) && (file.Key == Shared || !s_accepted.ContainsKey(file.Key))
+            where !IsSettings(file.Key)
             // The first certificate can't wait: servers need it to open the port that others use in the next step.
             where file is not { Key: "tls.crt" or "tls.key", Value: "" }
             select file);
-        var last = Revision;
-        foreach (var step in (PodSecretContent[])[new(both, used), new(both, accepted), young])
-        {
-            if (step.Revision != last)
-                yield return step;
-            last = step.Revision;
-        }
+        return new PodSecretContent[] { new(both, used), new(both, accepted), young }.DistinctBy(step => step.Revision);
     }
 
     /// <summary>The data of the Secret. The revision is a whole line, because the shell's read expects one.</summary>

@@ -14,6 +14,7 @@ namespace RedisInfra.Provider.Secrets;
 internal sealed class PodSecretResource(ProviderEnvironment environment, EngineLog log)
     : Resource<PodSecretInputs>(PodSecretInputs.Schema)
 {
+    private const int MostNamed = 6;
     private const string Progress = "running pods get the new users, certificates and settings";
 
     /// <summary>An exporter reads its password at each liveness probe, every 10 s. It can't confirm that.</summary>
@@ -25,8 +26,15 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         if (await objects.GetAsync(inputs.Secret, cancellationToken) is null)
             return new ReadResponse { Id = "" };
-        await new DriftCheck(environment, log).RunAsync(
-            request.Urn, token => WatchAsync(inputs, token), cancellationToken);
+        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var answers = await new PodLogins(environment, pods, inputs).FindDriftAsync(cancellationToken);
+        var drift = ServerDrift.Of(answers);
+        foreach (var warning in drift.Warnings)
+            await log.WarnAsync(request.Urn, warning.ToString());
+        await log.UncheckedAsync(request.Urn, drift.Unchecked);
+        // A broken pod must not stop the refresh that finds what it lacks.
+        if (ServerDrift.Unseen(answers.Where(answer => answer.IsReady)).FirstOrDefault() is { } unseen)
+            throw new DiagnosticException(unseen.At(request.Urn) with { Severity = Severity.Error });
         return await base.ReadAsync(request, cancellationToken);
     }
 
@@ -41,7 +49,7 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
         var found = await objects.GetAsync(inputs.Secret, cancellationToken);
         await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         yield return found is not null && inputs.Content.IsIn(found)
-            ? await new PodLogins(environment, pods, inputs).FindDriftAsync(cancellationToken)
+            ? ServerDrift.Of(await new PodLogins(environment, pods, inputs).FindDriftAsync(cancellationToken))
             : Drift.Work;
     }
 
@@ -71,19 +79,15 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
                     "Run up with the state that created it, or choose another name or namespace"));
             }
 
-            await ReportAsync(change, await logins.IntroduceAsync(cancellationToken));
-            IEnumerable<PodSecretContent> steps = [inputs.Content];
             if (now is not null)
-            {
                 await CheckAsync(inputs, logins, now, cancellationToken);
-                steps = now.To(inputs.Content).DefaultIfEmpty(inputs.Content);
-            }
-
-            foreach (var step in steps)
+            List<PodSecretContent> steps = [.. now?.To(inputs.Content) ?? [inputs.Content]];
+            foreach (var (index, step) in steps.Index())
             {
                 await objects.ApplyAsync(inputs.With(step).Marked(change.Urn.ToString()), cancellationToken);
                 log.Progress(change.Urn, Progress);
-                await ReportAsync(change, await logins.SpreadAsync(step.Revision, cancellationToken));
+                var failed = await logins.SpreadAsync(step.Revision, cancellationToken);
+                await JudgeAsync(change, failed, index + 1, steps.Count);
                 if (now?.ChangesExporters(step) is true)
                     await Task.Delay(s_exportersReadWithin, environment.Time, cancellationToken);
                 now = step;
@@ -104,29 +108,49 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
     private static async Task CheckAsync(
         PodSecretInputs inputs, PodLogins logins, PodSecretContent now, CancellationToken cancellationToken)
     {
-        if (await logins.CheckAsync(now, cancellationToken) is { } refusal)
-        {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4642", inputs.Where, $"Redis refuses {refusal}",
-                "servers wouldn't start with it", "Correct it. Nothing was changed"));
-        }
+        if (await logins.CheckAsync(now, cancellationToken) is not { } answer)
+            return;
+        throw new DiagnosticException(answer.Code == PodAnswer.Refused
+            ? new Diagnostic(
+                "RI4642", inputs.Where, $"Redis refuses {answer.Said}",
+                "servers wouldn't start with it", "Correct it. Nothing was changed")
+            : new Diagnostic(
+                "RI4648", inputs.Where, "a running server must check new rules and settings",
+                $"none did ({answer.Pod}: {answer.Why})", "Find out why, and run up again. Nothing was changed"));
     }
 
-    private async Task ReportAsync(Change<PodSecretInputs> change, IEnumerable<PodAnswer> answers)
+    /// <summary>
+    /// Stops at a step that pods haven't confirmed. If the declared content is that of the last successful update,
+    /// broken pods don't stop it: this resource comes before the workloads, whose update may repair them.
+    /// </summary>
+    private async Task JudgeAsync(Change<PodSecretInputs> change, IReadOnlyList<PodAnswer> failed, int step, int steps)
     {
-        foreach (var (pod, code, said) in answers)
+        var isKept = change.Old?.Content.Revision == change.Inputs.Content.Revision;
+        // The first step of the way back still has what the pod refused.
+        var mayRefuse = isKept && step == 1 && steps > 1;
+        if (!mayRefuse && failed.FirstOrDefault(answer => answer.Code == PodAnswer.Refused) is { } refusal)
         {
-            if (code == PodAnswer.Refused)
-            {
-                throw new DiagnosticException(new Diagnostic(
-                    "RI4642", change.Inputs.Where, $"{pod} refuses new users, certificates or settings: {said}",
-                    "it keeps the old ones", "Correct them and run up again"));
-            }
-
-            await log.WarnAsync(change.Urn, new Diagnostic(
-                "RI4641", change.Inputs.Where, $"{pod} hasn't confirmed new users, certificates or settings: {said}",
-                "it takes them by itself as soon as it works", "Look at the pod", Severity.Warning).ToString());
+            throw new DiagnosticException(new Diagnostic(
+                "RI4642", change.Inputs.Where,
+                $"{refusal.Pod} refuses new users, certificates or settings: {refusal.Said}", "it keeps the old ones",
+                "Correct them, or set the change back, and run up again"));
         }
+
+        var silent = failed.Where(answer => answer.Code != PodAnswer.Refused).ToList();
+        if (silent.All(answer => isKept && !answer.IsReady))
+        {
+            await log.UncheckedAsync(change.Urn, ServerDrift.Unseen(silent));
+            return;
+        }
+
+        var who = Amounts.List(silent.Select(answer => answer.Pod), MostNamed);
+        var left = step < steps ? "Servers still accept the old passwords"
+            : $"{who} may still use the old passwords, rules and settings";
+        throw new DiagnosticException(new Diagnostic(
+            "RI4641", change.Inputs.Where, "every running pod must confirm users, certificates and settings",
+            $"{who} didn't ({silent[0].Why})",
+            $"Step {step} of {steps} is written, and the other pods use it. {left}. Find out why, and run up again: it "
+            + $"continues{(isKept ? "" : ". If up must repair the pod, set this change back first")}"));
     }
 
     private static async Task ActAsync(PodSecretInputs inputs, string verb, Func<Task> act)

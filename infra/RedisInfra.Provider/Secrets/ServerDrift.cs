@@ -13,7 +13,7 @@ internal static class ServerDrift
     private const int MostNamed = 6;
 
     /// <summary>Reads the answers of the script. A difference that several pods have is reported once.</summary>
-    public static Drift Of(IEnumerable<PodAnswer> answers)
+    public static Drift Of(IReadOnlyList<PodAnswer> answers)
     {
         Diagnostic[] found =
         [
@@ -23,8 +23,17 @@ internal static class ServerDrift
                group answer.Pod by line into pods
                select Warning(Amounts.List(pods, MostNamed), pods.Key),
         ];
-        return new Drift(found.Any(one => one.Code == SetBack), [.. found]);
+        var unseen = Unseen(answers).ToList();
+        return new Drift(unseen.Count > 0 || found.Any(one => one.Code == SetBack), [.. found])
+        {
+            Unchecked = [.. unseen],
+        };
     }
+
+    /// <summary>The pods in which a script didn't do its work.</summary>
+    public static IEnumerable<Unchecked> Unseen(IEnumerable<PodAnswer> answers) => Unchecked.Of(
+        "the users and settings",
+        answers.Where(answer => answer.Code != PodAnswer.Done).Select(answer => (answer.Pod, answer.Why)));
 
     private static Diagnostic Warning(string pods, string line) => line.Split(' ') is ["unsafe", var name, var value]
         ? new Diagnostic(

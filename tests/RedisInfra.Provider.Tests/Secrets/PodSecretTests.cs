@@ -59,8 +59,8 @@ public sealed class PodSecretTests
 
         await UpdateAsync("1", "2");
 
-        // The content that was reached is taken up with the next one, or again if it is the last.
-        Assert.Equal(s_steps[Math.Min(step + 1, 2)..].Select(content => $"cache-0: {content}"), _asked);
+        // Nobody knows whether the pods have confirmed the content that was reached.
+        Assert.Equal(s_steps[step..].Select(content => $"cache-0: {content}"), _asked);
     }
 
     /// <summary>The engine has no difference to see: the inputs are those of the last update that succeeded.</summary>
@@ -148,42 +148,148 @@ public sealed class PodSecretTests
         Assert.Empty(Warnings);
     }
 
-    [Fact]
-    public async Task Update_PodThatNeverAnswers_IsReportedOnce_AndTheOthersGoOn()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Update_PodThatDoesntConfirm_StopsAtThatStepInEveryRun_UntilItDoes(int step)
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
-        _pods.Exec = (pod, command) => pod == "cache-0" ? Answer(pod, command) : (2, "Could not connect\n");
+        _pods.Exec = (pod, command) =>
+            pod == "cache-1" && Content() == s_steps[step] ? throw new IOException("no route") : Answer(pod, command);
 
+        for (var run = 0; run < 2; run++)
+        {
+            var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+
+            Assert.StartsWith("RI4641 ", error.Message);
+            Assert.Equal(s_steps[step], Content());
+        }
+
+        _pods.Exec = Answer;
         await UpdateAsync("1", "2");
-
-        Assert.Equal(s_steps.Select(content => $"cache-0: {content}"), _asked);
-        Assert.Equal(
-            "RI4641 Secret \"prod/cache-access\": cache-1 hasn't confirmed new users, certificates or settings:"
-            + " Could not connect, but it takes them by itself as soon as it works. Look at the pod.",
-            Assert.Single(Warnings));
+        Assert.Equal("cache-1: #2, 2", _asked[^1]);
     }
 
-    /// <summary>Such pods have their passwords in their environment, and no script for this.</summary>
     [Fact]
-    public async Task Create_PodsOfAnEarlierVersion_LearnTheComponentsOwnUsers()
+    public async Task Update_PodThatDoesntConfirm_SaysWhatIsDoneAndLeft_AndCanBeSetBack()
     {
-        _pods.Running.AddRange(
-            new("cache-0", true, false) { Container = "redis" },
-            new("cache-sentinel-0", true, false) { Container = "sentinel" },
-            new("cache-proxy-0", true, false) { Container = "haproxy" },
-            new("cache-1", false, false) { Container = "redis" });
-        var scripts = new List<string>();
-        _pods.Exec = (pod, command) =>
-        {
-            scripts.Add($"{pod}: {string.Join('|', command.Skip(4))}");
-            return (0, "");
-        };
-
         await CreateAsync("1");
+        Run("cache-0", "cache-1");
+        _pods.Exec = (pod, command) => pod == "cache-0" ? Answer(pod, command) : (2, "no answer\n");
 
-        const string Commands = "ACL SETUSER redisinfra-admin reset on #a +@all\n";
-        Assert.Equal([$"cache-0: {Commands}", $"cache-sentinel-0: {Commands}"], scripts);
+        var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+        _pods.Exec = Answer;
+        await UpdateAsync("1", "1");
+
+        Assert.Equal(
+            "RI4641 Secret \"prod/cache-access\": every running pod must confirm users, certificates and settings, but "
+            + "cache-1 didn't (no answer). Step 1 of 3 is written, and the other pods use it. Servers still accept the "
+            + "old passwords. Find out why, and run up again: it continues. If up must repair the pod, set this change "
+            + "back first.", error.Message);
+        Assert.Equal("#1, 1", Content());
+    }
+
+    /// <summary>It may hang, and still accept the old password afterwards.</summary>
+    [Theory]
+    [InlineData("redis")]
+    [InlineData("")]
+    public async Task Update_BrokenPodThatRuns_StopsAChange_ButNotTheRepairAfterItIsSetBack(string container)
+    {
+        await CreateAsync("1");
+        _pods.Running.Add(new PodState("cache-0", true, false) { Container = container, Secrets = [Secret] });
+        _pods.Exec = (pod, command) => container == "" ? Answer(pod, command) : (2, "");
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+        await UpdateAsync("1", "1");
+
+        Assert.Equal("#1, 1", Content());
+        Assert.StartsWith("RI4690 ", Assert.Single(Warnings));
+    }
+
+    /// <summary>Pending, a crash loop, a wrong image; or a script that waits before it starts the server.</summary>
+    [Theory]
+    [InlineData(false, "")]
+    [InlineData(true, "Could not connect to Redis at 127.0.0.1:6379: Connection refused")]
+    [InlineData(true, "the proxy is starting")]
+    public async Task Update_PodWhoseServerDoesntRun_DoesntStopTheChange(bool isRunning, string said)
+    {
+        await CreateAsync("1");
+        _pods.Running.Add(new PodState("cache-0", isRunning, false) { Container = "redis", Secrets = [Secret] });
+        _pods.Exec = (_, _) => (2, said);
+
+        await UpdateAsync("1", "2", "+get");
+
+        Assert.Equal("#2, 2", Content());
+    }
+
+    [Fact]
+    public async Task Update_PodRefusesTheSecondStep_CanBeSetBack()
+    {
+        await CreateAsync("1");
+        Run("cache-0");
+        _pods.Exec = (pod, command) => Text("proxy") == "2" ? (1, "needs perl") : Answer(pod, command);
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+        Assert.Equal(s_steps[1], Content());
+
+        await UpdateAsync("1", "1");
+
+        Assert.Equal("#1, 1", Content());
+    }
+
+    /// <summary>Otherwise a setting that servers refuse couldn't be corrected.</summary>
+    [Fact]
+    public void To_OtherSettings_NoStepHasTheOldOnes()
+    {
+        static PodSecretContent With(string password, string settings) => new(
+            ImmutableSortedDictionary<string, string>.Empty.Add("users", $"user default reset on #{password} +@all\n"),
+            ImmutableSortedDictionary<string, string>.Empty.Add("settings", settings));
+
+        Assert.All(With("1", "hz 0").To(With("2", "hz 5")), step => Assert.Equal("hz 5", step.Files["settings"]));
+    }
+
+    [Fact]
+    public async Task Update_NoServerChecksANewRule_ChangesNothing()
+    {
+        await CreateAsync("1");
+        Run("cache-0");
+        _pods.Exec = (_, _) => throw new IOException("no route");
+
+        var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2", "+nosuch"));
+
+        Assert.StartsWith("RI4648 ", error.Message);
+        Assert.Equal("#1, 1", Content());
+    }
+
+    [Fact]
+    public async Task Drift_NoRightToRunCommands_IsAChange_AndRefreshAndUpFail()
+    {
+        await CreateAsync("1");
+        Run("cache-0", "cache-1");
+        _pods.Exec = (_, _) => throw new KubeException(System.Net.HttpStatusCode.Forbidden, "Forbidden", "forbidden");
+
+        Assert.True(await DiffersAsync("1"));
+
+        Assert.Equal(
+            "RI4690 cache-access: the users and settings of cache-0, cache-1 should be checked, but that wasn't "
+            + "possible: forbidden. Make sure that the Kubernetes cluster answers, that the pods run, and that you "
+            + "have the rights that docs/production.md lists. Then run the command again.", Assert.Single(Warnings));
+        await Assert.ThrowsAsync<DiagnosticException>(() => _provider.Read(
+            new ReadRequest(s_urn, $"prod/{Secret}", Inputs("1"), Inputs("1")), CancellationToken.None));
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "1"));
+    }
+
+    [Fact]
+    public async Task Drift_PodWithoutOurContainer_IsUnchecked()
+    {
+        await CreateAsync("1");
+        _pods.Running.Add(new PodState("cache-0", true, false) { Secrets = [Secret] });
+
+        Assert.True(await DiffersAsync("1"));
+
+        Assert.Contains("wasn't possible: it has no container with one of the names", Assert.Single(Warnings));
     }
 
     [Fact]
@@ -232,7 +338,8 @@ public sealed class PodSecretTests
         from line in _engine.Lines where line.Severity == LogSeverity.Warning select line.Message;
 
     private void Run(params IEnumerable<string> pods) => _pods.Running.AddRange(
-        pods.Select(pod => new PodState(pod, true, false) { Container = "redis", Secrets = [Secret] }));
+        from pod in pods
+        select new PodState(pod, true, false) { Container = "redis", IsReady = true, Secrets = [Secret] });
 
     /// <summary>Kills an update from password 1 to 2 while a pod gets the content of this step.</summary>
     private async Task KilledAsync(int step)
@@ -266,7 +373,7 @@ public sealed class PodSecretTests
         Convert.FromBase64String((string)_cluster.Standing[$"Secret prod/{Secret}"]["data"]![file]!));
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(
-        string password, string? rules = null, string admin = "a") => Bags.Of(
+        string password, string? rules = null, string deployment = "a") => Bags.Of(
         ("name", new PropertyValue(Secret)),
         ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))),
         ("pods", new PropertyValue("app.kubernetes.io/instance=cache")),
@@ -274,10 +381,10 @@ public sealed class PodSecretTests
             $"user default reset on #{password} +@all\nuser redisinfra-admin reset on #a +@all\n"
             + (rules is null ? "" : $"user app reset on #b {rules}\n"))))),
         ("files", PropertyValues.Map(
-            ("admin", new PropertyValue(admin)), ("proxy", new PropertyValue(password)))));
+            ("deployment", new PropertyValue(deployment)), ("proxy", new PropertyValue(password)))));
 
-    private Task CreateAsync(string password, string admin = "a") => _provider.Create(
-        new CreateRequest(s_urn, Inputs(password, admin: admin), TimeSpan.Zero, preview: false),
+    private Task CreateAsync(string password, string deployment = "a") => _provider.Create(
+        new CreateRequest(s_urn, Inputs(password, deployment: deployment), TimeSpan.Zero, preview: false),
         CancellationToken.None);
 
     private Task UpdateAsync(string old, string young, string? rules = null) => _provider.Update(

@@ -8,7 +8,7 @@ public sealed class ServerDriftTests
     public void Of_SameChangeInTwoPods_IsOneWarning_AndWork()
     {
         var drift = ServerDrift.Of(
-            [new("a", 0, "user app; user app"), new("b", 0, "user app"), new("c", 0, ""), new("d", 2, "no answer")]);
+            [new("a", 0, "user app; user app"), new("b", 0, "user app"), new("c", 0, "")]);
 
         Assert.True(drift.HasWork);
         Assert.StartsWith("RI4644 a, b: the user app was changed by hand", $"{Assert.Single(drift.Warnings)}");
