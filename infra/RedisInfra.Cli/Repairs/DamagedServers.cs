@@ -1,32 +1,45 @@
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Cli.Repairs;
 
 /// <summary>Finds and repairs servers that can't read their files. Their pods run, but aren't ready.</summary>
 internal static class DamagedServers
 {
-    private const string Container = "redis";
     private const string Mark = "/run/redisinfra/damaged";
     private const string Script = "/etc/redisinfra/repair.sh";
 
-    public static async Task<IReadOnlyList<DamagedServer>> FindAsync(
+    /// <summary>The damaged servers, and a finding for each pod that couldn't be checked.</summary>
+    public static async Task<(List<DamagedServer> Damaged, List<Diagnostic> Unchecked)> FindAsync(
         StackRecords records, CancellationToken cancellationToken)
     {
-        var found = new List<DamagedServer>();
-        foreach (var group in records.Groups)
+        var (damaged, unseen) = (new List<DamagedServer>(), new List<Diagnostic>());
+        foreach (var (place, selector) in records.Groups)
         {
-            await using var client = await group.Place.ConnectAsync(cancellationToken);
-            var (all, ready) = await ServerAnswers.PodsAsync(
-                client, group.Place.Namespace, group.Selector, cancellationToken);
-            foreach (var pod in all.Except(ready))
+            await using var client = await place.ConnectAsync(cancellationToken);
+            var pods = await client.ListAsync(
+                "v1", "Pod", place.Namespace, new KubeSelector(Labels: selector), cancellationToken);
+            foreach (var pod in pods.Items.Where(pod => !PodFacts.IsReady(pod)))
             {
-                if (await ReadAsync(client, group.Place, pod, cancellationToken) is { } damage)
-                    found.Add(new DamagedServer(group.Place, pod, damage));
+                var name = PodFacts.Name(pod);
+                try
+                {
+                    if (await ReadAsync(client, place, name, PodFacts.Server(pod), cancellationToken) is { } damage)
+                        damaged.Add(new DamagedServer(place, name, damage));
+                }
+                catch (Exception exception) when (exception is KubeException or IOException)
+                {
+                    unseen.Add(new Diagnostic(
+                        "RI6061", $"{place.Namespace}/{name}", "it isn't ready, so its files should be checked",
+                        $"that wasn't possible: {exception.Message.TrimEnd('.')}",
+                        "Make sure that the pod runs and that you may run commands in it, then try again"));
+                }
             }
         }
 
-        return found;
+        return (damaged, unseen);
     }
 
     /// <summary>Repairs the files of a server after they were copied.</summary>
@@ -36,23 +49,23 @@ internal static class DamagedServers
     {
         await using var client = await server.Place.ConnectAsync(cancellationToken);
         var answer = await client.ExecAsync(
-            server.Pod, Container, ["sh", Script], null, server.Place.Namespace, cancellationToken);
+            server.Pod, ServerContainers.Redis, ["sh", Script], null, server.Place.Namespace, cancellationToken);
         return (answer.ExitCode == 0, $"{answer.Output}{answer.Error}".Trim());
     }
 
-    /// <summary>Null if the server isn't damaged, or the pod has none that runs.</summary>
+    /// <summary>Null if the server isn't damaged, or isn't a Redis server.</summary>
+    /// <exception cref="IOException">The pod can't tell.</exception>
     private static async Task<string?> ReadAsync(
-        KubeClient client, PodPlace place, string pod, CancellationToken cancellationToken)
+        KubeClient client, PodPlace place, string pod, string container, CancellationToken cancellationToken)
     {
-        try
+        if (container != ServerContainers.Redis)
+            return container == "" ? throw new IOException(ServerContainers.Missing) : null;
+        var answer = await client.ExecAsync(pod, container, ["cat", Mark], null, place.Namespace, cancellationToken);
+        return answer.ExitCode switch
         {
-            var answer = await client.ExecAsync(
-                pod, Container, ["cat", Mark], null, place.Namespace, cancellationToken);
-            return answer.ExitCode == 0 && answer.Output.Trim() is { Length: > 0 } damage ? damage : null;
-        }
-        catch (Exception exception) when (exception is KubeException or IOException)
-        {
-            return null;
-        }
+            0 => answer.Output.Trim() is { Length: > 0 } damage ? damage : null,
+            1 => null, // There is no such file.
+            _ => throw new IOException($"cat ended with {answer.ExitCode}: {answer.Error.Trim()}"),
+        };
     }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Hosts;
+using RedisInfra.Cli.Status;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Repairs;
@@ -20,17 +21,21 @@ internal static class RepairCommands
         data.SetAction(async (parsed, token) =>
         {
             var records = await HostState.ReadAsync(console, ProjectFolder.Of(parsed), parsed.GetValue(stack), token);
-            return await RepairAsync(
-                console, await DamagedServers.FindAsync(records, token), parsed.GetValue(yes), token);
+            return await RepairAsync(console, records, parsed.GetValue(yes), token);
         });
         return new Command("repair", "Repair servers that can't start.") { stack, data };
     }
 
-    private static async Task<int> RepairAsync(
-        IAnsiConsole console, IReadOnlyList<DamagedServer> damaged, bool yes, CancellationToken cancellationToken)
+    internal static async Task<int> RepairAsync(
+        IAnsiConsole console, StackRecords records, bool yes, CancellationToken cancellationToken)
     {
+        var (damaged, unseen) = await DamagedServers.FindAsync(records, cancellationToken);
+        foreach (var finding in unseen)
+            console.WriteLine($"{finding}");
         if (damaged.Count == 0)
         {
+            if (unseen.Count > 0)
+                return ExitCodes.Failed;
             console.WriteLine("No server has damaged files.");
             return ExitCodes.Done;
         }
@@ -46,7 +51,7 @@ internal static class RepairCommands
             return ExitCodes.Failed;
         }
 
-        var isDone = true;
+        var isDone = unseen.Count == 0;
         foreach (var server in damaged)
         {
             var (ok, said) = await DamagedServers.RepairAsync(server, cancellationToken);

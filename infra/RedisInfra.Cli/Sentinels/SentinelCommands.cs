@@ -104,6 +104,13 @@ internal static class SentinelCommands
         await using var session = new SentinelSession(target);
         var set = await session.ReadAsync(cancellationToken);
         var stale = PruneRules.Stale(set);
+        // Nobody knows yet whether a member that doesn't answer is gone.
+        if (stale.IsEmpty && SentinelHealth.Check(set).Where(one => one.Code is "RI3501" or "RI3513").ToList()
+            is [_, ..] silent)
+        {
+            throw new DiagnosticException(silent);
+        }
+
         foreach (var one in stale)
             output.Say($"{one} is gone; {string.Join(", ", one.KnownBy)} would forget it.");
 

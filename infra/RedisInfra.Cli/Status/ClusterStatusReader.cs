@@ -40,7 +40,12 @@ internal static class ClusterStatusReader
                 facts[member] = info;
         }
 
-        var findings = ClusterHealth.Check(observed);
+        IReadOnlyList<HealthFinding> findings =
+        [
+            .. observed.Live.Where(view => !facts.ContainsKey(view.Member.Name)).Select(view =>
+                new HealthFinding(HealthCode.MemberSilent, view.Member.Name, "stopped answering")),
+            .. ClusterHealth.Check(observed),
+        ];
         return new ClusterStatus(
             name,
             findings.All(f => f.Severity != Severity.Error),

@@ -29,6 +29,8 @@ internal sealed record ServerAnswers(InfoText? Info, PersistenceWords Persistenc
                 default, cancellationToken);
             if (replies[0].IsError)
                 return Silent(replies[0].Text);
+            if (replies[2] is { IsError: true, ErrorCode: not "WRONGTYPE" })
+                return Silent(replies[2].Text);
             var info = InfoText.Parse(replies[0].Text);
             var save = replies[1].Items is [_, var value] ? value.Text : null;
             return new ServerAnswers(

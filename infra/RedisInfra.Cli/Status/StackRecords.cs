@@ -7,6 +7,18 @@ internal sealed record StackRecords(
     ImmutableArray<TopologyRecord> Clusters, ImmutableArray<ServerRecord> Servers, ImmutableArray<PoolRecord> Pools,
     ImmutableArray<SentinelRecord> Sentinels, ImmutableArray<EnsembleRecord> Ensembles)
 {
+    /// <summary>The resource that each kind of deployment has once its first update has succeeded.</summary>
+    private static readonly Dictionary<string, string> s_topologies = new()
+    {
+        ["redisinfra:index:RedisCluster"] = TopologyRecord.ResourceType,
+        ["redisinfra:index:RedisSentinel"] = SentinelRecord.ResourceType,
+        ["redisinfra:index:TwemproxyPool"] = PoolRecord.ResourceType,
+        ["redisinfra:index:ZookeeperEnsemble"] = EnsembleRecord.ResourceType,
+    };
+
+    /// <summary>The names of deployments whose servers the state doesn't name yet.</summary>
+    public ImmutableArray<string> Unfinished { get; init; } = [];
+
     /// <summary>The pods of all deployments with Redis.</summary>
     public ImmutableArray<PodGroup> Groups { get; init; } = [];
 
@@ -40,5 +52,11 @@ internal sealed record StackRecords(
         ])
     {
         Groups = [.. resources.Select(PodGroup.Of).OfType<PodGroup>()],
+        Unfinished = [.. resources.Where(one => IsUnfinished(one, resources)).Select(one => one.Name)],
     };
+
+    private static bool IsUnfinished(StateResource component, IReadOnlyCollection<StateResource> resources) =>
+        component.Type == ServerRecord.ComponentType ? ServerRecord.Of(component, resources) is null
+            : s_topologies.TryGetValue(component.Type, out var type)
+                && !resources.Any(one => one.Parent == component.Urn && one.Type == type);
 }

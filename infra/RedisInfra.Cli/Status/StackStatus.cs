@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Cli.Status;
 
@@ -7,11 +8,15 @@ internal sealed record StackStatus(
     ImmutableArray<ClusterStatus> Clusters, ImmutableArray<ServerStatus> Servers, ImmutableArray<PoolStatus> Pools,
     ImmutableArray<SentinelStatus> Sentinels, ImmutableArray<EnsembleStatus> Ensembles)
 {
+    /// <summary>Findings about deployments that couldn't be looked at.</summary>
+    public ImmutableArray<string> Findings { get; init; } = [];
+
     public bool Ok => Clusters.All(one => one.Ok) && Servers.All(one => one.Ok) && Pools.All(one => one.Ok)
-        && Sentinels.All(one => one.Ok) && Ensembles.All(one => one.Ok);
+        && Sentinels.All(one => one.Ok) && Ensembles.All(one => one.Ok) && Findings.IsEmpty;
 
     public bool IsEmpty =>
-        Clusters.IsEmpty && Servers.IsEmpty && Pools.IsEmpty && Sentinels.IsEmpty && Ensembles.IsEmpty;
+        Clusters.IsEmpty && Servers.IsEmpty && Pools.IsEmpty && Sentinels.IsEmpty && Ensembles.IsEmpty
+        && Findings.IsEmpty;
 
     /// <summary>Reads the status of all at the same time.</summary>
     public static async Task<StackStatus> ReadAsync(StackRecords records, CancellationToken cancellationToken)
@@ -25,6 +30,14 @@ internal sealed record StackStatus(
         var ensembles = Task.WhenAll(records.Ensembles.Select(
             one => EnsembleStatusReader.ReadAsync(one, cancellationToken)));
         return new StackStatus(
-            [.. await clusters], [.. await servers], [.. await pools], [.. await sentinels], [.. await ensembles]);
+            [.. await clusters], [.. await servers], [.. await pools], [.. await sentinels], [.. await ensembles])
+        {
+            Findings =
+            [
+                .. records.Unfinished.Select(name => new Diagnostic(
+                    "RI6062", name, "its servers should be checked", "its first update hasn't succeeded yet",
+                    "Run up: it continues").ToString()),
+            ],
+        };
     }
 }

@@ -38,7 +38,10 @@ internal static class StatusCommand
     /// <summary>Names servers that can't read their files, with the command that repairs them.</summary>
     private static async Task WarnAsync(StackRecords records, CancellationToken cancellationToken)
     {
-        foreach (var server in await DamagedServers.FindAsync(records, cancellationToken))
+        var (damaged, unseen) = await DamagedServers.FindAsync(records, cancellationToken);
+        foreach (var finding in unseen)
+            await Console.Error.WriteLineAsync(finding.ToString());
+        foreach (var server in damaged)
         {
             await Console.Error.WriteLineAsync(new Diagnostic(
                 "RI6060", server.Pod, server.Damage, "the server waits until its files are repaired",

@@ -17,12 +17,25 @@ internal static class StatusView
 
     public static string ToJson(StackStatus stack) =>
         JsonSerializer.Serialize(
-            new { stack.Ok, stack.Clusters, stack.Servers, stack.Pools, stack.Sentinels, stack.Ensembles }, s_json);
+            new
+            {
+                stack.Ok,
+                stack.Clusters,
+                stack.Servers,
+                stack.Pools,
+                stack.Sentinels,
+                stack.Ensembles,
+                stack.Findings,
+            },
+            s_json);
 
     public static void Show(IAnsiConsole console, StackStatus stack)
     {
         if (stack.IsEmpty)
             console.WriteLine("The stack has no Redis.");
+
+        foreach (var finding in stack.Findings)
+            console.WriteLine(finding);
 
         if (!stack.Servers.IsEmpty)
             console.Write(PlainViews.Of(stack.Servers));

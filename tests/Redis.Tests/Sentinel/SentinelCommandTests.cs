@@ -83,6 +83,19 @@ public sealed class SentinelCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Prune_AServerOnlyAnswersTheSentinels_Fails()
+    {
+        // Connections that are open stay logged in.
+        await _set.Nodes.AskServerAsync(
+            SentinelServers.At(_set.Servers[2]), _deadline.Token, "CONFIG", "SET", "requirepass", "another");
+
+        var pruned = await RunAsync("prune", "--yes");
+
+        Assert.NotEqual(0, pruned.ExitCode);
+        Assert.Contains("RI3513", pruned.Error);
+    }
+
+    [Fact]
     public async Task Check_NoSentinelOrAnotherName_IsRefused()
     {
         var server = await CommandLine.RunAsync(

@@ -37,6 +37,9 @@ internal sealed class ApiServer : IDisposable
     /// <summary>The Secrets; tests may change them.</summary>
     public IEnumerable<JsonObject> Secrets => _objects.Values.Where(one => (string?)one["kind"] == "Secret");
 
+    /// <summary>The pods that it lists. No command can run in them.</summary>
+    public JsonArray Pods { get; } = [];
+
     public string Kubeconfig =>
         ClosedCluster.Kubeconfig.Replace("http://127.0.0.1:1", _listener.Prefixes.Single().TrimEnd('/'));
 
@@ -94,6 +97,10 @@ internal sealed class ApiServer : IDisposable
         {
             case "GET" when names == 0:
                 return (HttpStatusCode.OK, new JsonObject { ["resources"] = KindsOf(version) });
+            case "GET" when path.EndsWith("/exec", StringComparison.Ordinal):
+                return (HttpStatusCode.Forbidden, Failure("pods/exec is forbidden"));
+            case "GET" when path.EndsWith("/pods", StringComparison.Ordinal):
+                return (HttpStatusCode.OK, new JsonObject { ["items"] = Pods.DeepClone() });
             case "GET" when names % 2 == 1:
                 return (HttpStatusCode.OK, new JsonObject { ["items"] = new JsonArray() });
             case "POST":

@@ -1,0 +1,87 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Moq;
+using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Repairs;
+using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Model.Observation;
+using RedisInfra.Model.Topology;
+
+namespace RedisInfra.Cli.Tests.Status;
+
+/// <summary>What a command couldn't look at isn't ok.</summary>
+public sealed class UncheckedTests
+{
+    private static readonly Member s_member = new("cache-0", 0, 0, "127.0.0.1", 1);
+
+    [Theory]
+    [InlineData("redis", "pods/exec is forbidden")]
+    [InlineData("renamed", "it has no container with one of the names")]
+    [InlineData("haproxy", null)]
+    public async Task Repair_PodWhoseFilesCantBeChecked_Fails(string container, string? why)
+    {
+        using var api = new ApiServer();
+        api.Pods.Add(JsonNode.Parse($$"""
+            { "metadata": { "name": "cache-0" },
+              "spec": { "containers": [{ "name": "mesh" }, { "name": "{{container}}" }] } }
+            """));
+        var kubeconfig = Path.GetTempFileName();
+        await File.WriteAllTextAsync(kubeconfig, api.Kubeconfig);
+        var records = StackRecords.Of([]) with { Groups = [new(new PodPlace("default", null, kubeconfig), "a=b")] };
+        var output = new StringWriter();
+
+        var exit = await RepairCommands.RepairAsync(Terminal.Plain(output), records, yes: true, default);
+
+        File.Delete(kubeconfig);
+        Assert.Equal(why is null ? ExitCodes.Done : ExitCodes.Failed, exit);
+        Assert.Contains(why ?? "No server has damaged files", output.ToString());
+    }
+
+    [Theory]
+    [InlineData("RedisCluster")]
+    [InlineData("RedisSentinel")]
+    [InlineData("RedisStandalone")]
+    [InlineData("TwemproxyPool")]
+    [InlineData("ZookeeperEnsemble")]
+    public async Task Status_DeploymentWhoseFirstUpFailed_IsntOk(string type)
+    {
+        var records = StackRecords.Of([new($"urn:{type}::cache", $"redisinfra:index:{type}", "", [])]);
+        var output = new StringWriter();
+
+        var status = await StackStatus.ReadAsync(records, default);
+        StatusView.Show(Terminal.Plain(output), status);
+
+        Assert.False(status.Ok);
+        Assert.StartsWith("RI6062 cache: ", output.ToString());
+    }
+
+    [Fact]
+    public async Task Status_MemberThatStopsAnswering_IsntOk()
+    {
+        var records = ClusterNodesText.Parse(
+            $"{new string('a', 40)} 127.0.0.1:1@2 myself,master - 0 0 1 connected 0-16383\n");
+        var observed = new ObservedCluster([new NodeView.Live(s_member, records, true, 0, true, "7.4.2", 15000, 0)]);
+        await using var nodes = new ClusterConnections(new DirectReach(), new ClusterAccess());
+
+        var status = await ClusterStatusReader.DescribeAsync("cache", nodes, observed, default);
+
+        Assert.False(status.Ok);
+    }
+
+    /// <summary>The key says whether a ring is closed, and a server that loads its data answers INFO.</summary>
+    [Fact]
+    public async Task Status_KeyThatCantBeRead_IsntAMissingKey()
+    {
+        var loading = RespValue.Of(RespKind.Error, Encoding.UTF8.GetBytes("LOADING the data"));
+        var nodes = new Mock<INodes>();
+        nodes.Setup(one => one.SendAsync(s_member, It.IsAny<IReadOnlyList<RespCommand>>(), default, default))
+            .ReturnsAsync([RespValue.Bulk("loading:1"), RespValue.Null, loading]);
+
+        var answers = await ServerAnswers.AskAsync(nodes.Object, s_member, "key", default);
+
+        Assert.Equal("LOADING the data", answers.Silence);
+    }
+}
