@@ -42,7 +42,7 @@ internal static class SentinelAlerts
             "5m", AlertSeverity.Critical,
             $"The Sentinels of {name} monitor different masters",
             "Clients may write to different servers. A Sentinel was disconnected, or monitors an old master. "
-                + $"redisinfra up repairs this if possible, and kubectl -n {ns} logs shows which master each "
-                + "Sentinel monitors."),
+                + $"redisinfra up repairs this if possible, and kubectl -n {ns} logs POD -c sentinel shows which "
+                + "master each Sentinel monitors."),
     ];
 }

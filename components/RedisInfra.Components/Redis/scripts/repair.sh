@@ -9,8 +9,8 @@ set -eu
 # A replica would copy the repaired files, and lose what only it has.
 if [ -z "${1:-}" ] && find_copy ''; then
     printf 'nothing was changed, because %s has data, too. If it does not take over within a minute, choose:\n' "$other"
-    printf '  to use its data: kubectl exec %s -- sh /etc/redisinfra/repair.sh discard\n' "$POD_NAME"
-    printf '  if it is outdated: kubectl exec %s -- sh /etc/redisinfra/repair.sh force\n' "$POD_NAME"
+    printf '  to use its data: kubectl exec %s -c redis -- sh /etc/redisinfra/repair.sh discard\n' "$POD_NAME"
+    printf '  if it is outdated: kubectl exec %s -c redis -- sh /etc/redisinfra/repair.sh force\n' "$POD_NAME"
     exit 1
 fi
 read_persistence
@@ -27,7 +27,7 @@ if [ "${1:-}" = discard ]; then
 elif [ "$appendonly" != yes ] || ! printf 'y\n' | redis-check-aof --fix "$manifest" > /dev/null 2>&1; then
     rm -rf "$copy"
     printf 'Redis can not repair these files: nothing was changed. Restore a backup, or start without data with: %s\n' \
-        "kubectl exec $POD_NAME -- sh /etc/redisinfra/repair.sh discard"
+        "kubectl exec $POD_NAME -c redis -- sh /etc/redisinfra/repair.sh discard"
     exit 1
 fi
 rm -f "$damaged"
