@@ -12,8 +12,11 @@ public static class ServerContainers
     /// <summary>The container of a Sentinel.</summary>
     public const string Sentinel = "sentinel";
 
+    /// <summary>The container of a ZooKeeper server.</summary>
+    public const string Zookeeper = "zookeeper";
+
     /// <summary>Names that somebody's sidecar may have too come last.</summary>
-    private static readonly string[] s_names = [Sentinel, "nutcracker", "zookeeper", Redis, "haproxy"];
+    private static readonly string[] s_names = [Sentinel, "nutcracker", Zookeeper, Redis, "haproxy"];
 
     /// <summary>The reason why a pod without such a container can't be checked.</summary>
     public static string Missing => $"it has no container with one of the names {string.Join(", ", s_names)}";

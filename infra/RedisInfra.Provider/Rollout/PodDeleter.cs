@@ -3,6 +3,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;
@@ -15,7 +16,10 @@ internal sealed class PodDeleter(
     public const int MaxAtOnce = 16;
 
     private const string Instance = "app.kubernetes.io/instance";
-    private const string RedisContainer = "redis", ZookeeperContainer = "zookeeper";
+
+    /// <summary>Containers with data come first, because somebody's sidecar may have one of these names too.</summary>
+    private static readonly string[] s_servers =
+        [ServerContainers.Redis, ServerContainers.Zookeeper, ServerContainers.Sentinel];
 
     private static readonly string[] s_ask =
         ["sh", "-c", "printf %s \"$0\" | timeout 8 sh /etc/redisinfra/cli.sh -h 127.0.0.1", ServerData.Commands];
@@ -27,7 +31,7 @@ internal sealed class PodDeleter(
     /// <returns>Null if it was deleted; otherwise why it stays.</returns>
     public async Task<Diagnostic?> TryDeleteAsync(JsonObject pod, JsonObject set, CancellationToken cancellationToken)
     {
-        if (HasContainer(pod, RedisContainer) || HasContainer(pod, ZookeeperContainer))
+        if (ServerOf(pod) != ServerContainers.Sentinel)
         {
             var declared = DurabilityAnnotation.Parse(
                 (string?)set["metadata"]?["annotations"]?[DurabilityAnnotation.Key]) ?? Durability.Volume;
@@ -51,9 +55,8 @@ internal sealed class PodDeleter(
             return true;
         var all = await objects.ListAsync(
             "v1", "Pod", $"{Instance}={pod["metadata"]?["labels"]?[Instance]}", cancellationToken);
-        var container = HasContainer(pod, RedisContainer) ? RedisContainer : ZookeeperContainer;
         var ready = all.Where(one => one.Name() != data.Name)
-            .Where(one => PodDiagnosis.IsReady(one) && HasContainer(one, container))
+            .Where(one => PodDiagnosis.IsReady(one) && ServerOf(one) == ServerOf(pod))
             .GroupBy(one => StuckPods.SetOf(one) == StuckPods.SetOf(pod)).OrderByDescending(group => group.Key);
         var others = new List<ServerData>();
         foreach (var some in ready.SelectMany(group => group.Chunk(MaxAtOnce)))
@@ -68,27 +71,22 @@ internal sealed class PodDeleter(
 
     private async Task<ServerData> AskAsync(JsonObject pod, CancellationToken cancellationToken)
     {
-        if (!HasContainer(pod, RedisContainer))
+        if (ServerOf(pod) is not { } container)
+            return new ServerData.Silent(ServerContainers.Missing);
+        if (container == ServerContainers.Zookeeper)
             return new ServerData.Zookeeper();
-        if (!PodDiagnosis.IsRunning(pod, RedisContainer))
+        if (!PodDiagnosis.IsRunning(pod, container))
             return new ServerData.Stopped();
-        using var deadline = new CancellationTokenSource(Timeouts.Read, environment.Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
-        try
-        {
-            var (_, output) = await pods.ExecAsync(pod.Name(), RedisContainer, s_ask, either.Token);
-            var server = ServerData.Parse(output);
-            // A ready pod has a server, even if the usual port is closed.
-            return server is ServerData.Stopped && PodDiagnosis.IsReady(pod)
-                ? new ServerData.Silent("it refuses the connection") : server;
-        }
-        catch (Exception exception)
-            when (!cancellationToken.IsCancellationRequested && ProviderEnvironment.IsUnreachable(exception))
-        {
-            return new ServerData.Silent(deadline.IsCancellationRequested ? "no answer" : exception.Message);
-        }
+        var why = "";
+        var output = await environment.AskAsync(
+            Timeouts.Read, async token => (await pods.ExecAsync(pod.Name(), container, s_ask, token)).Said,
+            reason => Task.FromResult(why = reason), cancellationToken);
+        var server = output is null ? new ServerData.Silent(why) : ServerData.Parse(output);
+        // A ready pod has a server, even if the usual port is closed.
+        return server is ServerData.Stopped && PodDiagnosis.IsReady(pod)
+            ? new ServerData.Silent("it refuses the connection") : server;
     }
 
-    private static bool HasContainer(JsonObject pod, string name) =>
-        (pod["spec"]?["containers"] as JsonArray ?? []).Any(container => (string?)container?["name"] == name);
+    private static string? ServerOf(JsonObject pod) => s_servers.FirstOrDefault(name =>
+        (pod["spec"]?["containers"] as JsonArray ?? []).Any(container => (string?)container?["name"] == name));
 }

@@ -24,13 +24,13 @@ internal sealed class RolloutPods : IAsyncDisposable
     private readonly RolloutInputs _inputs;
     private readonly IKubernetesObjects _objects;
     private readonly IKubernetesPods _pods;
-    private readonly TimeProvider _time;
+    private readonly ProviderEnvironment _environment;
     private readonly PodDeleter _deleter;
 
     private RolloutPods(
         ProviderEnvironment environment, RolloutInputs inputs, IKubernetesObjects objects, IKubernetesPods pods)
     {
-        (_inputs, _objects, _pods, _time) = (inputs, objects, pods, environment.Time);
+        (_inputs, _objects, _pods, _environment) = (inputs, objects, pods, environment);
         _deleter = new PodDeleter(environment, inputs.Kubernetes, objects, pods);
     }
 
@@ -78,22 +78,24 @@ internal sealed class RolloutPods : IAsyncDisposable
         {
             if (!pod.IsReady || !containers.TryGetValue(pod.Name, out var container))
                 return pod;
-            try
-            {
-                if (container == "")
-                    throw new IOException(ServerContainers.Missing);
-                var (_, said) = await _pods.ExecAsync(pod.Name, container, ["sh", "-c", Role], cancellationToken);
-                return pod with
+            // Without an answer the order is less good, but every order is safe.
+            var isMaster = await _environment.AskAsync(
+                Timeouts.Read,
+                async token =>
                 {
-                    IsMaster = said.StartsWith("master", StringComparison.Ordinal)
-                        || said.Contains("Mode: leader", StringComparison.Ordinal),
-                };
-            }
-            catch (Exception exception) when (exception is IOException or KubeException)
-            {
-                Unasked.Add((pod.Name, exception.Message));
-                return pod; // The order is less good, but every order is safe.
-            }
+                    if (container == "")
+                        throw new IOException(ServerContainers.Missing);
+                    var (_, said) = await _pods.ExecAsync(pod.Name, container, ["sh", "-c", Role], token);
+                    return said.StartsWith("master", StringComparison.Ordinal)
+                        || said.Contains("Mode: leader", StringComparison.Ordinal);
+                },
+                why =>
+                {
+                    Unasked.Add((pod.Name, why));
+                    return Task.CompletedTask;
+                },
+                cancellationToken);
+            return pod with { IsMaster = isMaster };
         }
     }
 
@@ -161,9 +163,9 @@ internal sealed class RolloutPods : IAsyncDisposable
     private async Task AwaitReplacementAsync(
         string name, string? old, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
     {
-        var start = _time.GetTimestamp();
+        var start = _environment.Time.GetTimestamp();
         var seen = start;
-        while (_time.GetElapsedTime(start) < timeout)
+        while (_environment.Time.GetElapsedTime(start) < timeout)
         {
             var pod = await _objects.GetAsync(PlaceOf(name), cancellationToken);
             if (pod is not null && pod.Uid() != old)
@@ -173,10 +175,10 @@ internal sealed class RolloutPods : IAsyncDisposable
             }
 
             if (pod is not null)
-                seen = _time.GetTimestamp();
-            else if (_time.GetElapsedTime(seen) > s_createdWithin)
+                seen = _environment.Time.GetTimestamp();
+            else if (_environment.Time.GetElapsedTime(seen) > s_createdWithin)
                 await AwaitSetsAsync(timeout, progress, cancellationToken); // It reports why, for example a quota.
-            await Task.Delay(s_askAgain, _time, cancellationToken);
+            await Task.Delay(s_askAgain, _environment.Time, cancellationToken);
         }
 
         throw new TimeoutException(
@@ -208,7 +210,7 @@ internal sealed class RolloutPods : IAsyncDisposable
             ];
             if (sets.All(ReadinessRules.IsObserved))
                 return sets;
-            await Task.Delay(s_askAgain, _time, cancellationToken);
+            await Task.Delay(s_askAgain, _environment.Time, cancellationToken);
         }
     }
 }

@@ -108,6 +108,17 @@ public sealed class RolloutTests
     }
 
     [Fact]
+    public async Task Update_PodWithoutTheContainerOfAServer_IsNotDeleted()
+    {
+        _cluster.Standing["Pod prod/cache-0-0"]["spec"]!["containers"]![0]!["name"] = "renamed";
+
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.Contains("it has no container with one of the names", stopped.Message);
+        Assert.Empty(_restarted);
+    }
+
+    [Fact]
     public async Task Update_PodThatNeverStops_RestartsNoOther_AndSaysSo()
     {
         _cluster.Standing["Pod prod/cache-0-1"]["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
