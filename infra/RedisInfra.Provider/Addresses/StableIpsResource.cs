@@ -41,7 +41,10 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             catch (Exception) when (change.Old is null && services.Count == 0)
             {
                 // A resource whose creation failed isn't in the state, so destroy wouldn't find its Services.
-                await DeleteServicesAsync(objects, inputs, cancellationToken);
+                // The operation's own token may be the reason of the failure.
+                await environment.TryAsync(
+                    Timeouts.Undo, token => DeleteServicesAsync(objects, inputs, token),
+                    why => WarnLeftAsync(change.Urn, inputs, why), CancellationToken.None);
                 throw;
             }
         });
@@ -55,11 +58,12 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
                 await DeleteServicesAsync(objects, inputs, cancellationToken);
                 await objects.DeleteAsync(inputs.Map, cancellationToken);
             }),
-            why => log.WarnAsync(urn, new Diagnostic(
-                "RI4655", inputs.Where, "the Services of the members aren't deleted", why.TrimEnd('.'),
-                $"If the cluster still exists, delete the Services and the ConfigMap with the label {inputs.Selector}",
-                Severity.Warning).ToString()),
-            cancellationToken);
+            why => WarnLeftAsync(urn, inputs, why), cancellationToken);
+
+    private Task WarnLeftAsync(Urn urn, StableIpsInputs inputs, string why) => log.WarnAsync(urn, new Diagnostic(
+        "RI4655", inputs.Where, "the Services of the members aren't deleted", why.TrimEnd('.'),
+        $"If the cluster still exists, delete the Services and the ConfigMap with the label {inputs.Selector}",
+        Severity.Warning).ToString());
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
     private async Task<string> ApplyAsync(

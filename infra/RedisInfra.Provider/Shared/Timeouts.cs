@@ -14,4 +14,7 @@ internal static class Timeouts
 
     /// <summary>For a preview of an existing deployment, which may count keys slot by slot.</summary>
     public static readonly TimeSpan Plan = TimeSpan.FromSeconds(30);
+
+    /// <summary>For removing what a failed or interrupted creation has made.</summary>
+    public static readonly TimeSpan Undo = TimeSpan.FromSeconds(30);
 }

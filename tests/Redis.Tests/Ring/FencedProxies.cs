@@ -19,9 +19,16 @@ public sealed class FencedProxies(PlainServers servers, RingPool first) : IRingP
     /// <summary>Whether one serves.</summary>
     public bool Serves => _proxy is not null;
 
+    /// <summary>Whether a start could have hung for ever.</summary>
+    public bool WasStartedWithoutLimit { get; private set; }
+
     public Task StopAsync(CancellationToken cancellationToken) => AgainAsync(cancellationToken);
 
-    public Task StartAsync(CancellationToken cancellationToken) => AgainAsync(cancellationToken);
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        WasStartedWithoutLimit |= !cancellationToken.CanBeCanceled;
+        return AgainAsync(cancellationToken);
+    }
 
     /// <summary>What servers say; of those that disagree the newest.</summary>
     public async Task<RingFence?> ReadAsync(CancellationToken cancellationToken)

@@ -64,6 +64,7 @@ public sealed class RingServingTests : RingServingScene
         await Assert.ThrowsAsync<RingMoveStoppedException>(() => RunAsync(Large, new DirectReach()));
 
         Assert.True(Proxies.Serves);
+        Assert.False(Proxies.WasStartedWithoutLimit);
         Assert.Equal(RingMovePhase.Stopping, (await LookAsync(Large)).Phase);
         await RunAsync(Large, new DirectReach());
         await Writers.StopAsync(Token);

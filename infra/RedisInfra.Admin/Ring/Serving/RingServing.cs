@@ -17,6 +17,9 @@ namespace RedisInfra.Admin.Ring.Serving;
 /// <param name="target">The declared ring.</param>
 public sealed class RingServing(INodes nodes, IMemberReach reach, string where, RingPool target)
 {
+    /// <summary>The time limit for going back to the old ring, which an interruption must not prevent.</summary>
+    private static readonly TimeSpan s_reopenWithin = TimeSpan.FromMinutes(1);
+
     /// <summary>Reads the servers' state.</summary>
     /// <param name="known">Servers that should exist; it is an error if one doesn't answer.</param>
     /// <param name="assumed">The ring that should be in use, in case no server stores one.</param>
@@ -160,7 +163,8 @@ public sealed class RingServing(INodes nodes, IMemberReach reach, string where, 
         catch when (proxySwitch.HasFailedToStop)
         {
             // The proxies that have stopped can use the old ring again.
-            await proxySwitch.ReopenOldAsync(CancellationToken.None);
+            using var deadline = new CancellationTokenSource(s_reopenWithin, nodes.Time);
+            await proxySwitch.ReopenOldAsync(deadline.Token);
             throw;
         }
 

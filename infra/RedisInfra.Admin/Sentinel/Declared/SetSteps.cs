@@ -60,9 +60,9 @@ internal sealed class SetSteps(SentinelNodes nodes, SetOptions options)
     {
         NodeAddress.TryParse(step.Master, out var master);
         Task<RespValue> Ask(params string[] words) => nodes.AskServerAsync(step.Server, cancellationToken, words);
-        await Ask("CLIENT", "PAUSE", $"{HoldMs}", "WRITE");
         try
         {
+            await Ask("CLIENT", "PAUSE", $"{HoldMs}", "WRITE");
             var keys = InfoText.Parse((await Ask("INFO", "keyspace")).Text).KeyCount;
             if (keys > 0)
             {
@@ -73,7 +73,22 @@ internal sealed class SetSteps(SentinelNodes nodes, SetOptions options)
         }
         finally
         {
-            await Ask("CLIENT", "UNPAUSE");
+            await ResumeAsync(step.Server);
+        }
+    }
+
+    /// <summary>Ends the pause, also in a run that is interrupted.</summary>
+    private async Task ResumeAsync(string server)
+    {
+        using var deadline = new CancellationTokenSource(TimeSpan.FromMilliseconds(HoldMs), nodes.Time);
+        try
+        {
+            await nodes.AskServerAsync(server, deadline.Token, "CLIENT", "UNPAUSE");
+        }
+        catch (Exception failed)
+            when (failed is RedisConnectionException or RedisErrorException or OperationCanceledException)
+        {
+            // The pause ends by itself, and this failure must not hide an earlier one.
         }
     }
 
