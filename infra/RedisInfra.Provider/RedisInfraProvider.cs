@@ -4,6 +4,7 @@ using RedisInfra.Provider.Addresses;
 using RedisInfra.Provider.Certificates;
 using RedisInfra.Provider.Cluster;
 using RedisInfra.Provider.Files;
+using RedisInfra.Provider.Identity;
 using RedisInfra.Provider.Monitoring;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Ring;
@@ -31,6 +32,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
     private readonly Dictionary<string, IResource> _resources;
     private readonly DriftCheck _drift;
+    private readonly IdentityGuard _guard;
 
     /// <param name="engine">Receives the messages.</param>
     /// <param name="environment">The provider's environment.</param>
@@ -40,9 +42,14 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         IEngine engine, ProviderEnvironment environment, ReadFacts? readFacts = null, OpenVolumes? openVolumes = null)
     {
         var log = new EngineLog(engine);
+        var pins = new ClusterPins();
+        environment = pins.Pinned(environment);
+        readFacts ??= PreflightReader.ReadAsync;
+        openVolumes ??= VolumeClaims.OpenAsync;
         IResource[] resources =
         [
-            new PreflightResource(environment, log, readFacts ?? PreflightReader.ReadAsync),
+            new PreflightResource(environment, log, readFacts),
+            new SameClusterResource(environment),
             new PodFilesResource(environment, log),
             new PodSecretResource(environment, log),
             new ServerCertificateResource(environment, log),
@@ -59,9 +66,10 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new ZookeeperDrainResource(environment, log),
             new ZookeeperTopologyResource(environment, log),
             new RolloutResource(environment, log),
-            new VolumeExpansionResource(environment, log, openVolumes ?? VolumeClaims.OpenAsync),
+            new VolumeExpansionResource(environment, log, (at, token) => openVolumes(pins.Pinned(at), token)),
         ];
         _drift = new DriftCheck(environment, log);
+        _guard = new IdentityGuard(environment, log, pins, readFacts);
         _resources = resources.ToDictionary(resource => resource.Schema.Token);
     }
 
@@ -87,8 +95,37 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override Task<CheckResponse> Check(CheckRequest request, CancellationToken cancellationToken) =>
         Of(request.Type).CheckAsync(request, cancellationToken);
 
+    public override Task<DiffResponse> Diff(DiffRequest request, CancellationToken cancellationToken) =>
+        _guard.DiffAsync(request, () => DiffAsync(request, cancellationToken), cancellationToken);
+
+    public override async Task<CreateResponse> Create(CreateRequest request, CancellationToken cancellationToken)
+    {
+        CreateResponse response = new();
+        await _guard.ApplyAsync(
+            request.Inputs, PropertyBag.Empty, request.Preview,
+            async () => (response = await Of(request.Type).CreateAsync(request, cancellationToken)).Outputs!,
+            cancellationToken);
+        return response;
+    }
+
+    public override async Task<UpdateResponse> Update(UpdateRequest request, CancellationToken cancellationToken)
+    {
+        UpdateResponse response = new();
+        await _guard.ApplyAsync(
+            request.NewInputs, request.OldOutputs, request.Preview,
+            async () => (response = await Of(request.Type).UpdateAsync(request, cancellationToken)).Outputs!,
+            cancellationToken);
+        return response;
+    }
+
+    public override Task<ReadResponse> Read(ReadRequest request, CancellationToken cancellationToken) =>
+        _guard.ReadAsync(request, () => Of(request.Type).ReadAsync(request, cancellationToken), cancellationToken);
+
+    public override Task Delete(DeleteRequest request, CancellationToken cancellationToken) =>
+        _guard.DeleteAsync(request, () => Of(request.Type).DeleteAsync(request, cancellationToken), cancellationToken);
+
     /// <summary>Reports a change also when no input has changed but the servers need an update.</summary>
-    public override async Task<DiffResponse> Diff(DiffRequest request, CancellationToken cancellationToken)
+    private async Task<DiffResponse> DiffAsync(DiffRequest request, CancellationToken cancellationToken)
     {
         var resource = Of(request.Type);
         var diff = resource.Diff(request);
@@ -100,18 +137,6 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
         return diff;
     }
-
-    public override Task<CreateResponse> Create(CreateRequest request, CancellationToken cancellationToken) =>
-        Of(request.Type).CreateAsync(request, cancellationToken);
-
-    public override Task<UpdateResponse> Update(UpdateRequest request, CancellationToken cancellationToken) =>
-        Of(request.Type).UpdateAsync(request, cancellationToken);
-
-    public override Task<ReadResponse> Read(ReadRequest request, CancellationToken cancellationToken) =>
-        Of(request.Type).ReadAsync(request, cancellationToken);
-
-    public override Task Delete(DeleteRequest request, CancellationToken cancellationToken) =>
-        Of(request.Type).DeleteAsync(request, cancellationToken);
 
     private IResource Of(string type) => _resources.TryGetValue(type, out var resource) ? resource
         : throw new NotSupportedException($"the provider redisinfra has no resource {type}");

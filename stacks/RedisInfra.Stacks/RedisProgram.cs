@@ -1,11 +1,12 @@
 using System.Text.Json;
 using Pulumi;
+using RedisInfra.Components;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>The program: declares the stack file's deployments. The only place that reads the configuration.</summary>
+/// <summary>The program: declares the stack file's deployments.</summary>
 internal static class RedisProgram
 {
     /// <summary>Declares everything; returns the stack's outputs.</summary>
@@ -39,22 +40,20 @@ internal static class RedisProgram
     private static async Task<RawConfig> ReadConfigAsync()
     {
         var config = new Config("redis-infra");
-        var kubernetes = new Config("kubernetes");
-        var (context, kubeconfig) = (kubernetes.Get("context"), kubernetes.Get("kubeconfig"));
         return new RawConfig(
-            Json(config, "redis"), Json(config, "images"), context, kubeconfig,
-            kubernetes.Get("namespace") ?? await NamespaceOfAsync(context, kubeconfig));
+            Json(config, "redis"), Json(config, "images"), StackCluster.Namespace ?? await NamespaceOfContextAsync());
     }
 
     /// <summary>
     /// The namespace that kubectl uses when none is named: that of the context. Null when it can't be read: the reason
     /// is reported where the cluster is needed, and a preview works without it.
     /// </summary>
-    private static async Task<string?> NamespaceOfAsync(string? context, string? kubeconfig)
+    private static async Task<string?> NamespaceOfContextAsync()
     {
         try
         {
-            return (await new KubeTarget(kubeconfig, context).ResolveAsync(CancellationToken.None)).Namespace;
+            var target = new KubeTarget(StackCluster.Kubeconfig, StackCluster.Context);
+            return (await target.ResolveAsync(CancellationToken.None)).Namespace;
         }
         catch (DiagnosticException)
         {

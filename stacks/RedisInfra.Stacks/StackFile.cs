@@ -11,12 +11,8 @@ namespace RedisInfra.Stacks;
 /// <summary>The values of Pulumi's configuration for this program, not yet read. Null: not set.</summary>
 /// <param name="Redis">redis-infra:redis.</param>
 /// <param name="Images">redis-infra:images.</param>
-/// <param name="Context">kubernetes:context.</param>
-/// <param name="Kubeconfig">kubernetes:kubeconfig.</param>
 /// <param name="Namespace">kubernetes:namespace, or that of the context.</param>
-internal sealed record RawConfig(
-    JsonElement? Redis, JsonElement? Images = null, string? Context = null, string? Kubeconfig = null,
-    string? Namespace = null);
+internal sealed record RawConfig(JsonElement? Redis, JsonElement? Images = null, string? Namespace = null);
 
 /// <summary>Reads a stack file; refuses an invalid one with all its errors at once.</summary>
 internal sealed class StackFile
@@ -31,7 +27,7 @@ internal sealed class StackFile
     private StackFile(string stack, RawConfig config)
     {
         (_findings, _config) = (new Findings($"Pulumi.{stack}.yaml"), config);
-        _site = new SiteSettings(ReadImages(), config.Context, config.Kubeconfig, config.Namespace);
+        _site = new SiteSettings(ReadImages(), config.Namespace);
     }
 
     /// <summary>The deployments, ordered by name.</summary>
@@ -40,7 +36,6 @@ internal sealed class StackFile
     {
         var file = new StackFile(stack, config);
         var deployments = await file.ReadDeploymentsAsync();
-        file.CheckKubeconfig();
         return file._findings.All.Count == 0 ? deployments : throw new DiagnosticException(file._findings.All);
     }
 
@@ -74,7 +69,6 @@ internal sealed class StackFile
         var args = topology.Args();
         if (args is not ZookeeperEnsembleArgs && Version(reader) is { } version)
             StackDeployment.Set(args, "Image", (Input<string>)$"{Images.RedisRepository}:{version}");
-        StackDeployment.Set(args, "Access", _site.Access);
         var deployment = new DeploymentReader(reader, _site);
         deployment.Fill(args);
         var secret = PasswordSecret(reader);
@@ -206,16 +200,5 @@ internal sealed class StackFile
         }
 
         return images;
-    }
-
-    private void CheckKubeconfig()
-    {
-        if (_config.Kubeconfig?.Contains('\n', StringComparison.Ordinal) == true)
-        {
-            _findings.Add(
-                "RI1112", "kubernetes:kubeconfig", "it is a kubeconfig's text",
-                "the redisinfra provider takes a path, so that no key is copied into its state",
-                "Save it as a file and set the path");
-        }
     }
 }

@@ -90,7 +90,7 @@ public sealed class StackFileTests
         var images = JsonSerializer.Deserialize<JsonElement>("""{ "reddis": "a:1", "redis": "lab/redis" }""");
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => StackFile.ReadAsync(
-            "dev", new RawConfig(null, images, Kubeconfig: "apiVersion: v1\nkind: Config\n")));
+            "dev", new RawConfig(null, images)));
 
         Stack.CheckText("wrong-surroundings", refused.Message);
     }

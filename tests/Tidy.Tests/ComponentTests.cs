@@ -4,7 +4,8 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Tidy.Tests;
 
-/// <summary>components/ describe: they read no configuration and do no input or output.</summary>
+/// <summary>components/ describe: they read no configuration, except that of the default Kubernetes provider,
+/// and do no input or output.</summary>
 public class ComponentTests
 {
     private static readonly string[] s_bannedNames =
@@ -16,6 +17,7 @@ public class ComponentTests
     public void Component_Always_LeavesConfigurationToTheProgram() =>
         Findings.None(
             from file in SourceTree.CSharp.In("components")
+            where file.Path != "components/RedisInfra.Components/Common/StackCluster.cs"
             from creation in file.Syntax.DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>()
             where creation is ObjectCreationExpressionSyntax { Type: var type }
                 && type.ToString() is "Config" or "Pulumi.Config"

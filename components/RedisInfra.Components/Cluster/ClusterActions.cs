@@ -50,7 +50,7 @@ internal static class ClusterActions
     }
 
     private static KubernetesTargetArgs Reach(ClusterScope scope) => VolumeParts.Access(
-        scope.Args.Access, scope.Namespace, scope.Data.ClaimLabels, scope.Spec.Storage,
+        scope, scope.Data.ClaimLabels, scope.Spec.Storage,
         caSecret: scope.Logins.CaSecret);
 
     /// <summary>The members with their current shards. In unit tests of a program, the drain has no outputs.</summary>

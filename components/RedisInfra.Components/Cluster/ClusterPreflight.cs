@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of a Redis Cluster's objects.</summary>
 internal static class ClusterPreflight
 {
-    public static Preflight Of(ClusterScope scope, ComponentResourceOptions? options)
+    public static Resource Of(ClusterScope scope, ComponentResourceOptions? options)
     {
         var (spec, args) = (scope.Spec, scope.Args);
         var needs = PreflightParts.Of(
@@ -35,6 +35,6 @@ internal static class ClusterPreflight
             }
         }
 
-        return new Preflight(scope.ChildName("preflight"), needs, scope.Child());
+        return ClusterChecks.First(scope, needs);
     }
 }

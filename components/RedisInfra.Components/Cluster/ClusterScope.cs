@@ -9,9 +9,10 @@ namespace RedisInfra.Components;
 /// <param name="Spec">The plain arguments.</param>
 /// <param name="Layout">The names of its objects.</param>
 /// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
+/// <param name="Access">The Kubernetes cluster.</param>
 internal sealed record ClusterScope(
     RedisCluster Component, RedisClusterArgs Args, RedisClusterSpec Spec, RedisClusterLayout Layout,
-    Output<string> Namespace) : MonitoredScope(Spec.Name, Component, Namespace, Args.Access)
+    Output<string> Namespace, KubernetesAccessArgs Access) : MonitoredScope(Spec.Name, Component, Namespace, Access)
 {
     /// <summary>The domain of the members' stable names.</summary>
     public Output<string> Domain => Output.Tuple(Namespace, Args.ClusterDomain.ToOutput())

@@ -20,11 +20,11 @@ public sealed class RedisCluster : ComponentResource
     public RedisCluster(string name, RedisClusterArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        var accepted = this.Accept(RedisClusterValidation.Check(name, args), args.Namespace);
+        var (accepted, access) = this.Accept(RedisClusterValidation.Check(name, args), args, options);
         var spec = RedisClusterSpec.From(name, args);
         this.Warn(RedisClusterValidation.Warn(spec));
 
-        var scope = new ClusterScope(this, args, spec, RedisClusterLayout.Of(spec), accepted);
+        var scope = new ClusterScope(this, args, spec, RedisClusterLayout.Of(spec), accepted, access);
         scope = scope with { First = ClusterPreflight.Of(scope, options) };
         var users = ServerUsers.Of(scope, args, scope.Layout.AuthSecretName);
         scope = scope with { Monitoring = args.Monitoring };
@@ -79,6 +79,7 @@ public sealed class RedisCluster : ComponentResource
         Masters = topology.Masters;
         Replicas = topology.Replicas;
         SlotsAssigned = topology.SlotsAssigned;
+        ClusterChecks.Last(scope);
         RegisterOutputs();
     }
 

@@ -8,13 +8,14 @@ internal static class Acceptance
 {
     /// <summary>
     /// Throws if a rule is broken: for rules on plain values at once, for rules on inputs before any object is created
-    /// in <paramref name="ns"/>.
+    /// in <paramref name="ns"/>, which is that of the stack if it is null.
     /// </summary>
     /// <returns>The namespace. It becomes known when all inputs are accepted.</returns>
-    public static Output<string> Accept(this ComponentResource component, Violations rules, Input<string> ns)
+    public static Output<string> Accept(this ComponentResource component, Violations rules, Input<string>? ns)
     {
+        var name = StackCluster.NamespaceOf(ns, rules);
         component.RefuseIfAny(rules);
-        return Refusal.ThrowOnce(WaitAsync()).Apply(_ => ns);
+        return Refusal.ThrowOnce(WaitAsync()).Apply(_ => name);
 
         async Task<bool> WaitAsync()
         {

@@ -17,13 +17,16 @@ internal abstract record ComponentScope(
     public KubernetesTargetArgs Kubernetes => (Access ?? new()).In(Namespace);
 
     /// <summary>
-    /// A resource that all of the component's objects depend on once it is declared: the preflight, or the first step
-    /// of the component that contains this one.
+    /// A resource that all of the component's objects depend on once it is declared: the check of its cluster, or the
+    /// first step of the component that contains this one.
     /// </summary>
     public Resource? First { get; init; }
 
     /// <summary>The component that the program declares: this one, or the one that contains it.</summary>
     public Resource Declared { get; init; } = Parent;
+
+    /// <summary>The children that are declared so far. Copies of a scope share them.</summary>
+    public List<Resource> Children { get; } = [];
 
     /// <summary>The options of a child. Its parent is this component; the caller's options aren't merged in.</summary>
     public CustomResourceOptions Child(params Resource[] dependsOn)
@@ -31,7 +34,7 @@ internal abstract record ComponentScope(
         var options = new CustomResourceOptions
         {
             Parent = Parent,
-            ResourceTransformations = { DeclaredObjects.LookFor(this) },
+            ResourceTransformations = { DeclaredObjects.LookFor(this), Note },
         };
         if (First is not null)
             options.DependsOn.Add(First);
@@ -50,4 +53,10 @@ internal abstract record ComponentScope(
         Namespace = Namespace,
         Labels = Inputs.Map(labels),
     };
+
+    private ResourceTransformationResult? Note(ResourceTransformationArgs seen)
+    {
+        Children.Add(seen.Resource);
+        return null;
+    }
 }

@@ -3,8 +3,8 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The Kubernetes cluster through which the redisinfra provider connects to the servers, by port-forwards of its API
-/// server. Use the same values as for the Kubernetes provider.
+/// The Kubernetes cluster in which the redisinfra provider writes passwords and files, and connects to the servers. A
+/// component with a Kubernetes provider of its own needs it, with the same values as that provider has.
 /// </summary>
 public sealed class KubernetesAccessArgs : ResourceArgs
 {
@@ -13,7 +13,7 @@ public sealed class KubernetesAccessArgs : ResourceArgs
     public Input<string>? Context { get; set; }
 
     /// <summary>The kubeconfig.</summary>
-    /// <value>A path; KUBECONFIG or ~/.kube/config unless set.</value>
+    /// <value>A path or the text, which is stored as a secret; KUBECONFIG or ~/.kube/config unless set.</value>
     public Input<string>? Kubeconfig { get; set; }
 
     /// <summary>The same, with the namespace, as the provider's resources take it.</summary>

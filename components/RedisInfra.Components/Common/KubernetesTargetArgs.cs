@@ -14,7 +14,7 @@ public sealed class KubernetesTargetArgs : ResourceArgs
     [Input("context")]
     public Input<string>? Context { get; set; }
 
-    /// <summary>The path of the kubeconfig.</summary>
+    /// <summary>The path or the text of the kubeconfig.</summary>
     /// <value>KUBECONFIG or ~/.kube/config unless set.</value>
     [Input("kubeconfig")]
     public Input<string>? Kubeconfig { get; set; }

@@ -26,7 +26,7 @@ internal static class PreflightParts
             Kubernetes = scope.Kubernetes,
             Service = scope.Name,
             Pods = $"{Labels.Instance}={scope.Name}",
-            NamespaceDeclared = IsDeclared(component.Namespace, options),
+            NamespaceDeclared = IsDeclared(component.Namespace ?? "", options),
             Lasting = { ["Name"] = scope.Name, ["Namespace"] = scope.Namespace },
         };
         if (service is not null)

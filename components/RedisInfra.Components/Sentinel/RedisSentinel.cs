@@ -25,11 +25,11 @@ public sealed class RedisSentinel : ComponentResource
     public RedisSentinel(string name, RedisSentinelArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        var accepted = this.Accept(RedisSentinelValidation.Check(name, args), args.Namespace);
+        var (accepted, access) = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
         var spec = RedisSentinelSpec.From(name, args);
         this.Warn(RedisSentinelValidation.Warn(spec));
 
-        var scope = new RedisSentinelScope(this, args, spec, RedisSentinelLayout.Of(spec), accepted);
+        var scope = new RedisSentinelScope(this, args, spec, RedisSentinelLayout.Of(spec), accepted, access);
         scope = args.First is null
             ? scope with { First = RedisSentinelPreflight.Of(scope, options) }
             : scope with { First = args.First, Declared = options!.Parent! };
@@ -64,6 +64,7 @@ public sealed class RedisSentinel : ComponentResource
         ExternalEndpoint = Output.Tuple(Namespace, external.Endpoint).Apply(pair => pair.Item2);
         ExternalConnectionString = args.External is null ? Output.Create("")
             : scope.Logins.ConnectionString(users.Members.Auth, ExternalEndpoint);
+        ClusterChecks.Last(scope);
         RegisterOutputs();
     }
 

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of the component's objects.</summary>
 internal static class RedisSentinelPreflight
 {
-    public static Preflight Of(RedisSentinelScope scope, ComponentResourceOptions? options)
+    public static Resource Of(RedisSentinelScope scope, ComponentResourceOptions? options)
     {
         var (args, spec) = (scope.Args, scope.Spec);
         var needs = PreflightParts.Of(
@@ -44,7 +44,7 @@ internal static class RedisSentinelPreflight
             $"{scope.Layout.SentinelPods[0]}.{scope.Layout.SentinelNodesName}");
         if (spec.Storage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
-        return new Preflight(scope.ChildName("preflight"), needs, scope.Child());
+        return ClusterChecks.First(scope, needs);
 
         void AddPlaces(string pods, int count, Dictionary<string, string> selector) =>
             PreflightParts.AddPlaces(needs, pods, count, scope.PlacementOf(selector));

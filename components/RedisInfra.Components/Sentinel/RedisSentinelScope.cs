@@ -8,9 +8,10 @@ namespace RedisInfra.Components;
 /// <param name="Spec">The plain arguments.</param>
 /// <param name="Layout">The names of its objects.</param>
 /// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
+/// <param name="Access">The Kubernetes cluster.</param>
 internal sealed record RedisSentinelScope(
     RedisSentinel Component, RedisSentinelArgs Args, RedisSentinelSpec Spec, RedisSentinelLayout Layout,
-    Output<string> Namespace) : MonitoredScope(Spec.Name, Component, Namespace, Args.Access)
+    Output<string> Namespace, KubernetesAccessArgs Access) : MonitoredScope(Spec.Name, Component, Namespace, Access)
 {
     /// <summary>The domain of the members' DNS names.</summary>
     public Output<string> Domain => DomainOf(Layout.NodesName);

@@ -28,7 +28,7 @@ internal static class SentinelActions
             SentinelUsername = OwnUser.Admin.Name,
             SentinelPassword = scope.Logins.PasswordOf(OwnUser.Admin),
             Kubernetes = VolumeParts.Access(
-                scope.Args.Access, scope.Namespace, scope.Data.ClaimLabels, spec.Storage,
+                scope, scope.Data.ClaimLabels, spec.Storage,
                 caSecret: scope.Logins.CaSecret),
         };
         foreach (var pod in layout.MemberPods)

@@ -21,13 +21,13 @@ public sealed class RedisStandalone : ComponentResource
     public RedisStandalone(string name, RedisStandaloneArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        var accepted = this.Accept(RedisStandaloneValidation.Check(name, args), args.Namespace);
+        var (accepted, access) = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
         var spec = RedisStandaloneSpec.From(name, args);
         this.Warn(RedisStandaloneValidation.Warn(spec));
         var loss = Components.DataLoss.Of(spec.Storage, spec.Persistence).Text;
         Log.Info($"{RedisStandaloneValidation.Where(name)}: {loss}.", this);
 
-        var scope = new RedisStandaloneScope(this, args, spec, accepted);
+        var scope = new RedisStandaloneScope(this, args, spec, accepted, access);
         scope = scope with { First = RedisStandalonePreflight.Of(scope, options) };
         var users = ServerUsers.Of(scope, args, spec.AuthSecretName);
         scope = scope with { Monitoring = args.Monitoring };
@@ -70,6 +70,7 @@ public sealed class RedisStandalone : ComponentResource
         CaCertificate = scope.Logins.CaCertificate(namespaceName);
         ConfigMapName = config.Name;
         DataLoss = Output.Create(loss);
+        ClusterChecks.Last(scope);
         RegisterOutputs();
     }
 

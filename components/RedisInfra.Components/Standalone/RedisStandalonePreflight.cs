@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of the server's objects.</summary>
 internal static class RedisStandalonePreflight
 {
-    public static Preflight Of(RedisStandaloneScope scope, ComponentResourceOptions? options)
+    public static Resource Of(RedisStandaloneScope scope, ComponentResourceOptions? options)
     {
         var args = scope.Args;
         var needs = PreflightParts.Of(
@@ -30,6 +30,6 @@ internal static class RedisStandalonePreflight
 
         if (scope.Spec.Storage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
-        return new Preflight(scope.ChildName("preflight"), needs, scope.Child());
+        return ClusterChecks.First(scope, needs);
     }
 }

@@ -7,6 +7,7 @@ namespace RedisInfra.Components;
 /// <param name="Args">The arguments of the component.</param>
 /// <param name="Spec">The plain arguments.</param>
 /// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
+/// <param name="Access">The Kubernetes cluster.</param>
 internal sealed record RedisStandaloneScope(
-    RedisStandalone Component, RedisStandaloneArgs Args, RedisStandaloneSpec Spec, Output<string> Namespace)
-    : MonitoredScope(Spec.Name, Component, Namespace, Args.Access);
+    RedisStandalone Component, RedisStandaloneArgs Args, RedisStandaloneSpec Spec,
+    Output<string> Namespace, KubernetesAccessArgs Access) : MonitoredScope(Spec.Name, Component, Namespace, Access);

@@ -22,7 +22,7 @@ public sealed class NfsVolumes : ComponentResource
         var accepted = this.Accept(NfsVolumesValidation.Check(name, args), args.Namespace);
         var isUsualCluster = options is null or { Provider: null, Providers.Count: 0, Parent: null };
         var scope = new NfsVolumesScope(
-            name, this, accepted, isUsualCluster ? new KubernetesAccessArgs() : null);
+            name, this, accepted, isUsualCluster ? StackCluster.Access : null);
         var pairs = PairsOf(name, args);
         var made = pairs.SelectMany(pair => NfsExport.Of(scope, args.Export, pair)).ToList();
 

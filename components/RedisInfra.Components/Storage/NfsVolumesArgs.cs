@@ -9,8 +9,8 @@ public sealed class NfsVolumesArgs : ResourceArgs
     public required RedisStorage.Nfs Export { get; set; }
 
     /// <summary>The namespace of the claims. It must exist.</summary>
-    /// <value>A DNS label; "default" unless set.</value>
-    public Input<string> Namespace { get; set; } = "default";
+    /// <value>A DNS label; that of the stack (kubernetes:namespace) or default unless set.</value>
+    public Input<string>? Namespace { get; set; }
 
     /// <summary>
     /// The names of the pods that get a volume. If a name is removed, its volume and claim are deleted, and the files

@@ -54,17 +54,16 @@ internal static class VolumeParts
     /// NFS claims are declared one by one and deleted with their members; their files stay, and messages name the
     /// place.
     /// </summary>
-    /// <param name="access">The Kubernetes cluster.</param>
-    /// <param name="ns">The namespace.</param>
+    /// <param name="scope">The component's scope.</param>
     /// <param name="claimLabels">The labels of the members' claims.</param>
     /// <param name="storage">The storage of the members.</param>
     /// <param name="second">The storage of the members' second volumes. Messages don't name its NFS folders.</param>
     /// <param name="caSecret">The Secret with the members' certificate authority; null without TLS.</param>
     public static KubernetesTargetArgs Access(
-        KubernetesAccessArgs access, Output<string> ns, Dictionary<string, string> claimLabels, RedisStorage storage,
+        ComponentScope scope, Dictionary<string, string> claimLabels, RedisStorage storage,
         RedisStorage? second = null, Output<string>? caSecret = null)
     {
-        var reach = access.In(ns);
+        var reach = scope.Kubernetes;
         if (caSecret is not null)
             reach.CaSecret = caSecret;
         if ((storage as RedisStorage.Claims ?? second as RedisStorage.Claims) is { } claims)

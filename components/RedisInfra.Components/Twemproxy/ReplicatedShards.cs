@@ -11,9 +11,13 @@ internal static class ReplicatedShards
     public const int Sentinels = SentinelDefaults.Sentinels;
 
     public static IEnumerable<Resource> Of(
-        TwemproxyScope scope, RingLayout ring, RedisAuth auth, RingDrain drain) =>
-        [.. ring.Shards.Select(shard => new RedisSentinel(
+        TwemproxyScope scope, RingLayout ring, RedisAuth auth, RingDrain drain)
+    {
+        List<Resource> shards = [.. ring.Shards.Select(shard => new RedisSentinel(
             shard.Pod, Args(scope, ring, auth, drain), new ComponentResourceOptions { Parent = scope.Component }))];
+        scope.Children.AddRange(shards);
+        return shards;
+    }
 
     /// <summary>The servers of a shard: "host:port,host:port".</summary>
     public static Output<string> Members(TwemproxyScope scope, RingLayout ring, RingShard shard)
@@ -35,7 +39,7 @@ internal static class ReplicatedShards
         if (pool.DeclaredImagePullSecrets is { } secrets)
             args.ImagePullSecrets = secrets;
         (args.Pod, args.ClusterDomain) = (pool.Pod, pool.ClusterDomain);
-        (args.Access, args.Monitoring, args.First) = (pool.Access, pool.Monitoring, drain);
+        (args.Access, args.Monitoring, args.First) = (scope.Access!, pool.Monitoring, drain);
         (args.Resources, args.Config, args.Modules) = (ours.Resources, ours.Config, ours.Modules);
         (args.MaxMemoryPercent, args.MaxMemoryPolicy) = (ours.MaxMemoryPercent, ours.MaxMemoryPolicy);
         (args.NetworkPolicy, args.MetricsClients) = (pool.NetworkPolicy, pool.MetricsClients);

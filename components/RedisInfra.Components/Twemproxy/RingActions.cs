@@ -17,7 +17,7 @@ internal static class RingActions
             Password = scope.Logins.PasswordOf(OwnUser.Admin),
             // Shards with replicas manage their own claims.
             Kubernetes = ring.HasReplicas ? scope.Kubernetes : VolumeParts.Access(
-                scope.Args.Access, scope.Namespace, scope.DataOf(ring).ClaimLabels, spec.Storage),
+                scope, scope.DataOf(ring).ClaimLabels, spec.Storage),
             Proxies = Labels.Text(Labels.ProxySelector(scope.Name)),
         };
         if (spec.HashTag is { } tag)

@@ -21,11 +21,11 @@ public sealed class TwemproxyPool : ComponentResource
     public TwemproxyPool(string name, TwemproxyPoolArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        var accepted = this.Accept(TwemproxyValidation.Check(name, args), args.Namespace);
+        var (accepted, access) = this.Accept(TwemproxyValidation.Check(name, args), args, options);
         var spec = TwemproxySpec.From(name, args);
         this.Warn(TwemproxyValidation.Warn(name, args));
 
-        var scope = new TwemproxyScope(this, args, spec, TwemproxyLayout.Of(spec), accepted);
+        var scope = new TwemproxyScope(this, args, spec, TwemproxyLayout.Of(spec), accepted, access);
         scope = scope with { First = TwemproxyPreflight.Of(scope, options) };
         scope = scope with { Monitoring = args.Monitoring };
         var auth = RedisAuth.Of(scope, args.Password, scope.Layout.AuthSecretName, Labels.Of(name, "auth"));
@@ -60,6 +60,7 @@ public sealed class TwemproxyPool : ComponentResource
         AuthSecretName = namespaceName.Apply(_ => scope.Layout.AuthSecretName);
         CaCertificate = scope.Logins.CaCertificate(namespaceName);
         ConfigMapName = config.Name;
+        ClusterChecks.Last(scope);
         RegisterOutputs();
     }
 

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of the component's objects.</summary>
 internal static class TwemproxyPreflight
 {
-    public static Preflight Of(TwemproxyScope scope, ComponentResourceOptions? options)
+    public static Resource Of(TwemproxyScope scope, ComponentResourceOptions? options)
     {
         var args = scope.Args;
         var needs = PreflightParts.Of(
@@ -26,7 +26,7 @@ internal static class TwemproxyPreflight
             AddPlaces($"shards of pool \"{ring.Name}\"", ring.Shards, Labels.Selector(scope.Name, pool: ring.Name));
         PreflightParts.AddCertificate(needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName);
         AddRules(needs, scope.Spec);
-        return new Preflight(scope.ChildName("preflight"), needs, scope.Child());
+        return ClusterChecks.First(scope, needs);
 
         void AddPlaces(string pods, int count, Dictionary<string, string> selector) =>
             PreflightParts.AddPlaces(needs, pods, count, scope.PlacementOf(selector));

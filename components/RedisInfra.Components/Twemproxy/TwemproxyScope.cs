@@ -8,9 +8,10 @@ namespace RedisInfra.Components;
 /// <param name="Spec">The plain arguments.</param>
 /// <param name="Layout">The names of its objects.</param>
 /// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
+/// <param name="Access">The Kubernetes cluster.</param>
 internal sealed record TwemproxyScope(
     TwemproxyPool Component, TwemproxyPoolArgs Args, TwemproxySpec Spec, TwemproxyLayout Layout,
-    Output<string> Namespace) : MonitoredScope(Spec.Name, Component, Namespace, Args.Access)
+    Output<string> Namespace, KubernetesAccessArgs Access) : MonitoredScope(Spec.Name, Component, Namespace, Access)
 {
     /// <summary>The domain of the shards' DNS names.</summary>
     public Output<string> Domain => NamespaceDomain.Apply(domain => $"{Layout.ShardsName}.{domain}");

@@ -19,11 +19,11 @@ public sealed class ZookeeperEnsemble : ComponentResource
     public ZookeeperEnsemble(string name, ZookeeperEnsembleArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        var accepted = this.Accept(ZookeeperValidation.Check(name, args), args.Namespace);
+        var (accepted, access) = this.Accept(ZookeeperValidation.Check(name, args), args, options);
         var spec = ZookeeperSpec.From(name, args);
         this.Warn(ZookeeperValidation.Warn(spec));
 
-        var scope = new ZookeeperScope(this, args, spec, accepted);
+        var scope = new ZookeeperScope(this, args, spec, accepted, access);
         scope = scope with { First = ZookeeperPreflight.Of(scope, options) };
         var auth = RedisAuth.Of(scope, args.Password, spec.AuthSecretName, scope.LabelsOf("auth"));
         var drain = new ZookeeperDrain(scope.ChildName("drain"), Action(scope, auth), scope.Child());
@@ -65,6 +65,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
                 ordinal => $"{spec.Pod(ordinal)}.{pair.Item2}:{port}")));
         CaCertificate = ServerTls.AuthorityOf(tls, namespaceName);
         AuthSecretName = namespaceName.Apply(_ => spec.AuthSecretName);
+        ClusterChecks.Last(scope);
         RegisterOutputs();
     }
 
@@ -98,7 +99,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
             Ensemble = scope.Namespace.Apply(_ => scope.Name),
             Password = auth.Password,
             Kubernetes = VolumeParts.Access(
-                scope.Args.Access, scope.Namespace, scope.LabelsOf(Labels.ZookeeperComponent), scope.Args.Storage,
+                scope, scope.LabelsOf(Labels.ZookeeperComponent), scope.Args.Storage,
                 scope.Args.LogStorage),
         };
         for (var ordinal = 0; ordinal < scope.Spec.Servers; ordinal++)

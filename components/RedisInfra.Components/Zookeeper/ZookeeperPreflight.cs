@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of the ensemble's objects.</summary>
 internal static class ZookeeperPreflight
 {
-    public static Preflight Of(ZookeeperScope scope, ComponentResourceOptions? options)
+    public static Resource Of(ZookeeperScope scope, ComponentResourceOptions? options)
     {
         var (args, spec) = (scope.Args, scope.Spec);
         var needs = PreflightParts.Of(
@@ -27,6 +27,6 @@ internal static class ZookeeperPreflight
         needs.Rules.Add(PreflightParts.Streams("portforward"));
         if (spec.Storage is RedisStorage.Nfs || spec.LogStorage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
-        return new Preflight(scope.ChildName("preflight"), needs, scope.Child());
+        return ClusterChecks.First(scope, needs);
     }
 }

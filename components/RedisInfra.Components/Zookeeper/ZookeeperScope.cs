@@ -7,9 +7,10 @@ namespace RedisInfra.Components;
 /// <param name="Args">The arguments of the component.</param>
 /// <param name="Spec">The plain arguments.</param>
 /// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
+/// <param name="Access">The Kubernetes cluster.</param>
 internal sealed record ZookeeperScope(
-    ZookeeperEnsemble Component, ZookeeperEnsembleArgs Args, ZookeeperSpec Spec, Output<string> Namespace)
-    : ComponentScope(Spec.Name, Component, Namespace, Args.Access)
+    ZookeeperEnsemble Component, ZookeeperEnsembleArgs Args, ZookeeperSpec Spec,
+    Output<string> Namespace, KubernetesAccessArgs Access) : ComponentScope(Spec.Name, Component, Namespace, Access)
 {
     /// <summary>The ports for clients.</summary>
     public ServerPorts Ports { get; } = ServerPorts.With(Args.Tls);

@@ -9,6 +9,17 @@ namespace RedisInfra.Cli.Status;
 /// <param name="Inputs">Its inputs, secrets in clear.</param>
 internal sealed record StateResource(string Urn, string Type, string Parent, JsonObject Inputs)
 {
+    /// <summary>The output with the identity of the resource's cluster.</summary>
+    public const string IdentityName = "clusterIdentity";
+
+    /// <summary>Adds the output <see cref="IdentityName"/> to the input <c>kubernetes</c>, where it is read.</summary>
+    public StateResource In(JsonNode? identity)
+    {
+        if (identity is not null && Inputs["kubernetes"] is JsonObject kubernetes)
+            kubernetes[IdentityName] = identity.DeepClone();
+        return this;
+    }
+
     /// <summary>The name that the program gave it.</summary>
     public string Name => Urn[(Urn.LastIndexOf(':') + 1)..];
 

@@ -9,6 +9,12 @@ namespace RedisInfra.Kubernetes;
 /// <param name="Namespace">The namespace of objects that don't name one.</param>
 public sealed record KubeTarget(string? Kubeconfig = null, string? Context = null, string? Namespace = null)
 {
+    /// <summary>
+    /// The identity that the cluster must have (<see cref="KubeClient.IdentityAsync"/>), or no client is connected;
+    /// null for any.
+    /// </summary>
+    public string? Identity { get; init; }
+
     /// <summary>Resolves the target. Reads only the kubeconfig and doesn't connect to the cluster.</summary>
     /// <exception cref="Model.Diagnostics.DiagnosticException">
     /// RI4002 to RI4004: no kubeconfig, or no such context.

@@ -37,7 +37,8 @@ public sealed partial class KubeClient : IAsyncDisposable
 
     /// <summary>Logs in to the cluster of <paramref name="target"/> and checks that it answers.</summary>
     /// <exception cref="Model.Diagnostics.DiagnosticException">
-    /// RI4001 to RI4006: no login plugin, kubeconfig or context, no answer within 30 s, or not accepted.
+    /// RI4001 to RI4006: no login plugin, kubeconfig or context, no answer within 30 s, or not accepted. RI4010 and
+    /// RI4011: it isn't known to have the identity of the target.
     /// </exception>
     public static async Task<KubeClient> ConnectAsync(
         KubeTarget target, TimeProvider? time = null, CancellationToken cancellationToken = default)
@@ -47,6 +48,8 @@ public sealed partial class KubeClient : IAsyncDisposable
         try
         {
             await client.CheckAsync(cancellationToken);
+            if (target.Identity is { } expected)
+                await client.RequireAsync(expected, cancellationToken);
             return client;
         }
         catch
@@ -54,6 +57,15 @@ public sealed partial class KubeClient : IAsyncDisposable
             await client.DisposeAsync();
             throw;
         }
+    }
+
+    /// <summary>Reads which cluster this is, as far as the client's namespace is concerned.</summary>
+    /// <exception cref="KubeException">The server refused.</exception>
+    public async Task<ClusterIdentity> IdentityAsync(CancellationToken cancellationToken)
+    {
+        var account = await TryGetPathAsync(
+            $"api/v1/namespaces/{Uri.EscapeDataString(Context.Namespace)}/serviceaccounts/default", cancellationToken);
+        return new ClusterIdentity(Context, (string?)account?["metadata"]?["uid"]);
     }
 
     /// <summary>The server's version: gitVersion, major, minor, platform, …</summary>
@@ -110,6 +122,19 @@ public sealed partial class KubeClient : IAsyncDisposable
             _http.Dispose();
 
         return ValueTask.CompletedTask;
+    }
+
+    private async Task RequireAsync(string identity, CancellationToken cancellationToken)
+    {
+        try
+        {
+            (await IdentityAsync(cancellationToken)).Require(identity);
+        }
+        catch (KubeException exception)
+        {
+            throw new Model.Diagnostics.DiagnosticException(
+                ClusterIdentity.Unread(Context.Namespace, exception.Message, identity));
+        }
     }
 
     /// <summary>Checks that the API server answers and accepts the credentials.</summary>

@@ -6,7 +6,7 @@ namespace RedisInfra.Provider.Shared;
 /// <summary>The input <c>kubernetes</c>: the cluster and the namespace of the members' pods and claims.</summary>
 /// <param name="Namespace">Their namespace.</param>
 /// <param name="Context">The context of the kubeconfig; null for its current one.</param>
-/// <param name="Kubeconfig">The kubeconfig's path; null for kubectl's default.</param>
+/// <param name="Kubeconfig">The kubeconfig's path or text; null for kubectl's default.</param>
 /// <param name="ClaimSelector">The label selector of the members' claims; null when they have none.</param>
 /// <param name="KeepsClaims">Whether claims outlive the cluster.</param>
 /// <param name="FilesAt">The folder of an NFS server that has the members' folders, "server:/path"; null without one.
@@ -18,8 +18,12 @@ internal sealed record KubernetesSettings(
     /// <summary>The Secret with the members' certificate authority; null without TLS.</summary>
     public string? CaSecret { get; init; }
 
+    /// <summary>The identity that the cluster must have; null for any. It isn't an input, but set for each connection.
+    /// </summary>
+    public string? Identity { get; init; }
+
     /// <summary>The cluster and the namespace.</summary>
-    public KubeTarget Target => new(Kubeconfig, Context, Namespace);
+    public KubeTarget Target => new(Kubeconfig, Context, Namespace) { Identity = Identity };
 
     public static readonly ObjectSchema Schema = new("ClusterKubernetes")
     {
@@ -27,13 +31,21 @@ internal sealed record KubernetesSettings(
         Optional =
         [
             ("context", Text("The context of the kubeconfig.")),
-            ("kubeconfig", Text("The kubeconfig's path.")),
+            ("kubeconfig", Text("The kubeconfig's path or text.")),
             ("caSecret", Text("The Secret with the members' CA, in the key ca.crt: connections then use TLS.")),
             ("claimSelector", Text("The label selector of the members' claims.")),
             ("claimPolicy", Text("Whether the cluster's claims outlive it: \"retain\" (default) or \"delete\".")),
             ("filesAt", Text("The folder of an NFS server that has the members' folders: \"server:/path\".")),
         ],
     };
+
+    /// <summary>The settings in the inputs or outputs of a resource; null if it has none, or they aren't known yet.
+    /// </summary>
+    public static KubernetesSettings? In(PropertyBag bag) =>
+        bag.Find("kubernetes") is { } value && value.TryGetMap(out var map)
+        && ((string[])["namespace", "context", "kubeconfig"]).All(name => map.Find(name) is not { IsComputed: true })
+            ? Read(new InputReader(new ObjectSchema(""), bag, []))
+            : null;
 
     /// <summary>Reads the settings; values that aren't known yet are null or empty.</summary>
     public static KubernetesSettings? Read(InputReader outer)

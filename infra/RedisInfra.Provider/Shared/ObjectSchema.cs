@@ -11,6 +11,9 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="Description">The purpose of a resource.</param>
 internal sealed record ObjectSchema(string Name, string Description = "")
 {
+    /// <summary>The output with the identity of the cluster, which all resources that are in one have.</summary>
+    public const string ClusterIdentityName = "clusterIdentity";
+
     /// <summary>Properties that must be given.</summary>
     public ImmutableArray<(string Name, JsonObject Schema)> Required { get; init; } = [];
 
@@ -31,6 +34,10 @@ internal sealed record ObjectSchema(string Name, string Description = "")
 
     public IEnumerable<(string Name, JsonObject Schema)> Inputs => Required.Concat(Optional);
 
+    private IEnumerable<(string Name, JsonObject Schema)> Recorded => Inputs.Any(input => input.Name == "kubernetes")
+        ? [(ClusterIdentityName, SchemaParts.Text("The identity of the cluster that it was deployed to."))]
+        : [];
+
     public JsonObject AsType() => new()
     {
         ["type"] = "object",
@@ -43,7 +50,7 @@ internal sealed record ObjectSchema(string Name, string Description = "")
         ["description"] = Description,
         ["inputProperties"] = Properties(Inputs),
         ["requiredInputs"] = Names(Required),
-        ["properties"] = Properties(Inputs.Concat(Outputs)),
+        ["properties"] = Properties(Inputs.Concat(Outputs).Concat(Recorded)),
         ["required"] = Names(Required.Concat(Outputs)),
     };
 

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
@@ -15,6 +16,9 @@ internal sealed record ProviderEnvironment(
     /// <summary>Opens the Kubernetes API for objects of any kind.</summary>
     public Func<KubernetesSettings, CancellationToken, Task<IKubernetesObjects>> OpenObjects { get; init; } =
         KubernetesObjects.OpenAsync;
+
+    /// <summary>Reads the identity of a cluster; null in tests whose clusters are fakes without one.</summary>
+    public Func<KubeTarget, CancellationToken, Task<ClusterIdentity>>? ReadIdentity { get; init; }
 
     /// <summary>The fingerprints of what previews saw.</summary>
     public PlanMemory Plans { get; init; } = new(Time);
@@ -83,5 +87,10 @@ internal sealed record ProviderEnvironment(
         {
             PlanFolder = Environment.GetEnvironmentVariable(PlanFolderVariable) is { Length: > 0 } folder
                 ? folder : null,
+            ReadIdentity = async (target, token) =>
+            {
+                await using var client = await KubeClient.ConnectAsync(target, null, token);
+                return await client.IdentityAsync(token);
+            },
         };
 }

@@ -5,18 +5,12 @@ namespace RedisInfra.Stacks.Reading;
 
 /// <summary>The settings for all deployments of a stack that don't have their own. Null: not set.</summary>
 /// <param name="Images">Images instead of the pinned ones, by the keys of <c>redis-infra:images</c>.</param>
-/// <param name="Context">The kubeconfig's context.</param>
-/// <param name="Kubeconfig">The kubeconfig's path.</param>
 /// <param name="Namespace">The namespace for objects.</param>
-internal sealed record SiteSettings(
-    IReadOnlyDictionary<string, string?> Images, string? Context, string? Kubeconfig, string? Namespace)
+internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images, string? Namespace)
 {
     /// <summary>The keys of <c>redis-infra:images</c>.</summary>
     public static IReadOnlyList<string> ImageKeys { get; } =
         ["redis", "twemproxy", "haproxy", "redisExporter", "zookeeper"];
-
-    /// <summary>The redisinfra provider's access to the Kubernetes cluster.</summary>
-    public KubernetesAccessArgs Access => new() { Context = Optional(Context), Kubeconfig = Optional(Kubeconfig) };
 
     /// <summary>The value of an argument that a deployment doesn't set; null: the component's default.</summary>
     public Input<string>? ValueOf(object args, string argument) => Optional(

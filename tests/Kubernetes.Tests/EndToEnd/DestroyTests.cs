@@ -77,7 +77,7 @@ public sealed class DestroyTests(LabCluster lab)
 
     private static readonly Dictionary<string, int> s_expected = new()
     {
-        ["ConfigMap"] = 3,
+        ["ConfigMap"] = 4,
         ["NetworkPolicy"] = 1,
         ["PersistentVolumeClaim"] = 6,
         ["Pod"] = 6,

@@ -24,6 +24,8 @@ internal sealed class ApiServer : IDisposable
     private readonly ConcurrentDictionary<string, JsonObject> _objects = new()
     {
         ["api/v1/namespaces/default"] = new JsonObject { ["metadata"] = new JsonObject { ["name"] = "default" } },
+        ["api/v1/namespaces/default/serviceaccounts/default"] =
+            new JsonObject { ["metadata"] = new JsonObject { ["uid"] = "the-identity" } },
     };
 
     public ApiServer() => _ = AnswerAsync();

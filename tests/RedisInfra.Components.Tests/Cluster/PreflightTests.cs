@@ -64,7 +64,7 @@ public sealed class PreflightTests
                         var before = seen.Options.DependsOn.ToOutput();
                         before.Apply(resources =>
                         {
-                            if (!resources.Any(resource => resource is Preflight))
+                            if (!resources.Any(resource => resource is Preflight or SameCluster))
                                 early.Add(seen.Resource.GetResourceName());
                             return 0;
                         });

@@ -58,7 +58,8 @@ public sealed class DeclaredObjectsTests
     {
         Cluster("cache");
         Standalone("cache", "other");
-        _ = new RedisSentinel("cache", new RedisSentinelArgs { Access = { Context = "another" } });
+        var elsewhere = new RedisSentinelArgs { Access = { Context = "another" } };
+        _ = new RedisSentinel("cache", elsewhere, ClusterRun.OptionsFor(elsewhere));
         _ = new NfsVolumes(
             "cache", s_volumes, new ComponentResourceOptions { Parent = new RedisCluster("last", new()) });
     });

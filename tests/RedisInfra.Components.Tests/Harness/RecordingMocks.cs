@@ -13,7 +13,9 @@ internal sealed class RecordingMocks : IMocks
 
     public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)
     {
-        Requests.Add(args);
+        // Providers belong to the program, not to a component.
+        if (args.Type != "pulumi:providers:kubernetes")
+            Requests.Add(args);
         var state = args.Inputs;
         state = args.Type switch
         {

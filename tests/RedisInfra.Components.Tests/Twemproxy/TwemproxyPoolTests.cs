@@ -29,6 +29,7 @@ public sealed class TwemproxyPoolTests
                 "- > redisinfra:index:TwemproxyPool cache",
                 "cache > kubernetes:apps/v1:Deployment cache-proxy",
                 "cache > kubernetes:apps/v1:StatefulSet cache-alpha",
+                "cache > kubernetes:core/v1:ConfigMap cache-mark",
                 "cache > kubernetes:core/v1:PersistentVolume cache-alpha-volume",
                 "cache > kubernetes:core/v1:PersistentVolumeClaim cache-alpha-claim",
                 "cache > kubernetes:core/v1:Secret cache-auth",
@@ -48,6 +49,8 @@ public sealed class TwemproxyPoolTests
                 "cache > redisinfra:index:RingDrain cache-alpha-drain",
                 "cache > redisinfra:index:RingTopology cache-alpha-topology",
                 "cache > redisinfra:index:Rollout cache-alpha-rollout",
+                "cache > redisinfra:index:SameCluster cache-first-check",
+                "cache > redisinfra:index:SameCluster cache-last-check",
             ],
             tree.Order(StringComparer.Ordinal));
     }

@@ -161,7 +161,7 @@ public sealed class ClusterTopologyTests
 
         var resource = schema["resources"]!["redisinfra:index:ClusterTopology"]!;
         Assert.Equal(8, resource["inputProperties"]!.AsObject().Count);
-        Assert.Equal(15, resource["properties"]!.AsObject().Count);
+        Assert.Equal(16, resource["properties"]!.AsObject().Count);
         Assert.True((bool)resource["properties"]!["password"]!["secret"]!);
     }
 

@@ -20,7 +20,8 @@ internal static class HostState
         var records = StackRecords.Of(
         [
             .. snapshot.Resources.Where(r => !r.Delete)
-                .Select(r => new StateResource(r.Urn, r.Type, r.Parent, ToJson(r.Inputs))),
+                .Select(r => new StateResource(r.Urn, r.Type, r.Parent, ToJson(r.Inputs))
+                    .In(ToJson(r.Outputs)[StateResource.IdentityName])),
         ]);
         if (records.UseCurrentContext)
         {

@@ -34,7 +34,7 @@ internal static class HostState
                 .Where(r => r["delete"] is null)
                 .Select(r => new StateResource(
                     (string?)r["urn"] ?? "", (string?)r["type"] ?? "", (string?)r["parent"] ?? "",
-                    Reveal(r["inputs"]) as JsonObject ?? [])),
+                    Reveal(r["inputs"]) as JsonObject ?? []).In(Reveal(r["outputs"]?[StateResource.IdentityName]))),
         ]);
     }
 

@@ -26,6 +26,14 @@ password: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
 username: redisinfra-admin
 workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
 ---
+# ConfigMap cache-mark
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-mark
+  namespace: default
+  labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
 # ConfigMap cache-set
 apiVersion: v1
 kind: ConfigMap
@@ -223,6 +231,12 @@ deployment: cache
 kubernetes: {namespace: default}
 pods: app.kubernetes.io/instance=cache
 workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
+---
+# SameCluster cache-first-check
+{kubernetes: {namespace: default}, mark: cache-mark, markUid: "", subject: RedisCluster "cache"}
+---
+# SameCluster cache-last-check
+{kubernetes: {namespace: default}, subject: RedisCluster "cache"}
 ---
 # Secret cache-auth
 apiVersion: v1

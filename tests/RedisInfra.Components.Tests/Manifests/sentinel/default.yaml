@@ -1,3 +1,11 @@
+# ConfigMap cache-mark
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-mark
+  namespace: default
+  labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
 # ConfigMap cache-set
 apiVersion: v1
 kind: ConfigMap
@@ -398,6 +406,12 @@ deployment: cache
 kubernetes: {namespace: default}
 pods: app.kubernetes.io/instance=cache
 workloads: [cache@(digest), cache-sentinel@(digest)]
+---
+# SameCluster cache-first-check
+{kubernetes: {namespace: default}, mark: cache-mark, markUid: "", subject: RedisSentinel "cache"}
+---
+# SameCluster cache-last-check
+{kubernetes: {namespace: default}, subject: RedisSentinel "cache"}
 ---
 # Secret cache-auth
 apiVersion: v1

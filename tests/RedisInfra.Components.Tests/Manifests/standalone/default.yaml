@@ -1,3 +1,11 @@
+# ConfigMap cache-mark
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-mark
+  namespace: default
+  labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -106,6 +114,12 @@ subject: RedisStandalone "cache"
 ---
 # RandomPassword cache-own-password
 {length: 32, special: false}
+---
+# SameCluster cache-first-check
+{kubernetes: {namespace: default}, mark: cache-mark, markUid: "", subject: RedisStandalone "cache"}
+---
+# SameCluster cache-last-check
+{kubernetes: {namespace: default}, subject: RedisStandalone "cache"}
 ---
 # Secret cache-auth
 apiVersion: v1

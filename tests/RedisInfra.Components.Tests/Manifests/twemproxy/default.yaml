@@ -1,3 +1,11 @@
+# ConfigMap cache-mark
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-mark
+  namespace: default
+  labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
 # Deployment cache-proxy
 apiVersion: apps/v1
 kind: Deployment
@@ -312,6 +320,12 @@ workloads: [cache-main@(digest)]
 ---
 # Rollout cache-main-rollout
 {deployment: cache, kubernetes: {namespace: default}, pods: app.kubernetes.io/instance=cache, workloads: [cache-main@(digest)]}
+---
+# SameCluster cache-first-check
+{kubernetes: {namespace: default}, mark: cache-mark, markUid: "", subject: TwemproxyPool "cache"}
+---
+# SameCluster cache-last-check
+{kubernetes: {namespace: default}, subject: TwemproxyPool "cache"}
 ---
 # Secret cache-auth
 apiVersion: v1

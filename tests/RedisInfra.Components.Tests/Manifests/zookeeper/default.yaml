@@ -16,6 +16,14 @@ metadata:
   labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 data: {founded: yes}
 ---
+# ConfigMap zk-mark
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: zk-mark
+  namespace: default
+  labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
 # NetworkPolicy zk-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -116,6 +124,12 @@ subject: ZookeeperEnsemble "zk"
 ---
 # Rollout zk-rollout
 {deployment: zk, kubernetes: {namespace: default}, pods: app.kubernetes.io/instance=zk, workloads: [zk@(digest)]}
+---
+# SameCluster zk-first-check
+{kubernetes: {namespace: default}, mark: zk-mark, markUid: "", subject: ZookeeperEnsemble "zk"}
+---
+# SameCluster zk-last-check
+{kubernetes: {namespace: default}, subject: ZookeeperEnsemble "zk"}
 ---
 # Secret zk-auth
 apiVersion: v1

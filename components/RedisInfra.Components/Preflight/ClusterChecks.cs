@@ -1,0 +1,51 @@
+using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+
+namespace RedisInfra.Components;
+
+/// <summary>Keeps all resources of a component in one Kubernetes cluster (ADR 0021).</summary>
+internal static class ClusterChecks
+{
+    /// <summary>
+    /// Accepts the arguments of a component, as <see cref="Acceptance.Accept"/> does, and selects its cluster.
+    /// </summary>
+    public static (Output<string> Namespace, KubernetesAccessArgs Access) Accept(
+        this ComponentResource component, Violations rules, ComponentArgs args, ComponentResourceOptions? options)
+    {
+        var access = StackCluster.AccessOf(args.Access, options, rules);
+        return (component.Accept(rules, args.Namespace), access);
+    }
+
+    /// <summary>
+    /// Declares the preflight, an empty ConfigMap of the Kubernetes provider, and a check that the redisinfra provider
+    /// finds that very object.
+    /// </summary>
+    /// <returns>The check, for which all other resources wait.</returns>
+    public static Resource First(ComponentScope scope, PreflightArgs needs)
+    {
+        var preflight = new Preflight(scope.ChildName("preflight"), needs, scope.Child());
+        var name = scope.ChildName("mark");
+        var mark = new ConfigMap(
+            name, new ConfigMapArgs { Metadata = scope.Meta(name, Labels.Of(scope.Name, "mark")) },
+            scope.Child(preflight));
+        var args = Args(scope);
+        // Mocks of users' tests may return no metadata.
+        (args.Mark, args.MarkUid) = (name, mark.Metadata.Apply(metadata => metadata?.Uid ?? ""));
+        return new SameCluster(scope.ChildName("first-check"), args, scope.Child(preflight, mark));
+    }
+
+    /// <summary>
+    /// Declares a check that depends on all other resources, and so is deleted before them. The Kubernetes provider
+    /// deletes objects by name in whichever cluster is selected: in another one, it doesn't get that far.
+    /// </summary>
+    public static void Last(ComponentScope scope)
+    {
+        // A component inside of another one is covered by the check of that one.
+        if (scope.Declared == scope.Parent)
+            _ = new SameCluster(scope.ChildName("last-check"), Args(scope), scope.Child([.. scope.Children]));
+    }
+
+    private static SameClusterArgs Args(ComponentScope scope) =>
+        new() { Subject = $"{scope.Parent.GetType().Name} \"{scope.Name}\"", Kubernetes = scope.Kubernetes };
+}
