@@ -14,7 +14,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     private const string NoContext = "RI4003";
     private const string NoAnswer = "RI4005";
 
-    /// <summary>The context to use; null when a preview continues without a cluster.</summary>
+    /// <summary>The context to use; null when a preview or a destroy continues without a cluster.</summary>
     /// <exception cref="DiagnosticException">RI4001 to RI4006 from the cluster, RI6020 to RI6022 and RI6024 about the
     /// lab.</exception>
     public async Task<KubeContext?> EnsureAsync(ClusterRequest request, CancellationToken cancellationToken)
@@ -25,6 +25,12 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         }
         catch (DiagnosticException refused) when (request.IsExplicit || IsConfigured(refused))
         {
+            if (request is { Operation: "destroy", ForgetsUnreachable: true })
+            {
+                request.Tell($"No cluster answers ({refused.Diagnostics[0].Code}): its objects are only forgotten.");
+                return null;
+            }
+
             if (request.Operation != "preview" || refused.Diagnostics.Any(d => d.Code != NoAnswer))
             {
                 if (request.IsExplicit)

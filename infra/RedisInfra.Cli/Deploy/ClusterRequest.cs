@@ -10,6 +10,9 @@ namespace RedisInfra.Cli.Deploy;
 internal sealed record ClusterRequest(
     string Operation, string? Kubeconfig, string? Context, bool Yes, bool MayAsk, Action<string> Tell)
 {
+    /// <summary>Whether the user has said that objects of a cluster that doesn't answer may be forgotten.</summary>
+    public bool ForgetsUnreachable { get; init; }
+
     /// <summary>Whether the stack itself names its cluster: then no other is used.</summary>
     public bool IsExplicit => Kubeconfig is not null || Context is not null;
 }

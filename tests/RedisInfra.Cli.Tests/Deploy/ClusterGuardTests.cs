@@ -48,6 +48,17 @@ public class ClusterGuardTests
     }
 
     [Fact]
+    public async Task Ensure_AClusterThatMayBeForgotten_OnlyDestroyGoesOnWithoutIt()
+    {
+        var probe = new FakeProbe { Refusal = "RI4005", LabIsUp = true };
+        var request = Up(context: "prod", yes: true) with { ForgetsUnreachable = true };
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(probe, request));
+        Assert.Null(await EnsureAsync(probe, request with { Operation = "destroy" }));
+        Assert.Equal(["reach prod", "reach prod"], probe.Calls);
+    }
+
+    [Fact]
     public async Task Ensure_WrongContextInPreview_IsRefused()
     {
         var probe = new FakeProbe { Refusal = "RI4003" };

@@ -26,7 +26,11 @@ internal static class HostCommands
             BeforeDeploy = (run, token) => guard.EnsureAsync(
                 new ClusterRequest(
                     run.Operation, run.Config.GetValueOrDefault("kubernetes:kubeconfig"),
-                    run.Config.GetValueOrDefault("kubernetes:context"), run.Yes, run.IsTerminal, run.Tell),
+                    run.Config.GetValueOrDefault("kubernetes:context"), run.Yes, run.IsTerminal, run.Tell)
+                {
+                    ForgetsUnreachable =
+                        Environment.GetEnvironmentVariable("PULUMI_K8S_DELETE_UNREACHABLE") is "true" or "1",
+                },
                 token),
             Review = review.Of,
         };
