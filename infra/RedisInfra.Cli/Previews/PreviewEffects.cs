@@ -17,8 +17,8 @@ internal static partial class PreviewEffects
     /// <summary>Warnings about users and settings that were changed by hand.</summary>
     private static readonly string[] s_byHand = ["RI4644", "RI4645"];
 
-    /// <summary>The warning about servers that couldn't be asked.</summary>
-    private const string NotChecked = "RI4690";
+    /// <summary>Warnings about servers, or the identity of a cluster, that couldn't be checked.</summary>
+    private static readonly string[] s_unchecked = ["RI4690", "RI4011"];
 
     /// <summary>Finds the effects of a preview.</summary>
     public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview)
@@ -98,7 +98,7 @@ internal static partial class PreviewEffects
             var reportsData = ReportsData(TypeIn(message.Urn));
             if (s_lost.Contains(message.Code))
                 yield return new(EffectKind.DataLoss, deployment, Code().Replace(message.Text, ""));
-            else if (message.Code == NotChecked)
+            else if (s_unchecked.Contains(message.Code))
                 yield return new(EffectKind.Unknown, deployment, message.Text);
             else if (s_byHand.Contains(message.Code) || (reportsData && message.IsWarning && op is null or "same"))
                 yield return new(EffectKind.Drift, deployment, message.Text);

@@ -47,8 +47,10 @@ internal sealed class IdentityGuard(
         var look = await LookAsync(settings, expected, Timeouts.Read, cancellationToken);
         if (look.Found is { } found && found.Uid != expected)
         {
-            var isCorrected = isPreflight && settings.Target != old.Target
-                && await WasNeverCreatedAsync(request.OldOutputs, old with { Identity = recorded }, cancellationToken);
+            var isCorrected = isPreflight && settings.Target != old.Target && await FailedCreation.IsProvedAsync(
+                environment, readFacts, old with { Identity = recorded },
+                PreflightInputs.Read(new InputReader(PreflightInputs.Schema, request.OldOutputs, [])),
+                cancellationToken);
             if (!isCorrected && !ClusterFate.IsGone(recorded))
                 found.Require(expected);
             pins.Clear(settings);
@@ -163,19 +165,6 @@ internal sealed class IdentityGuard(
 
         throw new DiagnosticException(ClusterIdentity.Unread(
             settings.Namespace, "the namespace doesn't exist, or has no ServiceAccount \"default\""));
-    }
-
-    /// <summary>Whether the recorded cluster says that a first update didn't get as far as the component.</summary>
-    private Task<bool> WasNeverCreatedAsync(
-        PropertyBag preflight, KubernetesSettings recorded, CancellationToken cancellationToken)
-    {
-        var needs = new PreflightInputs
-        {
-            Service = new InputReader(PreflightInputs.Schema, preflight, []).Text("service"),
-        };
-        return environment.AskAsync(
-            Timeouts.Read, async token => (await readFacts(recorded, needs, token)).Stands is false,
-            _ => Task.CompletedTask, cancellationToken);
     }
 
     private async Task<Look> LookAsync(

@@ -1,6 +1,5 @@
 using Pulumi;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -25,7 +24,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             return [];
         var needs = Read(inputs);
         var (subject, settings) = (needs.Subject, needs.Kubernetes);
-        var changed = await ChangedAsync(urn, subject, old, needs, cancellationToken);
+        var changed = await ChangedAsync(subject, old, needs, cancellationToken);
         var isKnown = !old.IsEmpty && PropertyValues.SameNamespace(old, inputs);
         if (isKnown)
             needs = needs.Since(Read(old));
@@ -56,28 +55,15 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
     /// data, so its arguments may still be corrected.
     /// </summary>
     private async Task<IReadOnlyList<Diagnostic>> ChangedAsync(
-        Urn urn, string subject, PropertyBag old, PreflightInputs needs, CancellationToken cancellationToken)
+        string subject, PropertyBag old, PreflightInputs needs, CancellationToken cancellationToken)
     {
         var stood = Read(old);
         var changed = PreflightRules.Changed(subject, stood, needs).ToList();
         if (changed.Count == 0 || stood.Kubernetes is not { } settings)
             return changed;
-        var facts = await AskAsync(
-            urn, subject, settings, new PreflightInputs { Service = stood.Service }, isKnown: true, cancellationToken);
-        return facts.Stands is false && await NeverServedAsync(settings, stood.Pods, cancellationToken) ? [] : changed;
+        var isEmpty = await FailedCreation.IsProvedAsync(environment, readFacts, settings, stood, cancellationToken);
+        return isEmpty ? [] : changed;
     }
-
-    /// <summary>A missing Service isn't proof enough: somebody may have deleted it.</summary>
-    private async Task<bool> NeverServedAsync(
-        KubernetesSettings settings, string? pods, CancellationToken cancellationToken) =>
-        pods is null || await environment.AskAsync(
-            Timeouts.Preview,
-            async token =>
-            {
-                await using var objects = await environment.OpenObjects(settings, token);
-                return !(await objects.ListAsync("v1", "Pod", pods, token)).Any(PodDiagnosis.WasReady);
-            },
-            _ => Task.CompletedTask, cancellationToken);
 
     private async Task<PreflightFacts> AskAsync(
         Urn urn, string subject, KubernetesSettings settings, PreflightInputs needs, bool isKnown,

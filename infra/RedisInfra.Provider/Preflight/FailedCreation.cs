@@ -1,0 +1,27 @@
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Preflight;
+
+/// <summary>Recognizes a component whose first update failed. It has no data, so its place may be corrected.</summary>
+internal static class FailedCreation
+{
+    /// <summary>
+    /// Whether the cluster says that the component has no Service, and no pod that was ever ready. The Service alone
+    /// isn't proof enough: somebody may have deleted it. False if the cluster doesn't say.
+    /// </summary>
+    public static Task<bool> IsProvedAsync(
+        ProviderEnvironment environment, ReadFacts readFacts, KubernetesSettings settings, PreflightInputs recorded,
+        CancellationToken cancellationToken) =>
+        environment.AskAsync(
+            Timeouts.Read,
+            async token =>
+            {
+                var facts = await readFacts(settings, new PreflightInputs { Service = recorded.Service }, token);
+                if (facts.Stands is not false || recorded.Pods is null)
+                    return facts.Stands is false;
+                await using var objects = await environment.OpenObjects(settings, token);
+                return !(await objects.ListAsync("v1", "Pod", recorded.Pods, token)).Any(PodDiagnosis.WasReady);
+            },
+            _ => Task.CompletedTask, cancellationToken);
+}
