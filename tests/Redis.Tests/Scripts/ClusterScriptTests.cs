@@ -61,12 +61,20 @@ public sealed class ClusterScriptTests : IAsyncLifetime
         await HasAllAsync();
     }
 
-    [Fact]
-    public async Task Master_RestartsWithAnEmptySnapshot_ItsReplicaTakesOverAndIsCopied()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Master_RestartsWithAnEmptyOrOldSnapshot_ItsReplicaTakesOverAndIsCopied(bool hasKeys)
     {
         await FormAsync(RedisPersistence.Rdb());
         var master = _pods.Of(0, 0);
         Assert.Equal("OK", await _pods.CliAsync(master, "FLUSHALL"));
+        if (hasKeys)
+        {
+            Assert.Equal("OK", await _pods.CliAsync(master, "SET", Keys("b").First(), "old"));
+            Assert.Equal("OK", await _pods.CliAsync(master, "SAVE"));
+        }
+
         Assert.Equal("OK", await _pods.CliAsync(master, ["MSET", .. Keys("b").SelectMany(key => new[] { key, "1" })]));
         while (await _pods.CliAsync(_pods.Of(0, 1), "DBSIZE") != "100")
             await Task.Delay(20, _deadline.Token);

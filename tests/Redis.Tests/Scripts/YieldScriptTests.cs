@@ -2,7 +2,7 @@ using RedisInfra.Components;
 
 namespace Redis.Tests.Scripts;
 
-/// <summary>Whether an empty master of a Redis Cluster starts, for each answer of its replica.</summary>
+/// <summary>Whether a master of a Redis Cluster starts, for each answer of its replica.</summary>
 public sealed class YieldScriptTests : IDisposable
 {
     private const string Pod = "127.0.0.2";
@@ -26,7 +26,20 @@ public sealed class YieldScriptTests : IDisposable
     [InlineData(false, Nodes + "loading:1\r\n" + End)]
     [InlineData(false, Nodes + "number_of_functions:1\r\n" + End)]
     [InlineData(false, Nodes + "db3:keys=1,expires=0,avg_ttl=0\r\n" + End)]
-    public async Task EmptyMaster_StartsOnlyIfItsReplicaIsKnownToBeEmpty(bool starts, string answer)
+    public Task EmptyMaster_StartsOnlyIfItsReplicaIsKnownToBeEmpty(bool starts, string answer) =>
+        CheckAsync(starts, answer, "");
+
+    [Theory]
+    [InlineData(false, 501, 3)]
+    [InlineData(true, 500, 3)]
+    [InlineData(true, 501, -1)]
+    public Task MasterWithASnapshot_StartsUnlessARunningReplicaIsAhead(bool starts, int offset, int downSeconds) =>
+        CheckAsync(
+            starts,
+            $"{Nodes}slave_repl_offset:{offset}\r\nmaster_link_down_since_seconds:{downSeconds}\r\ndb0:keys=1\r\n{End}",
+            "500");
+
+    private async Task CheckAsync(bool starts, string answer, string saved)
     {
         Directory.CreateDirectory(Path.Combine(_pods.Folder, "set"));
         await File.WriteAllTextAsync(Path.Combine(_pods.Folder, "set/members"), $"0 {Pod}\n0 127.0.0.3\n");
@@ -38,7 +51,8 @@ public sealed class YieldScriptTests : IDisposable
                 + Nodes.Replace("myself,", ""),
             // One round instead of four minutes.
             ["yield.sh"] = RedisClusterConfig.Scripts["yield.sh"].Replace("-lt 240", "-lt 1").Replace("sleep 1", ":"),
-            ["start.sh"] = "cp /etc/redisinfra/nodes.conf /data; sh /etc/redisinfra/yield.sh; echo \"exit $?\"",
+            ["start.sh"] =
+                $"cp /etc/redisinfra/nodes.conf /data; sh /etc/redisinfra/yield.sh {saved}; echo \"exit $?\"",
         };
 
         _pods.Start(Pod, files, new Dictionary<string, string> { ["REDIS_RESTART_DELAY_SECONDS"] = "6" });

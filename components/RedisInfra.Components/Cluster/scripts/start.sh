@@ -26,10 +26,17 @@ was_master() {
     return 1
 }
 
-# Whether the server would load a snapshot from before its first key. One that takes long to read isn't empty.
-has_empty_snapshot() {
-    [ "$appendonly" = no ] || return 1
-    case $(timeout 5 redis-check-rdb /data/dump.rdb 2>&1) in *'looks OK'*'] 0 keys read'*) ;; *) return 1 ;; esac
+# Sets saved to the replication offset of the snapshot that the server would load: -1 if it has no keys, and 0 if it is
+# from before the first replica. Only its beginning is read.
+read_snapshot() {
+    [ "$appendonly" = no ] && head -c 65536 /data/dump.rdb > /tmp/redisinfra-start.rdb || return 1
+    report=$(redis-check-rdb /tmp/redisinfra-start.rdb 2>&1) || :
+    rm /tmp/redisinfra-start.rdb
+    case $report in
+        *'looks OK'*'] 0 keys read'*) saved=-1 ;;
+        *"repl-offset = '"*) saved=${report#*"repl-offset = '"}; saved=${saved%%\'*} ;;
+        *) saved=0 ;;
+    esac
 }
 
 # Empties the disk of a member that has left the cluster, so that a new member can use the volume.
@@ -78,8 +85,8 @@ if [ "$kept" = no ] || { [ ! -e "$manifest" ] && [ ! -s /data/dump.rdb ]; }; the
     if is_member && was_master; then run /etc/redisinfra/yield.sh; fi
     # There may be a new nodes.conf now.
     write_conf
-elif is_member && was_master && has_empty_snapshot; then
-    run /etc/redisinfra/yield.sh
+elif is_member && was_master && read_snapshot; then
+    run /etc/redisinfra/yield.sh "$saved"
     write_conf
 fi
 if is_member; then sh /etc/redisinfra/rejoin.sh & fi

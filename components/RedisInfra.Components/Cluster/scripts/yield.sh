@@ -3,7 +3,11 @@
 # (redis.io, "Replication", Safety). So it waits until a replica has taken over, and then becomes its replica, or until
 # no replica has data. If no replica is elected, because most masters failed at once, the script makes the replica with
 # the most data the master. This is safe, because the old master only starts after this script.
+#
+# yield.sh OFFSET: the same for a master with a snapshot, which is outdated after a crash. Only replicas count that are
+# ahead of this offset and haven't restarted. One that doesn't answer is only waited for as long as an election takes.
 set -u
+saved=${1:--1}
 # shellcheck source=members.sh
 . /etc/redisinfra/members.sh
 
@@ -23,6 +27,7 @@ judge() {
                 offset=${id#*:}
                 offset=${offset%"$cr"}
                 ;;
+            master_link_down_since_seconds:-1*) [ "$saved" -lt 0 ] || offset=0 ;;
             number_of_functions:[1-9]* | db[0-9]*:keys=*) [ "$so_far" = silent ] || so_far=$offset ;;
             complete,) [ "$state" != silent ] || state=$so_far ;;
         esac
@@ -37,7 +42,7 @@ while [ "$waited" -lt 240 ]; do
     waited=$((waited + 1 + ticks / 5))
     silent=
     best=
-    most=-1
+    most=$saved
     for replica in $all; do
         judge "${replica%%:*}"
         case $state in
@@ -54,8 +59,9 @@ while [ "$waited" -lt 240 ]; do
                 ;;
         esac
     done
+    [ "$saved" -lt 0 ] || [ "$waited" -lt "$REDIS_RESTART_DELAY_SECONDS" ] || silent=
     [ -n "$best$silent" ] || exit 0
-    printf 'this master has no data and waits for a replica to take over:%s%s\n' "${best:+ }$best" "$silent"
+    printf 'this master lacks data and waits for a replica to take over:%s%s\n' "${best:+ }$best" "$silent"
     if [ -n "$best" ] && [ "$waited" -ge "$REDIS_RESTART_DELAY_SECONDS" ]; then
         printf 'no replica was elected, so %s takes over now\n' "$best"
         $cli -h "$(short "$best")" -p 6379 CLUSTER FAILOVER TAKEOVER
