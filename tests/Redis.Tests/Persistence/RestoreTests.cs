@@ -123,6 +123,24 @@ public sealed class RestoreTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(server.Store));
     }
 
+    /// <summary>The append-only file from before must not win over the snapshot.</summary>
+    [Fact]
+    public async Task None_BetweenTwoTimesWithPersistence_KeepsWhatWasSavedByHand()
+    {
+        await using var server = new ServedFolder();
+        await server.StartAsync(s_all["aof"], _deadline.Token);
+        await server.StopAsync(_deadline.Token);
+        await server.StartAsync(RedisPersistence.None, _deadline.Token);
+        var writes = new NumberedWrites(server);
+        await writes.WriteAsync(100, _deadline.Token);
+        await server.SendAsync(_deadline.Token, RespCommand.Of("SAVE"));
+
+        await server.StopAsync(_deadline.Token);
+        await server.StartAsync(s_all["aof"], _deadline.Token);
+
+        Assert.Equal(100, await writes.KeptAsync(_deadline.Token));
+    }
+
     /// <summary>A pod that is deleted is told first.</summary>
     [Theory]
     [InlineData("rdb")]

@@ -102,7 +102,7 @@ carry_over() {
     read_persistence
     if [ "$appendonly" = yes ] && [ ! -e "$manifest" ] && [ -s /data/dump.rdb ]; then
         snapshot_to_file
-    elif [ "$appendonly" = no ] && [ "$save" != '""' ] && [ -e "$manifest" ]; then
+    elif [ "$appendonly" = no ] && [ -e "$manifest" ]; then
         file_to_snapshot
     fi
 }
