@@ -164,12 +164,12 @@ internal static class ServerRules
                 "Write its values on one line; use \"\" for an empty value");
         }
         else if (directive.ToLowerInvariant() is "cluster-replica-validity-factor" or "cluster-slave-validity-factor"
-            && value.Trim(' ', '"', '\'') == "0")
+            && !(int.TryParse(value.Trim(' ', '"', '\''), out var factor) && factor is >= 1 and <= 100_000))
         {
             found.Add(
-                "RI3550", $"{prefix}Config sets \"{directive}\" to 0",
-                "a replica that has never copied its master could then replace it, and delete its keys",
-                "Remove it, or use a large number such as 1000");
+                "RI3550", $"{prefix}Config sets \"{directive}\" to {value}",
+                "without a limit, a replica that has never copied its master could replace it, and delete its keys",
+                "Remove it, or use a number from 1 to 100000");
         }
     }
 }

@@ -56,6 +56,7 @@ public sealed class ValidationTests
     [Theory]
     [InlineData("cluster-replica-validity-factor", "0", true)]
     [InlineData("Cluster-Slave-Validity-Factor", "\"0\"", true)]
+    [InlineData("cluster-replica-validity-factor", "2000000000", true)]
     [InlineData("cluster-replica-validity-factor", "100", false)]
     public async Task Check_EmptyReplicasCouldBeElected_Refused(string directive, string value, bool isRefused)
     {
