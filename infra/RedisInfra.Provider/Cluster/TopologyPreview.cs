@@ -48,7 +48,13 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var leaving = before.Where(member => !names.Contains(member.Name)).ToImmutableArray();
         var observed = await session.Connections.ObserveAsync(
             inputs.Desired.Members.Concat(leaving), cancellationToken);
-        if (before.Count > 0 && observed.ClaimedSlots.Count > 0)
+        var hasSlots = before.Count > 0 && observed.ClaimedSlots.Count > 0;
+        // What the drain leaves behind can't be foreseen without the members that stay.
+        var isSilent = observed.Silent.Any(view => names.Contains(view.Member.Name)
+            && before.Any(one => one.Name == view.Member.Name));
+        if (!leaving.IsEmpty && (isSilent || !hasSlots))
+            await log.InfoAsync(urn, unknown);
+        else if (hasSlots)
             await ScaleAsync(urn, session, inputs, before, leaving, observed, cancellationToken);
         else
             await FormAsync(urn, inputs, observed, unknown);

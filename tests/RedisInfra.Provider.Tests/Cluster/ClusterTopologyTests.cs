@@ -123,6 +123,18 @@ public sealed class ClusterTopologyTests
     }
 
     [Fact]
+    public async Task Update_PreviewOfFewerReplicasWhileMembersAreSilent_SaysThatItCouldntCheck()
+    {
+        var old = Bags.Valid().SetItem("kubernetes", Bags.Kubernetes());
+        var inputs = Bags.Valid(replicas: 0).SetItem("kubernetes", Bags.Kubernetes());
+
+        await _provider.Update(
+            new UpdateRequest(s_urn, "prod/cache", old, inputs, TimeSpan.Zero, [], preview: true, old), default);
+
+        Assert.Contains(_engine.Lines, line => line.Message.StartsWith("RI4690 "));
+    }
+
+    [Fact]
     public async Task Create_MembersNeverAnswer_FailsInTimeAndSaysHowToGoOn()
     {
         var inputs = Bags.Valid().SetItem("kubernetes", Bags.Kubernetes());
