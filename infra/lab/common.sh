@@ -14,11 +14,14 @@ OUTSIDE_NETNS=k8s-outside # a client that reaches the node and load balancers, b
 OUTSIDE_IP=10.250.0.3
 IN_OUTSIDE="nsenter --net=/run/netns/$OUTSIDE_NETNS"
 OWNER_FILE=/run/redisinfra-lab.home # contains the LAB_HOME of the running lab
-REDIS_IMAGE=docker.io/lab/redis:7.0-debian12
+# The lab's images. Redis, HAProxy and ZooKeeper have the minor versions of the default images: a test checks that.
+REDIS_VERSION=8.8
+REDIS_IMAGE=docker.io/lab/redis:$REDIS_VERSION-debian12
+OLD_REDIS_IMAGE=docker.io/lab/redis:7.0-debian12
 TWEMPROXY_IMAGE=docker.io/lab/twemproxy:0.5-debian12
-HAPROXY_IMAGE=docker.io/lab/haproxy:2.6-debian12
+HAPROXY_IMAGE=docker.io/lab/haproxy:3.0-debian13
 EXPORTER_IMAGE=docker.io/lab/redis-exporter:1.69-debian13
-ZOOKEEPER_IMAGE=docker.io/lab/zookeeper:3.8-debian12
+ZOOKEEPER_IMAGE=docker.io/lab/zookeeper:3.9-debian13
 IMPOSSIBLE=3 # exit code: this machine can't run a lab
 export CONTAINERD_ADDRESS=$L/run/containerd.sock
 
@@ -73,4 +76,12 @@ debian_sources() {
   sed -nE "s/^deb(-src)?( .*[^a-z-]bookworm(-updates|-security)? .*)/$1\2/p" \
     /etc/apt/sources.list /etc/apt/sources.list.d/*.list 2> /dev/null | sort -u > "$2/debian.list"
   [ -s "$2/debian.list" ] || rm "$2/debian.list"
+}
+
+# rootfs_with_redis VERSION FOLDER: writes FOLDER/rootfs.tar, Debian with this Redis from conda-forge. It is in
+# /usr/local, as in the official image.
+rootfs_with_redis() {
+  micromamba create -y -q -p "$2/usr/local" -c conda-forge "redis-server=$1" > /dev/null
+  cp "$L/rootfs-servers.tar" "$2/rootfs.tar"
+  (cd "$2" && tar -rf rootfs.tar ./usr/local/bin/redis-* ./usr/local/lib/*.so*)
 }

@@ -8,11 +8,10 @@ lock
 ! ctr -n k8s.io images ls -q | grep -qxF "$name" || exit 0
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-micromamba create -y -q -p "$work/opt/redis" -c conda-forge "redis-server=$1" > /dev/null
-gcc -O2 -shared -fPIC -o "$work/opt/clock.so" "$HERE/clock.c"
-cp "$L/rootfs-servers.tar" "$work/rootfs.tar"
-tar -rf "$work/rootfs.tar" -C "$work" ./opt/redis/bin ./opt/redis/lib ./opt/clock.so
+rootfs_with_redis "$1" "$work"
+gcc -O2 -shared -fPIC -o "$work/clock.so" "$HERE/clock.c"
+tar -rf "$work/rootfs.tar" -C "$work" ./clock.so
 echo '{"Cmd":["redis-server"], "WorkingDir":"/data",
-  "Env":["PATH=/opt/redis/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LD_PRELOAD=/opt/clock.so"]}' > "$work/config.json"
+  "Env":["PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LD_PRELOAD=/clock.so"]}' > "$work/config.json"
 python3 "$HERE/mkimage.py" "$work/image.tar" "$work/rootfs.tar" "$work/config.json" "$name"
 ctr -n k8s.io images import "$work/image.tar" > /dev/null

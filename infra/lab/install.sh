@@ -6,7 +6,7 @@ set -eu
 . "$(dirname "$0")/common.sh"
 "$HERE/check.sh"
 lock
-STAGES=10
+STAGES=11
 mkdir -p "$L"/{src,log,etc,pki,run,img,nfs,sbin,home,cni/net.d,apt/lists/partial,apt/cache/archives/partial}
 cd "$L"
 
@@ -38,72 +38,77 @@ make_pause_image() {
   rm -rf img/pause
 }
 
-make_redis_image() {
-  [ -s img/redis.tar ] && [ -s rootfs-servers.tar ] && return 0
-  if [ ! -s rootfs-servers.tar ]; then
-    debian_sources deb "$L/apt/image-parts"
-    local packages=redis-server,redis-tools,nutcracker,haproxy,bash,iproute2,dnsutils,procps,ca-certificates
-    nice mmdebstrap --quiet --variant=minbase --mode=root "--include=$packages" bookworm - \
-      "$L"/apt/image-parts/* > rootfs-servers.tar.new
-    rm -f img/redis.tar img/twemproxy.tar
-    mv rootfs-servers.tar.new rootfs-servers.tar
-  fi
-  make_image img/redis.tar rootfs-servers.tar '{"Cmd":["redis-server"], "WorkingDir":"/data",
-    "Env":["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"],
-    "ExposedPorts":{"6379/tcp":{}}}' "$REDIS_IMAGE"
+# has_image FILE NAME: whether img/FILE.tar is this image, and not one of another version
+has_image() { tar -xOf "img/$1.tar" manifest.json 2> /dev/null | grep -qF "$2"; }
+
+# debian SUITE OPTION...: prints the files of a Debian as a tar archive
+debian() {
+  local suite=$1
+  shift
+  debian_sources deb "$L/apt/image-parts"
+  sed -i "s/bookworm/$suite/g" "$L"/apt/image-parts/*
+  nice mmdebstrap --quiet --variant=minbase --mode=root "$@" "$suite" - "$L"/apt/image-parts/*
 }
 
-# The same files, which include nutcracker, HAProxy and redis-cli. Outside the lab, infra/images/twemproxy builds this
-# image.
+path='"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"'
+redis='{"Cmd":["redis-server"], "WorkingDir":"/data", "Env":['$path'], "ExposedPorts":{"6379/tcp":{}}}'
+
+# The oldest Redis that is supported. Its files are also the base of the next two images.
+make_old_redis_image() {
+  if [ ! -s rootfs-servers.tar ]; then
+    debian bookworm --include=redis-server,redis-tools,nutcracker,haproxy,bash,iproute2,dnsutils,procps \
+      --include=ca-certificates > rootfs-servers.tar.new
+    mv rootfs-servers.tar.new rootfs-servers.tar
+  fi
+  has_image old-redis "$OLD_REDIS_IMAGE" || make_image img/old-redis.tar rootfs-servers.tar "$redis" "$OLD_REDIS_IMAGE"
+}
+
+make_redis_image() {
+  has_image redis "$REDIS_IMAGE" && return 0
+  rm -rf img/redis img/redis.tar
+  if ! command -v micromamba > /dev/null; then
+    echo "lab: without micromamba, pods of the default image run Redis 7.0 instead of $REDIS_VERSION"
+    return 0
+  fi
+  rootfs_with_redis "$REDIS_VERSION" "$L/img/redis"
+  make_image img/redis.tar img/redis/rootfs.tar "$redis" "$REDIS_IMAGE"
+  rm -rf img/redis
+}
+
+# It needs nutcracker, HAProxy and redis-cli. Outside the lab, infra/images/twemproxy builds this image.
 make_twemproxy_image() {
-  [ -s img/twemproxy.tar ] && return 0
-  make_image img/twemproxy.tar rootfs-servers.tar '{"Cmd":["nutcracker"], "User":"999:999",
-    "Env":["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"]}' "$TWEMPROXY_IMAGE"
+  has_image twemproxy "$TWEMPROXY_IMAGE" && return 0
+  make_image img/twemproxy.tar rootfs-servers.tar '{"Cmd":["nutcracker"], "User":"999:999", "Env":['"$path"']}' \
+    "$TWEMPROXY_IMAGE"
 }
 
 # Like the official image of HAProxy, it has no redis-cli.
 make_haproxy_image() {
-  [ -s img/haproxy.tar ] && return 0
-  if [ ! -s rootfs-haproxy.tar ]; then
-    debian_sources deb "$L/apt/image-parts"
-    nice mmdebstrap --quiet --variant=minbase --mode=root --include=haproxy,ca-certificates bookworm - \
-      "$L"/apt/image-parts/* > rootfs-haproxy.tar.new
-    mv rootfs-haproxy.tar.new rootfs-haproxy.tar
-  fi
-  make_image img/haproxy.tar rootfs-haproxy.tar '{"Cmd":["haproxy"], "User":"99:99",
-    "Env":["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"]}' "$HAPROXY_IMAGE"
+  has_image haproxy "$HAPROXY_IMAGE" && return 0
+  debian trixie --include=haproxy,ca-certificates > rootfs.tar
+  make_image img/haproxy.tar rootfs.tar '{"Cmd":["haproxy"], "User":"99:99", "Env":['"$path"']}' "$HAPROXY_IMAGE"
 }
 
 # Only Debian's redis_exporter and its libraries. That of Debian 12 can't read its password again.
 make_exporter_image() {
-  tar -xOf img/redis-exporter.tar manifest.json 2> /dev/null | grep -qF "$EXPORTER_IMAGE" && return 0
-  debian_sources deb "$L/apt/image-parts"
-  sed -i s/bookworm/trixie/g "$L"/apt/image-parts/*
-  nice mmdebstrap --quiet --variant=extract --mode=root --include=base-files,prometheus-redis-exporter trixie - \
-    "$L"/apt/image-parts/* > rootfs-exporter.tar.new
-  make_image img/redis-exporter.tar rootfs-exporter.tar.new '{"Entrypoint":["/usr/bin/prometheus-redis-exporter"],
+  has_image redis-exporter "$EXPORTER_IMAGE" && return 0
+  debian trixie --variant=extract --include=base-files,prometheus-redis-exporter > rootfs.tar
+  make_image img/redis-exporter.tar rootfs.tar '{"Entrypoint":["/usr/bin/prometheus-redis-exporter"],
     "User":"999:999", "Env":["PATH=/usr/bin"], "ExposedPorts":{"9121/tcp":{}}}' "$EXPORTER_IMAGE"
-  rm rootfs-exporter.tar.new
 }
 
 # A Java runtime and the classes of ZooKeeper. Debian's package zookeeper would add a desktop runtime for three scripts.
 make_zookeeper_image() {
-  [ -s img/zookeeper.tar ] && grep -q netty img/zookeeper.json && return 0
-  if [ ! -s rootfs-zookeeper.tar ]; then
-    debian_sources deb "$L/apt/image-parts"
-    # the package of the runtime links manual pages, so their folder must exist
-    # shellcheck disable=SC2016 # $1 is the hook's
-    nice mmdebstrap --quiet --variant=minbase --mode=root --include=libzookeeper-java,openjdk-17-jre-headless \
-      '--dpkgopt=path-exclude=/usr/share/doc/*' '--dpkgopt=path-exclude=/usr/share/locale/*' \
-      '--dpkgopt=path-exclude=/usr/share/man/*' '--essential-hook=mkdir -p "$1/usr/share/man/man1"' bookworm - \
-      "$L"/apt/image-parts/* > rootfs-zookeeper.tar.new
-    mv rootfs-zookeeper.tar.new rootfs-zookeeper.tar
-  fi
+  has_image zookeeper "$ZOOKEEPER_IMAGE" && return 0
+  # the package of the runtime links manual pages, so their folder must exist
+  # shellcheck disable=SC2016 # $1 is the hook's
+  debian trixie --include=libzookeeper-java,openjdk-21-jre-headless \
+    '--dpkgopt=path-exclude=/usr/share/doc/*' '--dpkgopt=path-exclude=/usr/share/locale/*' \
+    '--dpkgopt=path-exclude=/usr/share/man/*' '--essential-hook=mkdir -p "$1/usr/share/man/man1"' > rootfs.tar
   local jars=/usr/share/java
   # TLS needs these, and zookeeper.jar doesn't name them.
   local netty=$jars/netty-codec.jar:$jars/netty-resolver.jar:$jars/netty-transport-native-unix-common.jar
-  make_image img/zookeeper.tar rootfs-zookeeper.tar '{"Cmd":["bash"], "User":"999:999",
-    "Env":["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+  make_image img/zookeeper.tar rootfs.tar '{"Cmd":["bash"], "User":"999:999", "Env":['"$path"',
     "CLASSPATH='$jars/zookeeper.jar:$jars/slf4j-log4j12.jar:$jars/log4j-1.2.jar:$netty'"]}' "$ZOOKEEPER_IMAGE"
 }
 
@@ -130,6 +135,8 @@ stage "Kubernetes server programs"
 "$HERE/kubernetes.sh"
 stage "pause image"
 make_pause_image
+stage "image $OLD_REDIS_IMAGE"
+make_old_redis_image
 stage "image $REDIS_IMAGE"
 make_redis_image
 stage "image $TWEMPROXY_IMAGE"
@@ -140,6 +147,7 @@ stage "image $EXPORTER_IMAGE"
 make_exporter_image
 stage "image $ZOOKEEPER_IMAGE"
 make_zookeeper_image
+rm -f rootfs.tar
 stage "NFS client"
 build_nfs_client
 stage "configuration"

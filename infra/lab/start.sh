@@ -106,24 +106,28 @@ start_nfs() {
 start_containerd() {
   run_in_lab containerd containerd -c etc/containerd.toml -l info
   wait_for 30 containerd ctr version
-  local image
-  for image in pause redis twemproxy haproxy redis-exporter zookeeper; do
+  local image redis=$REDIS_IMAGE
+  for image in img/*.tar; do
     # The file is newer than the stamp when install.sh has made another image.
-    if [ "img/$image.tar" -nt "img/$image.imported" ] || ! ctr -n k8s.io images ls -q | grep -q "/$image:"; then
-      ctr -n k8s.io images import "img/$image.tar" > /dev/null
-      touch "img/$image.imported"
+    if [ "$image" -nt "${image%.tar}.imported" ] \
+      || ! tar -xOf "$image" manifest.json | grep -qFf <(ctr -n k8s.io images ls -q); then
+      ctr -n k8s.io images import "$image" > /dev/null
+      touch "${image%.tar}.imported"
     fi
   done
-  # Deployments that set no images use these names (Images.cs), and the lab has no registry to pull them from.
-  local name
-  while read -r image name; do
-    ctr -n k8s.io images tag --force "$image" "$name" > /dev/null
-  done << N
-$REDIS_IMAGE docker.io/library/redis:7.4.2
-$HAPROXY_IMAGE docker.io/library/haproxy:2.8.12
-$EXPORTER_IMAGE docker.io/oliver006/redis_exporter:v1.92.1
-$ZOOKEEPER_IMAGE docker.io/library/zookeeper:3.9.3
-N
+  [ -e img/redis.tar ] || redis=$OLD_REDIS_IMAGE
+  use_as_default "$redis" Redis
+  use_as_default "$HAPROXY_IMAGE" HaProxy
+  use_as_default "$EXPORTER_IMAGE" RedisExporter
+  use_as_default "$ZOOKEEPER_IMAGE" Zookeeper
+}
+
+# use_as_default IMAGE CONSTANT: gives an image the name of a default image, because the lab has no registry to pull
+# that from. containerd finds a name with a digest without its tag.
+use_as_default() {
+  local images=$HERE/../../components/RedisInfra.Components/Common/Images.cs name
+  name=$(tr -d '\n' < "$images" | grep -oP "string $2 =\s*\"\K[^\"]+" | sed 's/:[^@]*@/@/')
+  ctr -n k8s.io images tag --force "$1" "$name" > /dev/null
 }
 
 start_control_plane() {

@@ -98,7 +98,7 @@ internal sealed class StackFile
         {
             reader.Refuse(
                 "RI1113", "version", $"it is \"{text}\"", "an exact version has three numbers",
-                "Write it like \"7.4.2\"");
+                "Write it like \"8.8.2\"");
         }
         else if (int.Parse(parts[0], CultureInfo.InvariantCulture) < 7)
         {

@@ -5,13 +5,10 @@ namespace Kubernetes.Tests;
 /// <summary>The lab, up. Where none is possible every test is skipped and nothing is started.</summary>
 public sealed class LabCluster : IAsyncLifetime
 {
-    /// <summary>The redis image's name in the lab.</summary>
-    public const string RedisImage = "docker.io/lab/redis:7.0-debian12";
+    /// <summary>The oldest Redis that is supported. The lab also has the default images.</summary>
+    public const string OldRedisImage = "docker.io/lab/redis:7.0-debian12";
 
-    /// <summary>The zookeeper image's name in the lab.</summary>
-    public const string ZookeeperImage = "docker.io/lab/zookeeper:3.8-debian12";
-
-    /// <summary>The twemproxy image's name in the lab.</summary>
+    /// <summary>twemproxy has no default image.</summary>
     public const string TwemproxyImage = "docker.io/lab/twemproxy:0.5-debian12";
 
     public const string Context = "lab";

@@ -84,7 +84,7 @@ public sealed class LabNetwork(LabCluster lab) : IAsyncLifetime
             {"apiVersion":"v1","kind":"Pod",
              "metadata":{"name":"{{{pod}}}","namespace":"{{{ns.Name}}}","labels":{"role":"{{{role}}}"}},
              "spec":{"terminationGracePeriodSeconds":0,"containers":[{
-              "name":"redis","image":"{{{LabCluster.RedisImage}}}","imagePullPolicy":"IfNotPresent",
+              "name":"redis","image":"{{{LabCluster.OldRedisImage}}}","imagePullPolicy":"IfNotPresent",
               "command":["sh","-c","redis-server --protected-mode no --port 6380 & redis-server --protected-mode no"],
               "ports":[{"name":"redis","containerPort":6379,"protocol":"TCP"}]}]}}
             """),

@@ -1,20 +1,21 @@
 namespace RedisInfra.Components;
 
 /// <summary>The default images of all components, each pinned to one release.</summary>
+// Renovate and the lab read these names from this file, so each must be one string.
 public static class Images
 {
     /// <summary>The repository of <see cref="Redis"/>, without a tag.</summary>
     public const string RedisRepository = "docker.io/library/redis";
 
     /// <summary>Redis: at least 7.0, for <c>cluster-announce-hostname</c> and <c>shutdown-timeout</c>.</summary>
-    public const string Redis = RedisRepository + ":7.4.2";
+    public const string Redis = "docker.io/library/redis:8.8.2";
 
-    /// <summary>HAProxy: the long-term branch 2.8.</summary>
-    public const string HaProxy = "docker.io/library/haproxy:2.8.12";
+    /// <summary>HAProxy: the long-term branch 3.0.</summary>
+    public const string HaProxy = "docker.io/library/haproxy:3.0.26";
 
     /// <summary>The metrics exporter: at least 1.83, which can be restricted to its own server.</summary>
     public const string RedisExporter = "docker.io/oliver006/redis_exporter:v1.92.1";
 
     /// <summary>ZooKeeper: at least 3.6, which can change the voting servers while it runs.</summary>
-    public const string Zookeeper = "docker.io/library/zookeeper:3.9.3";
+    public const string Zookeeper = "docker.io/library/zookeeper:3.9.5";
 }

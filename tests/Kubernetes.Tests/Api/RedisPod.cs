@@ -48,7 +48,7 @@ public sealed class RedisPod(LabCluster lab, LabNamespace ns) : IAsyncLifetime
 
     private static JsonObject Pod() => JsonNode.Parse($$$"""
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"{{{Name}}}"},"spec":{"terminationGracePeriodSeconds":0,
-         "containers":[{"name":"redis","image":"{{{LabCluster.RedisImage}}}","imagePullPolicy":"IfNotPresent",
+         "containers":[{"name":"redis","image":"{{{LabCluster.OldRedisImage}}}","imagePullPolicy":"IfNotPresent",
          "command":["redis-server","--port","6379","--save","","--protected-mode","no"],
          "ports":[{"containerPort":6379,"protocol":"TCP"}],
          "readinessProbe":{"exec":{"command":["redis-cli","ping"]},"periodSeconds":1}}]}}

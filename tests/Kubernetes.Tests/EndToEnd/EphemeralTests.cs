@@ -48,7 +48,7 @@ public sealed class EphemeralTests(LabCluster lab) : IAsyncLifetime
         LiveCluster.RedisPort, """
         topology: sentinel
         sentinelResources: { cpu: 10m, memory: 48Mi }
-        proxy: { image: "docker.io/lab/haproxy:2.6-debian12", resources: { cpu: 20m, memory: 64Mi } }
+        proxy: { resources: { cpu: 20m, memory: 64Mi } }
         """, "");
 
     [LabFact]

@@ -107,7 +107,6 @@ public sealed class LostDiskTests(LabCluster lab)
         await using var project = await CliProject.CreateAsync(lab);
         project.WriteDeployment("zk", $$"""
             topology: zookeeper
-            image: {{LabCluster.ZookeeperImage}}
             storage: { claims: { size: 100Mi, onDelete: delete } }
             resources: { cpu: 20m, memory: 256Mi }
             """);

@@ -62,7 +62,7 @@ public sealed class SecretTests(LabCluster lab)
         alone.Remove("password");
         alone["passwordSecret"] = new JsonObject { ["name"] = "shop", ["key"] = "redis" };
         deployments["cluster"]["users"]![0]!["rules"] = "~cluster:*";
-        alone["image"] = LabCluster.RedisImage;
+        alone["image"] = LabCluster.OldRedisImage;
         Write(deployments);
         await RunAsync(
             true, "config", "set", "--secret", "--path", "redis.sentinel.password",
@@ -73,7 +73,7 @@ public sealed class SecretTests(LabCluster lab)
         var file = await File.ReadAllTextAsync(_project.StackFile);
         await File.WriteAllTextAsync(
             _project.StackFile,
-            file.Replace("~cluster:*", "-nosuchcommand").Replace(LabCluster.RedisImage, "docker.io/lab/NoSuchImage:1"));
+            file.Replace("~cluster:*", "-nosuchcommand").Replace(LabCluster.OldRedisImage, "docker.io/lab/NoSuchImage:1"));
         await RunAsync(false, "up", "--yes", "--skip-preview", "--continue-on-error");
 
         var secrets = JsonNode.Parse(await _project.KubectlAsync("get", "secrets", "-o", "json"))!;

@@ -41,7 +41,7 @@ public sealed class SentinelSet(LabCluster lab) : IAsyncLifetime
             storage: { claims: { size: 100Mi } }
             resources: { cpu: 20m, memory: 96Mi }
             sentinelResources: { cpu: 10m, memory: 48Mi }
-            proxy: { image: "docker.io/lab/haproxy:2.6-debian12", resources: { cpu: 20m, memory: 64Mi } }
+            proxy: { resources: { cpu: 20m, memory: 64Mi } }
             """);
         (await Project.RunAsync("up", "--yes")).Succeeded().Says($"{count - 1} replicas, {count} Sentinels");
     }

@@ -90,7 +90,7 @@ public sealed class SentinelTests(LabCluster lab) : IAsyncLifetime
         topology: sentinel
         resources: { cpu: 20m, memory: 128Mi }
         sentinelResources: { cpu: 20m, memory: 64Mi }
-        proxy: { image: "docker.io/lab/haproxy:2.6-debian12", resources: { cpu: 20m, memory: 64Mi } }
+        proxy: { resources: { cpu: 20m, memory: 64Mi } }
         """ + "\n" + more.TrimEnd());
 
     private async Task IsInternalAsync(string name)

@@ -48,7 +48,6 @@ public sealed class ZookeeperTlsTests(LabCluster lab)
     {
         project.WriteDeployment(Name, $$"""
             topology: zookeeper
-            image: {{LabCluster.ZookeeperImage}}
             storage: { ephemeral: {} }
             resources: { cpu: 20m, memory: 256Mi }
             {{tls}}

@@ -14,14 +14,14 @@ public sealed partial class AskedRightsTests(LabCluster lab, LabNamespace place)
     [InlineData("shards", $"topology: cluster, replicasPerShard: 0, {Redis}")]
     [InlineData("set", $$"""
         topology: sentinel, members: 2, {{Redis}}, sentinelResources: { cpu: 10m, memory: 48Mi },
-        proxy: { image: "lab/haproxy:2.6-debian12", {{Small}} }
+        proxy: { {{Small}} }
         """)]
     [InlineData("pool", $$"""
         topology: twemproxy, image: "lab/redis:7.0-debian12", proxy: { image: "lab/twemproxy:0.5-debian12", {{Small}} },
         pools: { main: { shards: 1, {{Small}} } }
         """)]
     [InlineData("zk", $$"""
-        topology: zookeeper, servers: 1, image: "{{LabCluster.ZookeeperImage}}",
+        topology: zookeeper, servers: 1,
         resources: { cpu: 20m, memory: 256Mi }
         """)]
     public async Task Up_UserWithTheRightsThatTheRefusalLists_Deploys(string name, string settings)

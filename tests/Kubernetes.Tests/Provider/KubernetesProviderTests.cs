@@ -128,16 +128,16 @@ public sealed class KubernetesProviderTests(LabCluster lab, LabNamespace place)
     [LabFact]
     public async Task StatefulSet_ThroughItsLife_IsWaitedForEachTime()
     {
-        var created = await _provider.CreateAsync(StatefulSet, Set("turning", 1, LabCluster.RedisImage));
+        var created = await _provider.CreateAsync(StatefulSet, Set("turning", 1, LabCluster.OldRedisImage));
         Assert.Equal(1, ObjectName.Map(created.Outputs, "status").Integer("readyReplicas"));
         Assert.NotEmpty(_provider.Live);
 
-        var diff = await _provider.DiffAsync(created, Set("turning", 2, LabCluster.RedisImage));
+        var diff = await _provider.DiffAsync(created, Set("turning", 2, LabCluster.OldRedisImage));
         Assert.Empty(diff.Replaces!);
-        var preview = await _provider.UpdateAsync(created, Set("turning", 2, LabCluster.RedisImage), preview: true);
+        var preview = await _provider.UpdateAsync(created, Set("turning", 2, LabCluster.OldRedisImage), preview: true);
         Assert.Equal(created.Uid, preview.Uid);
         Assert.Equal("1", await place.KubectlAsync("get", "sts", "turning", "-o", "jsonpath={.spec.replicas}"));
-        var grown = await _provider.UpdateAsync(created, Set("turning", 2, LabCluster.RedisImage));
+        var grown = await _provider.UpdateAsync(created, Set("turning", 2, LabCluster.OldRedisImage));
         Assert.Equal(2, ObjectName.Map(grown.Outputs, "status").Integer("readyReplicas"));
 
         await _provider.DeleteAsync(grown);
