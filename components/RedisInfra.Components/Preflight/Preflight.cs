@@ -4,10 +4,9 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Checks in a preview whether the Kubernetes cluster has what a component needs, and refuses the component otherwise.
-/// All objects of the component depend on it. It checks only what has changed since the last <c>up</c>. For a component
-/// that exists, but was deployed without a preflight, it only warns. During <c>up</c> it creates the namespace if that
-/// is declared, and replaces pods that can't start. Every component declares one. The provider
-/// <c>pulumi-resource-redisinfra</c> implements it.
+/// All objects of the component depend on it. It checks only what has changed since the last <c>up</c>. During
+/// <c>up</c> it creates the namespace if that is declared, and replaces pods that can't start. Every component declares
+/// one. The provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
 public sealed class Preflight : CustomResource
 {

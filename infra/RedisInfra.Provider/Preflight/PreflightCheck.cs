@@ -13,9 +13,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
 {
     private const string NotChecked = "RI4606";
 
-    /// <summary>
-    /// The findings about everything in <paramref name="inputs"/> that is new since <paramref name="old"/>. For a
-    /// component that a version without a preflight created, they are only warnings.
+    /// <summary>The findings about everything in <paramref name="inputs"/> that is new since <paramref name="old"/>.
     /// </summary>
     public async Task<IReadOnlyList<CheckFailure>> RunAsync(
         Urn urn, PropertyBag old, PropertyBag inputs, CancellationToken cancellationToken)
@@ -39,12 +37,6 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             facts = await AskAsync(urn, subject, settings, needs, isKnown, cancellationToken);
         var found = PreflightRules.Evaluate(
             subject, settings?.Namespace ?? "", needs, facts with { Now = environment.Time.GetUtcNow() });
-        if (!isKnown && facts.Stands is true)
-        {
-            foreach (var finding in found)
-                await log.WarnAsync(urn, (finding with { Severity = Severity.Warning }).ToString());
-            found = [];
-        }
         // Findings name the component's argument, which users know, and no property of this resource: the engine prints
         // values of nested properties as nil.
         return [.. changed.Concat(found).Select(finding => new CheckFailure("", finding.ToString()))];

@@ -47,9 +47,8 @@ public sealed class PreflightCheckTests
         Assert.StartsWith("RI4601 TwemproxyPool \"shop\": Namespace", Assert.Single(failures).Reason);
     }
 
-    /// <summary>Made by a version that had no preflight: what stands isn't refused.</summary>
     [Fact]
-    public async Task Check_NewButTheComponentStands_WarnsOnly()
+    public async Task Check_NewButTheComponentStands_IsRefusedLikeAnyOther()
     {
         _answer = () => new PreflightFacts
         {
@@ -58,11 +57,9 @@ public sealed class PreflightCheckTests
             Nodes = new([], null),
         };
 
-        Assert.Empty(await CheckAsync(Needs()));
+        var failure = Assert.Single(await CheckAsync(Needs()));
 
-        var line = Assert.Single(_engine.Lines);
-        Assert.Equal(LogSeverity.Warning, line.Severity);
-        Assert.StartsWith("RI4602 RedisCluster \"cache\": Spread = Required keeps 2 members apart", line.Message);
+        Assert.StartsWith("RI4602 RedisCluster \"cache\": Spread = Required keeps 2 members apart", failure.Reason);
     }
 
     [Fact]

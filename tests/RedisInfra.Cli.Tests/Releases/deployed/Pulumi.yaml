@@ -1,2 +1,0 @@
-name: redis-infra
-runtime: dotnet
