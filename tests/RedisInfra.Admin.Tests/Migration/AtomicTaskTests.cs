@@ -1,3 +1,5 @@
+using Moq;
+using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Migration;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Commands;
@@ -22,8 +24,10 @@ public sealed class AtomicTaskTests
         using var abort = new CancellationTokenSource();
         var asked = 0;
         var isBegun = false;
-        var nodes = new ScriptedNodes((member, command) =>
+        var told = new List<string>();
+        var nodes = Answering((member, command) =>
         {
+            told.Add(command);
             if (command == "CLUSTER NODES")
                 return RespValue.Bulk(Nodes(member));
             if (command == "CLUSTER MIGRATESLOTS")
@@ -43,11 +47,26 @@ public sealed class AtomicTaskTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
             () => RunAsync(nodes, abort.Token).WaitAsync(s_deadline));
 
-        Assert.Equal(refusals + 1, nodes.Told.Count(command => command == "EVAL"));
-        Assert.DoesNotContain("CLUSTER CANCELSLOTMIGRATIONS", nodes.Told);
+        Assert.Equal(refusals + 1, told.Count(command => command == "EVAL"));
+        Assert.DoesNotContain("CLUSTER CANCELSLOTMIGRATIONS", told);
     }
 
-    private static async Task RunAsync(ScriptedNodes nodes, CancellationToken abort)
+    private static INodes Answering(Func<Member, string, RespValue> answer)
+    {
+        var nodes = new Mock<INodes>();
+        nodes.Setup(n => n.Time).Returns(TimeProvider.System);
+        nodes.Setup(n => n.Access).Returns(new ClusterAccess());
+        nodes.Setup(n => n.SendAsync(It.IsAny<Member>(), It.IsAny<IReadOnlyList<RespCommand>>(),
+                It.IsAny<SendOptions>(), It.IsAny<CancellationToken>()))
+            .ReturnsAsync((Member member, IReadOnlyList<RespCommand> commands, SendOptions _, CancellationToken stop) =>
+            {
+                stop.ThrowIfCancellationRequested();
+                return [.. commands.Select(command => answer(member, command.Name))];
+            });
+        return nodes.Object;
+    }
+
+    private static async Task RunAsync(INodes nodes, CancellationToken abort)
     {
         var observed = new ObservedCluster([]);
         var window = new SlotWindow(s_source, Id(s_source), s_destination, Id(s_destination), [1], 100);

@@ -1,4 +1,6 @@
+using Moq;
 using RedisInfra.Cli.Deploy;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Deploy;
@@ -6,25 +8,44 @@ namespace RedisInfra.Cli.Tests.Deploy;
 public class ClusterGuardTests
 {
     private readonly List<string> _told = [];
+    private readonly Mock<IClusterProbe> _probe = new();
+
+    public ClusterGuardTests()
+    {
+        Answers("mine");
+        _probe.Setup(probe => probe.LabKubeconfig).Returns("/lab/kubeconfig");
+        _probe.Setup(probe => probe.StartLabAsync(It.IsAny<Action<string>>(), default)).ReturnsAsync(true);
+        _probe.Setup(probe => probe.UseLab()).Callback(() => Answers("lab"));
+    }
+
+    /// <summary>The calls that reach a cluster, change the machine or ask the user, in their order.</summary>
+    private IEnumerable<string> Calls => _probe.Invocations.Select(call => call.Method.Name switch
+    {
+        nameof(IClusterProbe.ReachAsync) => $"reach {((KubeTarget)call.Arguments[0]).Context ?? "current"}",
+        nameof(IClusterProbe.StartLabAsync) => "start lab",
+        nameof(IClusterProbe.UseLab) => "use lab",
+        nameof(IClusterProbe.AskAsync) => "ask",
+        _ => null,
+    }).OfType<string>();
 
     [Fact]
     public async Task Ensure_ClusterAnswers_IsTakenWithoutAWord()
     {
-        var probe = new FakeProbe();
-        var context = await EnsureAsync(probe, Up());
+        var context = await EnsureAsync(Up());
         Assert.Equal("mine", context?.Name);
-        Assert.Equal(["reach current"], probe.Calls);
+        Assert.Equal(["reach current"], Calls);
         Assert.Empty(_told);
     }
 
     [Fact]
     public async Task Ensure_NamedContextUnknown_IsRefusedAndNoLabIsTried()
     {
-        var probe = new FakeProbe { Refusal = "RI4003", LabIsUp = true };
+        Refuses("RI4003");
+        LabIsUp();
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
-            () => EnsureAsync(probe, Up(context: "prod", yes: true)));
+            () => EnsureAsync(Up(context: "prod", yes: true)));
         Assert.Equal("RI4003", Assert.Single(refused.Diagnostics).Code);
-        Assert.Equal(["reach prod"], probe.Calls);
+        Assert.Equal(["reach prod"], Calls);
     }
 
     [Theory]
@@ -33,37 +54,39 @@ public class ClusterGuardTests
     [InlineData("refresh")]
     public async Task Ensure_NamedClusterSilent_IsRefused(string operation)
     {
-        var probe = new FakeProbe { Refusal = "RI4005", LabIsUp = true };
+        Refuses("RI4005");
+        LabIsUp();
         await Assert.ThrowsAsync<DiagnosticException>(
-            () => EnsureAsync(probe, Up(context: "prod", yes: true) with { Operation = operation }));
-        Assert.Equal(["reach prod"], probe.Calls);
+            () => EnsureAsync(Up(context: "prod", yes: true) with { Operation = operation }));
+        Assert.Equal(["reach prod"], Calls);
     }
 
     [Fact]
     public async Task Ensure_NamedClusterSilentInPreview_GoesOnWithoutIt()
     {
-        var probe = new FakeProbe { Refusal = "RI4005" };
-        Assert.Null(await EnsureAsync(probe, Up(context: "prod") with { Operation = "preview" }));
+        Refuses("RI4005");
+        Assert.Null(await EnsureAsync(Up(context: "prod") with { Operation = "preview" }));
         Assert.Contains("unknown until deployed", Assert.Single(_told));
     }
 
     [Fact]
     public async Task Ensure_AClusterThatMayBeForgotten_OnlyDestroyGoesOnWithoutIt()
     {
-        var probe = new FakeProbe { Refusal = "RI4005", LabIsUp = true };
+        Refuses("RI4005");
+        LabIsUp();
         var request = Up(context: "prod", yes: true) with { ForgetsUnreachable = true };
 
-        await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(probe, request));
-        Assert.Null(await EnsureAsync(probe, request with { Operation = "destroy" }));
-        Assert.Equal(["reach prod", "reach prod"], probe.Calls);
+        await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(request));
+        Assert.Null(await EnsureAsync(request with { Operation = "destroy" }));
+        Assert.Equal(["reach prod", "reach prod"], Calls);
     }
 
     [Fact]
     public async Task Ensure_WrongContextInPreview_IsRefused()
     {
-        var probe = new FakeProbe { Refusal = "RI4003" };
+        Refuses("RI4003");
         await Assert.ThrowsAsync<DiagnosticException>(
-            () => EnsureAsync(probe, Up(context: "prod") with { Operation = "preview" }));
+            () => EnsureAsync(Up(context: "prod") with { Operation = "preview" }));
     }
 
     [Theory]
@@ -74,54 +97,62 @@ public class ClusterGuardTests
     [InlineData("up", "RI4002")]
     public async Task Ensure_ConfiguredClusterUnusable_IsRefusedAndNoLabIsTried(string operation, string code)
     {
-        var probe = new FakeProbe { Refusal = code, HasKubeconfig = true, LabIsUp = true };
+        Refuses(code);
+        _probe.Setup(probe => probe.HasKubeconfig).Returns(true);
+        LabIsUp();
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
-            () => EnsureAsync(probe, Up(yes: true) with { Operation = operation }));
+            () => EnsureAsync(Up(yes: true) with { Operation = operation }));
         Assert.Equal([code, "RI6024"], refused.Diagnostics.Select(d => d.Code));
         Assert.Contains("KUBECONFIG=/lab/kubeconfig", refused.Message);
-        Assert.Equal(["reach current"], probe.Calls);
+        Assert.Equal(["reach current"], Calls);
     }
 
     [Fact]
     public async Task Ensure_ConfiguredClusterSilentInPreview_GoesOnWithoutIt()
     {
-        var probe = new FakeProbe { Refusal = "RI4005", HasKubeconfig = true, LabIsUp = true };
-        Assert.Null(await EnsureAsync(probe, Up() with { Operation = "preview" }));
+        Refuses("RI4005");
+        _probe.Setup(probe => probe.HasKubeconfig).Returns(true);
+        LabIsUp();
+        Assert.Null(await EnsureAsync(Up() with { Operation = "preview" }));
         Assert.Contains("unknown until deployed", Assert.Single(_told));
-        Assert.Equal(["reach current"], probe.Calls);
+        Assert.Equal(["reach current"], Calls);
     }
 
     [Fact]
     public async Task Ensure_KubeconfigWithoutACurrentContext_UsesTheLab()
     {
-        var probe = new FakeProbe { Refusal = "RI4003", HasKubeconfig = true, LabIsUp = true };
-        Assert.Equal("lab", (await EnsureAsync(probe, Up()))?.Name);
+        Refuses("RI4003");
+        _probe.Setup(probe => probe.HasKubeconfig).Returns(true);
+        LabIsUp();
+        Assert.Equal("lab", (await EnsureAsync(Up()))?.Name);
     }
 
     [Fact]
     public async Task Ensure_NothingAnswersAndLabRuns_UsesTheLab()
     {
-        var probe = new FakeProbe { Refusal = "RI4002", LabIsUp = true };
-        Assert.Equal("lab", (await EnsureAsync(probe, Up()))?.Name);
-        Assert.Equal(["reach current", "use lab", "reach current of the lab"], probe.Calls);
+        Refuses("RI4002");
+        LabIsUp();
+        Assert.Equal("lab", (await EnsureAsync(Up()))?.Name);
+        Assert.Equal(["reach current", "use lab", "reach current"], Calls);
     }
 
     [Fact]
     public async Task Ensure_NothingAnswersAndYes_MakesTheLab()
     {
-        var probe = new FakeProbe { Refusal = "RI4002" };
-        var context = await EnsureAsync(probe, Up(yes: true));
+        Refuses("RI4002");
+        var context = await EnsureAsync(Up(yes: true));
         Assert.Equal("lab", context?.Name);
-        Assert.Equal(["reach current", "start lab", "use lab", "reach current of the lab"], probe.Calls);
+        Assert.Equal(["reach current", "start lab", "use lab", "reach current"], Calls);
     }
 
     [Theory]
-    [InlineData(true, "reach current, ask, start lab, use lab, reach current of the lab")]
+    [InlineData(true, "reach current, ask, start lab, use lab, reach current")]
     [InlineData(false, "reach current, ask")]
     public async Task Ensure_NothingAnswersOnATerminal_Asks(bool agrees, string calls)
     {
-        var probe = new FakeProbe { Refusal = "RI4002", Agrees = agrees };
-        var ensured = EnsureAsync(probe, Up() with { MayAsk = true });
+        Refuses("RI4002");
+        _probe.Setup(probe => probe.AskAsync(It.IsAny<string>(), default)).ReturnsAsync(agrees);
+        var ensured = EnsureAsync(Up() with { MayAsk = true });
         if (!agrees)
         {
             var refused = await Assert.ThrowsAsync<DiagnosticException>(() => ensured);
@@ -129,46 +160,58 @@ public class ClusterGuardTests
         }
 
         await Task.WhenAny(ensured);
-        Assert.Equal(calls, string.Join(", ", probe.Calls));
+        Assert.Equal(calls, string.Join(", ", Calls));
     }
 
     [Fact]
     public async Task Ensure_NothingAnswersAndNobodyThere_IsRefused()
     {
-        var probe = new FakeProbe { Refusal = "RI4002" };
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(probe, Up()));
+        Refuses("RI4002");
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(Up()));
         Assert.Equal(["RI4002", "RI6021"], refused.Diagnostics.Select(d => d.Code));
-        Assert.Equal(["reach current"], probe.Calls);
+        Assert.Equal(["reach current"], Calls);
     }
 
     [Fact]
     public async Task Ensure_LabImpossible_SaysWhyAndStartsNothing()
     {
-        var probe = new FakeProbe { Refusal = "RI4002", LabObstacle = "RI6001 lab: needs root." };
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(probe, Up(yes: true)));
+        Refuses("RI4002");
+        _probe.Setup(probe => probe.FindLabObstacleAsync(default)).ReturnsAsync("RI6001 lab: needs root.");
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(Up(yes: true)));
         Assert.Equal("RI6020", refused.Diagnostics[^1].Code);
         Assert.Contains("needs root", refused.Message);
-        Assert.Equal(["reach current"], probe.Calls);
+        Assert.Equal(["reach current"], Calls);
     }
 
     [Fact]
     public async Task Ensure_LabDoesNotComeUp_IsRefused()
     {
-        var probe = new FakeProbe { Refusal = "RI4002", LabStarts = false };
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(probe, Up(yes: true)));
+        Refuses("RI4002");
+        _probe.Setup(probe => probe.StartLabAsync(It.IsAny<Action<string>>(), default)).ReturnsAsync(false);
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(Up(yes: true)));
         Assert.Equal("RI6022", Assert.Single(refused.Diagnostics).Code);
     }
 
     [Fact]
     public async Task Ensure_PreviewWithoutAnyCluster_MakesNoLab()
     {
-        var probe = new FakeProbe { Refusal = "RI4002" };
-        Assert.Null(await EnsureAsync(probe, Up(yes: true) with { Operation = "preview" }));
-        Assert.Equal(["reach current"], probe.Calls);
+        Refuses("RI4002");
+        Assert.Null(await EnsureAsync(Up(yes: true) with { Operation = "preview" }));
+        Assert.Equal(["reach current"], Calls);
     }
 
-    private static Task<RedisInfra.Kubernetes.KubeContext?> EnsureAsync(FakeProbe probe, ClusterRequest request) =>
-        new ClusterGuard(probe).EnsureAsync(request, CancellationToken.None);
+    private void Answers(string context) =>
+        _probe.Setup(probe => probe.ReachAsync(It.IsAny<KubeTarget>(), default))
+            .ReturnsAsync(new KubeContext(context, "default", $"https://{context}"));
+
+    private void Refuses(string code) =>
+        _probe.Setup(probe => probe.ReachAsync(It.IsAny<KubeTarget>(), default))
+            .ThrowsAsync(new DiagnosticException(new Diagnostic(code, "context", "it is asked for", "no", "Fix it")));
+
+    private void LabIsUp() => _probe.Setup(probe => probe.IsLabUpAsync(default)).ReturnsAsync(true);
+
+    private Task<KubeContext?> EnsureAsync(ClusterRequest request) =>
+        new ClusterGuard(_probe.Object).EnsureAsync(request, CancellationToken.None);
 
     private ClusterRequest Up(string? context = null, bool yes = false) =>
         new("up", null, context, yes, MayAsk: false, _told.Add);
