@@ -1,28 +1,34 @@
 # Fails if something in Kubernetes or Redis isn't as declared any more, or couldn't be checked.
-# The role "view" isn't enough for KUBECONFIG_READ: see "Rights of previews" in docs/production.md.
+# Nobody approves these runs, so their environments must only accept the branch main: docs/production.md.
 name: Drift
 on:
   schedule:
     - cron: 0 5 * * *
   workflow_dispatch:
-permissions:
-  contents: read
+permissions: {}
 jobs:
   drift:
     if: vars.STACKS != ''
     runs-on: ubuntu-24.04
-    env:
-      PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
-      PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
-      STACKS: ${{ vars.STACKS }}
+    permissions:
+      contents: read
+    strategy:
+      fail-fast: false
+      matrix:
+        stack: ${{ fromJSON(vars.STACKS) }}
+    environment: ${{ matrix.stack }}-drift
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           submodules: true
+          persist-credentials: false
       - uses: ./.github/actions/setup
         with:
-          kubeconfig: ${{ secrets.KUBECONFIG_READ }}
-      - run: |
-          for stack in $STACKS; do
-            ./redisinfra preview --stack "$stack" --refresh --expect-no-changes --fail-on drift
-          done
+          kubeconfig: ${{ secrets.KUBECONFIG }}
+      - run: ./redisinfra preview --stack "$STACK" --refresh --expect-no-changes --fail-on drift
+        env:
+          STACK: ${{ matrix.stack }}
+          PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
+          PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
+          AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
+          AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}

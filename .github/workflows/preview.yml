@@ -1,32 +1,65 @@
-# Shows in each pull request what it does to data and pods: docs/production.md.
+# Shows in each pull request what it does to data and pods.
+# It runs the code of the pull request with the secrets of a stack. Protect the environments first: docs/production.md.
 name: Preview
 on: pull_request
-permissions:
-  contents: read
-  pull-requests: write
-concurrency: preview-${{ github.event.number }}
+permissions: {}
+concurrency:
+  group: preview-${{ github.event.number }}
+  cancel-in-progress: true
 jobs:
   preview:
     # A pull request from a fork has no secrets.
     if: vars.STACKS != '' && github.event.pull_request.head.repo.full_name == github.repository
     runs-on: ubuntu-24.04
-    env:
-      PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
-      PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
-      STACKS: ${{ vars.STACKS }}
+    permissions:
+      contents: read
+    strategy:
+      fail-fast: false
+      matrix:
+        stack: ${{ fromJSON(vars.STACKS) }}
+    environment: ${{ matrix.stack }}-preview
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           submodules: true
+          persist-credentials: false
       - uses: ./.github/actions/setup
         with:
-          kubeconfig: ${{ secrets.KUBECONFIG_READ }}
+          kubeconfig: ${{ secrets.KUBECONFIG }}
+      - run: |
+          ./redisinfra preview --stack "$STACK" --markdown "$STACK.md"
+          cat "$STACK.md" >> "$GITHUB_STEP_SUMMARY"
+        env:
+          STACK: ${{ matrix.stack }}
+          PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
+          PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
+          AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
+          AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: ${{ matrix.stack }}
+          path: ${{ matrix.stack }}.md
+
+  # The only job that may write. It runs no code of the pull request.
+  comment:
+    needs: preview
+    if: (!cancelled()) && needs.preview.result != 'skipped'
+    runs-on: ubuntu-24.04
+    permissions:
+      pull-requests: write
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          path: effects
+          merge-multiple: true
       - run: |
           for stack in $STACKS; do
-            ./redisinfra preview --stack "$stack" --markdown effects.md
-            { echo "### $stack"; cat effects.md; } >> comment.md
-          done
-      - run: gh pr comment "$NUMBER" --edit-last --create-if-none --body-file comment.md
+            echo "### $stack at $COMMIT"
+            cat "effects/$stack.md" || echo "Not checked: the preview failed or was rejected."
+          done | gh pr comment "$NUMBER" --edit-last --create-if-none --body-file -
         env:
-          GH_TOKEN: ${{ github.token }}
+          STACKS: ${{ join(fromJSON(vars.STACKS), ' ') }}
+          COMMIT: ${{ github.event.pull_request.head.sha }}
           NUMBER: ${{ github.event.number }}
+          GH_REPO: ${{ github.repository }}
+          GH_TOKEN: ${{ github.token }}
