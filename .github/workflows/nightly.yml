@@ -1,0 +1,82 @@
+# Runs all tests, and deploys each topology with the real images, which the lab doesn't have.
+name: Nightly
+on:
+  schedule:
+    - cron: 0 1 * * *
+  workflow_dispatch:
+permissions: {}
+jobs:
+  # Together, the groups are "./redisinfra test all". Each has a job of its own, because a job ends after 6 hours.
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 355
+    permissions:
+      contents: read
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [unit, redis, kubernetes, soak]
+    # The lab needs Debian 12, root, the machine's cgroups, and a folder that isn't on overlayfs.
+    container:
+      image: docker.io/library/debian:bookworm
+      options: --privileged --cgroupns=host --init
+      volumes: [/lab]
+    env:
+      PulumiSdk: embedded
+      LAB_HOME: /lab
+      GROUP: ${{ matrix.group }}
+    steps:
+      - run: |
+          apt-get update
+          apt-get install -y ca-certificates curl git libicu72 procps
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
+        with:
+          dotnet-version: 10.0.x
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+          generate-run-shell: false
+      - run: ./redisinfra test "$GROUP"
+
+  smoke:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+    env:
+      PulumiSdk: official
+      PULUMI_BACKEND_URL: file://~
+      PULUMI_CONFIG_PASSPHRASE: ""
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
+        with:
+          dotnet-version: 10.0.x
+      - uses: pulumi/actions@8582a9e8cc630786854029b4e09281acd6794b58 # v6.6.1
+      - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
+        with:
+          cluster_name: kind
+      - run: |
+          docker build --tag localhost/twemproxy:smoke infra/images/twemproxy
+          kind load docker-image localhost/twemproxy:smoke
+      - run: |
+          cp tests/smoke/Pulumi.smoke.yaml .
+          ./redisinfra stack init smoke
+          ./redisinfra up --stack smoke --yes
+          tests/smoke/keys.sh write
+          ./redisinfra config set --stack smoke --path redis-infra:redis.cluster.shards 4
+          ./redisinfra config set --stack smoke --path redis-infra:redis.sentinel.resources.memory 320Mi
+          ./redisinfra config set --stack smoke --path redis-infra:redis.standalone.resources.memory 320Mi
+          ./redisinfra config set --stack smoke --path redis-infra:redis.twemproxy.pools.main.shards 3
+          ./redisinfra config set --stack smoke --path redis-infra:redis.zookeeper.resources.memory 640Mi
+          ./redisinfra up --stack smoke --yes
+          tests/smoke/keys.sh read
+          ./redisinfra status --stack smoke
+          ./redisinfra destroy --stack smoke --yes
+      - if: failure()
+        run: kubectl describe pods

@@ -1,0 +1,39 @@
+# The stack of the nightly smoke test on kind: each topology with its default images, TLS, monitoring, and a user
+# where it has users.
+config:
+  redis-infra:images:
+    twemproxy: localhost/twemproxy:smoke
+  redis-infra:redis:
+    cluster:
+      topology: cluster
+      tls: {}
+      monitoring: {}
+      users: [{ name: app, rules: "~app:* +@read +@write +@connection -@dangerous" }]
+      storage: { claims: { size: 1Gi } }
+      resources: { cpu: 20m, memory: 256Mi }
+    sentinel:
+      topology: sentinel
+      tls: {}
+      monitoring: {}
+      users: [{ name: app, rules: "~app:* +@read +@write +@connection -@dangerous" }]
+      storage: { claims: { size: 1Gi } }
+      resources: { cpu: 20m, memory: 256Mi }
+    standalone:
+      topology: standalone
+      tls: {}
+      monitoring: {}
+      users: [{ name: app, rules: "~app:* +@read +@write +@connection -@dangerous" }]
+      storage: { claims: { size: 1Gi } }
+      resources: { cpu: 20m, memory: 256Mi }
+    twemproxy:
+      topology: twemproxy
+      tls: {}
+      monitoring: {}
+      pools:
+        main: { shards: 2, storage: { claims: { size: 1Gi } }, resources: { cpu: 20m, memory: 256Mi } }
+    zookeeper:
+      topology: zookeeper
+      tls: {}
+      monitoring: {}
+      storage: { claims: { size: 1Gi } }
+      resources: { cpu: 20m, memory: 512Mi }
