@@ -38,6 +38,37 @@ public partial class WorkflowTests
             select $"{file.Path}: {match.Value} isn't in docs/production.md");
     }
 
+    [Fact]
+    public void Job_Always_DeclaresItsPermissions() =>
+        Findings.None(Jobs.Where(job => !job.Node.Children.ContainsKey("permissions")).Select(job => job.Name));
+
+    /// <summary>Whoever can push a branch can read a secret that no environment protects.</summary>
+    [Fact]
+    public void Job_WithASecret_HasAnEnvironment() => Findings.None(
+        from job in Jobs
+        where Has(job.Node, "secrets.") && !job.Node.Children.ContainsKey("environment")
+        select job.Name);
+
+    [Fact]
+    public void Job_ThatMayWrite_ChecksOutNoCode() => Findings.None(
+        from job in Jobs
+        where Has(job.Node["permissions"], "write") && Has(job.Node, "actions/checkout")
+        select job.Name);
+
+    [Theory]
+    [InlineData("publish", "build")]
+    [InlineData("build", "test")]
+    public void Release_Always_WaitsForTheTests(string name, string needed) => Assert.Equal(
+        needed, Jobs.Single(job => job.Name == $"release.yml: {name}").Node["needs"].ToString());
+
+    private static IEnumerable<(string Name, YamlMappingNode Node)> Jobs =>
+        from file in Workflows.In(".github/workflows")
+        from job in ((YamlMappingNode)Read(file)["jobs"]).Children
+        select ($"{Path.GetFileName(file.Path)}: {job.Key}", (YamlMappingNode)job.Value);
+
+    private static bool Has(YamlNode node, string text) =>
+        node.AllNodes.OfType<YamlScalarNode>().Any(scalar => scalar.ToString().Contains(text));
+
     private static YamlNode Read(SourceFile file)
     {
         var yaml = new YamlStream();
