@@ -1,5 +1,5 @@
 #!/bin/bash
-# packages.sh PACKAGE...: installs the missing ones of these Debian packages, without starting their services.
+# packages.sh PACKAGE...: installs these Debian packages if missing, without starting or enabling their services.
 set -eu
 . "$(dirname "$0")/common.sh"
 
@@ -16,8 +16,13 @@ policy=/usr/sbin/policy-rc.d
 if [ ! -e $policy ] || grep -q 'redisinfra lab' $policy; then
   printf '#!/bin/sh\n# redisinfra lab: starts no services during an installation\nexit 101\n' > $policy
   chmod +x $policy
-  trap 'rm -f $policy' EXIT
+  temporary=$policy
 fi
+# Debian asks this preset only about units that are new, so the machine's own services stay as they are.
+preset=/run/systemd/system-preset/00-redisinfra-lab.preset
+trap 'rm -f $preset ${temporary:-}' EXIT
+mkdir -p ${preset%/*}
+echo 'disable *' > $preset
 export DEBIAN_FRONTEND=noninteractive
 failed() { refuse RI6003 1 "$1, but ${missing[*]} must be installed. Look at the output of apt-get."; }
 apt_get() { nice apt-get -qq -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "$@" < /dev/null; }
