@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace RedisInfra.Bench;
 
-/// <summary>What moves slots in a measurement: ours, or redis-cli with or without a pipeline.</summary>
+/// <summary>What moves slots in a measurement: ours, or redis-cli in its best mode.</summary>
 /// <param name="Name">Its name in tables.</param>
 /// <param name="OnlyWithLoad">Whether it says something only beside clients.</param>
 /// <param name="Out">Moves slots to the empty masters; takes an endpoint of the cluster.</param>
@@ -14,14 +14,14 @@ internal sealed record BenchMover(
     public const string Ours = "ours";
     public const string Gentle = "ours, gentle";
     public const string RedisCli = "redis-cli";
-    public const string Pipeline = "redis-cli, pipeline 1000";
 
     public static IReadOnlyList<BenchMover> All(RebalanceBenchOptions options) =>
     [
         OfOurs(Ours, onlyWithLoad: false, options),
         OfOurs(Gentle, onlyWithLoad: true, options, "--gentle"),
-        OfRedisCli(RedisCli, options),
-        OfRedisCli(Pipeline, options, "--cluster-pipeline", "1000"),
+        OfRedisCli(RedisCli, options, options.Build.Name.StartsWith("valkey", StringComparison.Ordinal)
+            ? ["--cluster-use-atomic-slot-migration"]
+            : ["--cluster-pipeline", "1000"]),
     ];
 
     private static BenchMover OfOurs(

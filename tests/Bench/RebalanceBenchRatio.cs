@@ -21,7 +21,7 @@ public sealed record RebalanceBenchRatio(RebalanceBenchRow Ours, RebalanceBenchR
     public static IReadOnlyList<RebalanceBenchRatio> Of(IReadOnlyList<RebalanceBenchRow> rows) =>
     [
         .. from ours in rows.Where(row => row.Mover == BenchMover.Ours && row.Failure is null)
-           from other in rows.Where(row => row.Mover is BenchMover.RedisCli or BenchMover.Pipeline)
+           from other in rows.Where(row => row.Mover is BenchMover.RedisCli)
            where other.Failure is null && other.Direction == ours.Direction
                && other.Client is null == ours.Client is null
            select new RebalanceBenchRatio(ours, other),
