@@ -14,3 +14,5 @@ config:
       resources: { cpu: "2", memory: 16Gi }
       # The preview fails if the Prometheus operator isn't there to watch it.
       monitoring: { required: true }
+      # The namespace of Prometheus. Nobody else can read metrics.
+      metricsClients: [ { namespace: monitoring } ]

@@ -11,3 +11,4 @@ config:
       storage: { claims: { size: 10Gi } }
       resources: { cpu: 250m, memory: 1Gi }
       monitoring: {}
+      metricsClients: [ { namespace: monitoring } ]

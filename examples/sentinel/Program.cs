@@ -14,6 +14,7 @@ return await Deployment.RunAsync(() =>
         // The applications are in another namespace.
         Clients = [new RedisClientArgs { Namespace = "default" }],
         Monitoring = new MonitoringArgs(),
+        MetricsClients = [new RedisClientArgs { Namespace = "monitoring" }],
     });
 
     // Clients that don't know Sentinel use the endpoint: it always leads to the master.

@@ -55,7 +55,7 @@ public sealed class RedisCluster : ComponentResource
         var rollout = Rollout.Of(scope, "rollout", sets, workloads);
         var topology = ClusterActions.Topology(scope, sets, drain, headless, service, rollout);
         MonitoringWatch.OfServers(
-            scope,
+            scope, args,
             new Monitored(
                 scope.Layout.Members.Length, IsCluster: true, spec.ReplicasPerShard > 0, !spec.Persistence.IsNone),
             [.. workloads]);

@@ -10,19 +10,23 @@ namespace RedisInfra.Components;
 internal static class MonitoringWatch
 {
     /// <summary>Declares them for Redis servers; nothing if monitoring isn't declared.</summary>
-    public static void OfServers(MonitoredScope scope, Monitored monitored, params Resource[] dependsOn)
+    public static void OfServers(
+        MonitoredScope scope, ComponentArgs component, Monitored monitored, params Resource[] dependsOn)
     {
         if (scope.Monitoring is { } args)
-            Declare(scope, args, Watched.Servers(scope.Name, monitored), dependsOn);
+            Declare(scope, component, args, Watched.Servers(scope.Name, monitored), dependsOn);
     }
 
     /// <param name="scope">The component's scope.</param>
+    /// <param name="component">The component's arguments.</param>
     /// <param name="args">The declared monitoring.</param>
     /// <param name="watched">The metrics, alerts and panels.</param>
     /// <param name="dependsOn">The workloads, so that there are no alerts about servers that don't exist yet.</param>
     public static void Declare(
-        ComponentScope scope, MonitoringArgs args, Watched watched, params Resource[] dependsOn)
+        ComponentScope scope, ComponentArgs component, MonitoringArgs args, Watched watched,
+        params Resource[] dependsOn)
     {
+        new NetworkPolicies(scope, component).WarnOfClosedMetrics();
         var services = watched.Sources.Select(source => Service(scope, source, dependsOn)).ToArray();
         if (args.Dashboard)
             AddDashboard(scope, args, watched);

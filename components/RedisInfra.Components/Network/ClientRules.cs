@@ -34,6 +34,20 @@ internal static class ClientRules
         return found;
     }
 
+    /// <summary>Warns if nobody may read the metrics of a component that has some.</summary>
+    public static Violations WarnOfClosedMetrics(string where, INetworkArgs args)
+    {
+        var found = new Violations(where, Severity.Warning);
+        if (args.NetworkPolicy && args.MetricsClients.Count == 0)
+        {
+            found.Add(
+                "RI2380", "it has metrics and MetricsClients is empty", "Prometheus can't scrape a closed port",
+                "Name the namespace of Prometheus, in a stack file: metricsClients: [ { namespace: monitoring } ]");
+        }
+
+        return found;
+    }
+
     private static void Check(string field, IReadOnlyList<RedisClientArgs> clients, Violations found)
     {
         foreach (var (index, client) in clients.Index())

@@ -18,6 +18,8 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
     private const string NameOfNamespace = "kubernetes.io/metadata.name";
     private bool _isWarned;
 
+    private string Where => $"{scope.Parent.GetType().Name} \"{scope.Name}\"";
+
     /// <summary>Declares the policy of some pods; nothing if policies are switched off.</summary>
     /// <param name="role">The role of the policy among the component's children.</param>
     /// <param name="name">The name of the policy.</param>
@@ -58,7 +60,7 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
         IEnumerable<RedisServiceType> services, params IEnumerable<int> ports)
     {
         var widest = services.DefaultIfEmpty().Max();
-        var warnings = ClientRules.Warn($"{scope.Parent.GetType().Name} \"{scope.Name}\"", widest, args.Clients);
+        var warnings = ClientRules.Warn(Where, widest, args.Clients);
         if (!_isWarned && warnings.Any())
         {
             _isWarned = true;
@@ -70,9 +72,16 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
         return Rule(ports, widest == RedisServiceType.ClusterIP ? [Peer(new RedisClientArgs())] : []);
     }
 
-    /// <summary>Connections from Prometheus.</summary>
+    /// <summary>Connections from Prometheus; null if no client is named, so the ports stay closed.</summary>
     public NetworkPolicyIngressRuleArgs? Metrics(params IEnumerable<int> ports) =>
-        Rule(ports, args.MetricsClients.Select(Peer));
+        args.MetricsClients.Count == 0 ? null : Rule(ports, args.MetricsClients.Select(Peer));
+
+    /// <summary>Warns if nobody may read the declared metrics. A part of another component leaves it to that.</summary>
+    public void WarnOfClosedMetrics()
+    {
+        if (scope.Declared == scope.Parent)
+            scope.Parent.Warn(ClientRules.WarnOfClosedMetrics(Where, args));
+    }
 
     /// <summary>Connections to pods of RedisInfra in the same namespace. Their policies decide the rest.</summary>
     private static NetworkPolicyEgressRuleArgs ToOwnPods() =>

@@ -52,7 +52,7 @@ public sealed class RedisSentinel : ComponentResource
         if (args.Monitoring is { } monitoring)
         {
             MonitoringWatch.Declare(
-                scope, monitoring,
+                scope, args, monitoring,
                 Watched.Servers(
                         name,
                         new Monitored(spec.Members, IsCluster: false, HasReplicas: true, !spec.Persistence.IsNone))

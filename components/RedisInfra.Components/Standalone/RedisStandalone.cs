@@ -57,7 +57,7 @@ public sealed class RedisStandalone : ComponentResource
                 scope.Logins.Ports.OfService()),
             scope.Child(server));
         MonitoringWatch.OfServers(
-            scope, new Monitored(1, IsCluster: false, HasReplicas: false, !spec.Persistence.IsNone), server);
+            scope, args, new Monitored(1, IsCluster: false, HasReplicas: false, !spec.Persistence.IsNone), server);
 
         // The outputs depend on the Service's URN: resources that use them wait for the server, and previews can show
         // them.

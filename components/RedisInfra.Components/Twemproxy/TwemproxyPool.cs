@@ -41,7 +41,7 @@ public sealed class TwemproxyPool : ComponentResource
         ProxyServices.Stats(scope);
         var service = ProxyServices.Client(scope, proxies);
         if (args.Monitoring is { } monitoring)
-            MonitoringWatch.Declare(scope, monitoring, WatchedPods(scope), proxies);
+            MonitoringWatch.Declare(scope, args, monitoring, WatchedPods(scope), proxies);
 
         // The outputs depend on the Service's URN: resources that use them wait for the proxies, and previews can show
         // them.

@@ -52,7 +52,9 @@ public sealed class ZookeeperEnsemble : ComponentResource
         var service = ZookeeperServices.Client(scope, topology);
         ZookeeperServices.Each(scope, topology);
         if (args.Monitoring is { } monitoring)
-            MonitoringWatch.Declare(scope, monitoring, ZookeeperServices.Watched(scope), topology);
+            MonitoringWatch.Declare(scope, args, monitoring, ZookeeperServices.Watched(scope), topology);
+        else if (args.Metrics)
+            new NetworkPolicies(scope, args).WarnOfClosedMetrics();
 
         // The outputs depend on the Service's URN: resources that use them wait for the servers, and previews can show
         // them.

@@ -20,3 +20,4 @@ config:
       resources: { cpu: 100m, memory: 256Mi }
       # Exporters; the ServiceMonitor and the alerts are where the operator's Prometheus looks for them.
       monitoring: { namespace: monitoring }
+      metricsClients: [ { namespace: monitoring } ]

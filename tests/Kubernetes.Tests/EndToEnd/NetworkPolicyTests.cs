@@ -17,10 +17,8 @@ public sealed class NetworkPolicyTests(ProtectedDeployments deployments) : IClas
     [InlineData(
         "app.kubernetes.io/instance=alone", "6379 9121",
         "client:6379 client:9121 other:6379 far-client:6379 far-other:6379")]
-    // Clients only connect to the proxies. Everyone can read their metrics.
-    [InlineData(
-        "app.kubernetes.io/name=twemproxy", "22121 22222",
-        "client:22121 client:22222 other:22121 other:22222 far-client:22222 far-other:22222")]
+    // Clients only connect to the proxies. Nobody is named who may read their metrics.
+    [InlineData("app.kubernetes.io/name=twemproxy", "6378 22121 22222", "client:22121 other:22121")]
     [InlineData("app.kubernetes.io/instance=pool,app.kubernetes.io/name=redis", "6379", "")]
     [InlineData("app.kubernetes.io/instance=pool-twin-0", "6379 26379", "")]
     // All pods of namespaces with a label.

@@ -96,7 +96,7 @@ spec:
   egress:
   - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
   - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
-  ingress: [{from: [{podSelector: {}}], ports: [{port: 22121, protocol: TCP}]}, {ports: [{port: 22222, protocol: TCP}]}]
+  ingress: [{from: [{podSelector: {}}], ports: [{port: 22121, protocol: TCP}]}]
   podSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
   policyTypes: [Ingress, Egress]
 ---
