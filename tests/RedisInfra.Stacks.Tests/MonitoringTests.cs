@@ -1,5 +1,4 @@
 using RedisInfra.Components;
-using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Stacks.Tests;
 
@@ -51,18 +50,6 @@ public sealed class MonitoringTests
         var args = await Args("""{ "a": { "monitoring": {} } }""", """{ "redisExporter": "registry.example/e:1" }""");
 
         Assert.Equal("registry.example/e:1", await Inputs.KnownAsync(args!.Image));
-    }
-
-    /// <summary>The proxies' exporter listens in the same pod.</summary>
-    [Fact]
-    public async Task Read_PoolAtTheExportersPort_IsRefused()
-    {
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => Args("""
-            { "a": { "topology": "twemproxy", "proxy": { "image": "registry.example/twemproxy:0.5.0" },
-                "pools": { "alpha": { "port": 9122 } }, "monitoring": {} } }
-            """));
-
-        Assert.StartsWith("RI2105 Pulumi.dev.yaml: redis-infra:redis.a.pools.alpha.port: it and", refused.Message);
     }
 
     private static async Task<MonitoringArgs?> Args(string redis, string? images = null) =>

@@ -13,7 +13,6 @@ internal static class ClusterPod
         var spec = PodParts.Spec(
             scope, args, RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, [scope.Data],
             server);
-        MonitoringParts.AddTo(scope, args.ImagePullPolicy, spec, server);
         spec.Volumes.Add(scope.Logins.OfMembers(OwnUser.Admin, OwnUser.Replica));
         spec.Volumes.Add(SetVolume.Of(scope.Layout.SetName));
         ClusterIps.Mount(scope, spec, server);

@@ -20,6 +20,8 @@ internal static class ClusterPreflight
         needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
         needs.Rules.Add(PreflightParts.Streams("portforward"));
         PreflightParts.AddLogins(needs);
+        if (args.Monitoring is not null)
+            needs.Rules.Add(PreflightParts.Made("apps", "deployments"));
         PreflightParts.AddCertificate(
             needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName,
             $"{scope.Layout.Members[0].Pod}.{scope.Layout.HeadlessName}");

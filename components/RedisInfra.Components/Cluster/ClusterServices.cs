@@ -38,6 +38,6 @@ internal static class ClusterServices
             network.Clients(
                 [scope.Args.Service.Type, scope.Args.External?.ServiceType ?? RedisServiceType.ClusterIP],
                 ServerDefaults.Ports),
-            network.Metrics(scope.MetricsPorts));
+            scope.FromExporter(ServerDefaults.Ports));
     }
 }

@@ -58,6 +58,7 @@ public sealed class RedisCluster : ComponentResource
             scope, args,
             new Monitored(
                 scope.Layout.Members.Length, IsCluster: true, spec.ReplicasPerShard > 0, !spec.Persistence.IsNone),
+            RedisExporter.Route(scope, scope.Layout.Members.Select(member => member.Pod), scope.Domain),
             [.. workloads]);
 
         // The outputs depend on the topology's URN: resources that use them wait for the cluster, and previews can show

@@ -13,7 +13,7 @@ public static class Images
     /// <summary>HAProxy: the long-term branch 3.0.</summary>
     public const string HaProxy = "docker.io/library/haproxy:3.0.26";
 
-    /// <summary>The metrics exporter: at least 1.83, which can be restricted to its own server.</summary>
+    /// <summary>The metrics exporter for Redis servers and Sentinels.</summary>
     public const string RedisExporter = "docker.io/oliver006/redis_exporter:v1.92.1";
 
     /// <summary>ZooKeeper: at least 3.6, which can change the voting servers while it runs.</summary>

@@ -112,6 +112,21 @@ public static class Labels
         [Component] = ProxyComponent,
     };
 
+    /// <summary>The labels of the objects of an exporter.</summary>
+    internal static Dictionary<string, string> OfExporter(string exporter) =>
+        new(ExporterSelector(exporter), StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
+
+    /// <summary>
+    /// The selector of an exporter's pods. It is an instance of its own, so nothing that looks for the pods of a
+    /// component finds it, or waits for it. It must never change.
+    /// </summary>
+    internal static Dictionary<string, string> ExporterSelector(string exporter) => new(StringComparer.Ordinal)
+    {
+        [Name] = "exporter",
+        [Instance] = exporter,
+        [Component] = "exporter",
+    };
+
     /// <summary>The value of the component label of pods that run ZooKeeper.</summary>
     internal const string ZookeeperComponent = "server";
 

@@ -1,21 +1,24 @@
 namespace RedisInfra.Components;
 
-/// <summary>Pods of a component that publish metrics on one port.</summary>
+/// <summary>Pods of a component that have metrics.</summary>
 /// <param name="Role">The suffix in the names of their objects, after the component's name; empty for its
 /// servers.</param>
 /// <param name="Labels">The labels of their Service.</param>
 /// <param name="Selector">The selector of the pods.</param>
-/// <param name="Port">The port with the metrics.</param>
+/// <param name="Port">The port with the metrics: their own, or that of their exporter.</param>
 internal sealed record MetricsSource(
     string Role, Dictionary<string, string> Labels, Dictionary<string, string> Selector, int Port)
 {
     /// <summary>The value of the component label of Services for metrics.</summary>
     public const string MetricsComponent = "metrics";
 
-    /// <summary>The Redis servers of a component, each with an exporter in its pod.</summary>
+    /// <summary>The Redis servers of a component.</summary>
     public static MetricsSource Servers(string component) => new(
         "", Components.Labels.Of(component, MetricsComponent), Components.Labels.Selector(component),
         MonitoringDefaults.Port);
+
+    /// <summary>The way to their exporter; null if they publish their metrics themselves.</summary>
+    public ExporterRoute? Route { get; init; }
 
     /// <summary>The name of the ServiceMonitor.</summary>
     public string NameOf(string component) => Role.Length == 0 ? component : $"{component}-{Role}";

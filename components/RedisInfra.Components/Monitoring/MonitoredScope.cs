@@ -1,4 +1,5 @@
 using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Networking.V1;
 
 namespace RedisInfra.Components;
 
@@ -17,8 +18,9 @@ internal abstract record MonitoredScope(
     /// <summary>The users of its servers.</summary>
     public Logins Logins { get; init; } = null!;
 
-    /// <summary>The port of the exporters, if there are any.</summary>
-    public int[] MetricsPorts => Monitoring is null ? [] : [MonitoringDefaults.Port];
+    /// <summary>Connections from an exporter to these ports; null without monitoring.</summary>
+    public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports, string role = RedisExporter.Role) =>
+        Monitoring is null ? null : NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(role))], ports);
 
     /// <summary>The user of the exporters, if there are any.</summary>
     public IEnumerable<OwnUser> ExporterUser => Monitoring is null ? [] : [OwnUser.Exporter];

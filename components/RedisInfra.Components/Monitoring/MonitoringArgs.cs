@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The monitoring of a component's servers: an exporter in each pod, alerts for Prometheus and a dashboard for Grafana.
+/// The monitoring of a component's servers: an exporter, alerts for Prometheus and a dashboard for Grafana.
 /// If the Prometheus operator isn't installed, previews warn about it, and everything else is created.
 /// </summary>
 public sealed class MonitoringArgs : ResourceArgs

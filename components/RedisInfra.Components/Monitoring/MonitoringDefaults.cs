@@ -3,7 +3,7 @@ namespace RedisInfra.Components;
 /// <summary>The defaults and limits of <see cref="MonitoringArgs"/>.</summary>
 internal static class MonitoringDefaults
 {
-    /// <summary>The default port of redis_exporter.</summary>
+    /// <summary>The port of exporters: the default of redis_exporter.</summary>
     public const int Port = 9121;
 
     public const string PortName = "metrics";

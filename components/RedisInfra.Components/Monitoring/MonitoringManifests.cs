@@ -11,17 +11,31 @@ internal static class MonitoringManifests
     /// <param name="owner">The component and the place of the object.</param>
     /// <param name="source">The pods with the metrics.</param>
     /// <param name="interval">The interval at which Prometheus reads them.</param>
-    public static JsonObject ServiceMonitor(MonitoringOwner owner, MetricsSource source, TimeSpan interval)
+    /// <param name="target">The value of the source's route, if it has one.</param>
+    public static JsonObject ServiceMonitor(
+        MonitoringOwner owner, MetricsSource source, TimeSpan interval, string target)
     {
+        var endpoint = new JsonObject
+        {
+            ["port"] = MonitoringDefaults.PortName,
+            ["interval"] = string.Create(CultureInfo.InvariantCulture, $"{(int)interval.TotalSeconds}s"),
+        };
+        if (source.Route is { } route)
+        {
+            // Prometheus discovers the pods, so each series has the labels of its pod, but it asks the exporter.
+            var exporter = $"{owner.Name}-{route.Role}.{owner.Namespace}.svc:{source.Port}";
+            endpoint["path"] = ExporterRoute.Path;
+            endpoint["relabelings"] = new JsonArray(
+                Relabeling(route.From, route.To, target),
+                Relabeling(ExporterRoute.PodName, "instance", ExporterRoute.Pod),
+                Relabeling(ExporterRoute.PodName, "__address__", exporter));
+        }
+
         var spec = new JsonObject
         {
             ["namespaceSelector"] = new JsonObject { ["matchNames"] = new JsonArray(owner.Namespace) },
             ["selector"] = new JsonObject { ["matchLabels"] = MonitoringJson.Texts(source.ServiceSelector()) },
-            ["endpoints"] = new JsonArray(new JsonObject
-            {
-                ["port"] = MonitoringDefaults.PortName,
-                ["interval"] = string.Create(CultureInfo.InvariantCulture, $"{(int)interval.TotalSeconds}s"),
-            }),
+            ["endpoints"] = new JsonArray(endpoint),
         };
         return Object("ServiceMonitor", source.NameOf(owner.Name), owner, spec);
     }
@@ -43,6 +57,14 @@ internal static class MonitoringManifests
     /// name begins with the component's namespace, because objects of other namespaces may be there too.
     /// </summary>
     public static string NameIn(string place, string ns, string name) => place == ns ? name : $"{ns}-{name}";
+
+    private static JsonObject Relabeling(string from, string to, string value) => new()
+    {
+        ["action"] = "replace",
+        ["sourceLabels"] = new JsonArray(from),
+        ["targetLabel"] = to,
+        ["replacement"] = value,
+    };
 
     private static JsonNode Rule(AlertRule rule) => new JsonObject
     {

@@ -6,15 +6,16 @@ using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declares the Services, alerts and dashboard for a component's metrics.</summary>
+/// <summary>Declares redis_exporter, and the Services, alerts and dashboard for a component's metrics.</summary>
 internal static class MonitoringWatch
 {
     /// <summary>Declares them for Redis servers; nothing if monitoring isn't declared.</summary>
     public static void OfServers(
-        MonitoredScope scope, ComponentArgs component, Monitored monitored, params Resource[] dependsOn)
+        MonitoredScope scope, ComponentArgs component, Monitored monitored, ExporterRoute route,
+        params Resource[] dependsOn)
     {
         if (scope.Monitoring is { } args)
-            Declare(scope, component, args, Watched.Servers(scope.Name, monitored), dependsOn);
+            Declare(scope, component, args, Watched.Servers(scope.Name, monitored, route), dependsOn);
     }
 
     /// <param name="scope">The component's scope.</param>
@@ -27,15 +28,18 @@ internal static class MonitoringWatch
         params Resource[] dependsOn)
     {
         new NetworkPolicies(scope, component).WarnOfClosedMetrics();
+        if (scope is MonitoredScope servers)
+            RedisExporter.Declare(servers, component, watched);
         var services = watched.Sources.Select(source => Service(scope, source, dependsOn)).ToArray();
         if (args.Dashboard)
             AddDashboard(scope, args, watched);
         var place = Place(scope, args.Namespace);
-        var texts = Output.Tuple(scope.Namespace, place, args.Labels.ToOutput(), args.Interval.ToOutput())
+        var targets = Output.All(watched.Sources.Select(source => source.Route?.Value ?? Output.Create("")));
+        var texts = Output.Tuple(scope.Namespace, place, args.Labels.ToOutput(), args.Interval.ToOutput(), targets)
             .Apply(values => Texts(
                 new MonitoringOwner(
                     scope.Name, values.Item1, values.Item2, values.Item3, watched.LabelsOf("monitoring")),
-                watched, args.Alerts, values.Item4));
+                watched, args.Alerts, values.Item4, values.Item5));
         _ = new MonitoringObjects(
             scope.ChildName("monitoring"),
             new MonitoringObjectsArgs
@@ -49,17 +53,19 @@ internal static class MonitoringWatch
     }
 
     private static ImmutableArray<string> Texts(
-        MonitoringOwner owner, Watched watched, bool hasAlerts, TimeSpan interval)
+        MonitoringOwner owner, Watched watched, bool hasAlerts, TimeSpan interval, ImmutableArray<string> targets)
     {
         var objects = watched.Sources
-            .Select(source => MonitoringManifests.ServiceMonitor(owner, source, interval)).ToList();
+            .Zip(targets, (source, target) => MonitoringManifests.ServiceMonitor(owner, source, interval, target))
+            .ToList();
         if (hasAlerts)
             objects.Add(MonitoringManifests.PrometheusRule(owner, watched.Alerts(owner.Namespace)));
         return [.. objects.Select(MonitoringJson.Compact)];
     }
 
     /// <summary>
-    /// The headless Service for metrics. It includes pods that aren't ready, so that metrics can show the reason.
+    /// The headless Service by which Prometheus discovers the pods. It includes pods that aren't ready, so that metrics
+    /// can show the reason.
     /// </summary>
     private static Service Service(ComponentScope scope, MetricsSource source, Resource[] dependsOn) => new(
         scope.ChildName(source.Role.Length == 0 ? "metrics" : $"{source.Role}-metrics"),

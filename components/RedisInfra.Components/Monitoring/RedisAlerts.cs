@@ -33,13 +33,13 @@ internal static class RedisAlerts
         new(
             "RedisDown", $"redis_up{series} == 0", "1m", Critical,
             $"Redis in pod {Pod} doesn't answer",
-            "The exporter in the same pod gets no answer: Redis is loading data or hangs, or its password was changed "
+            "The exporter gets no answer: Redis is down, loads data or hangs, or its password was changed "
                 + $"by hand. Look at kubectl -n {ns} logs {Pod} -c redis, and at the events of the pod."),
         new(
             "RedisNotScraped", $"up{series} == 0", "5m", Warning,
             $"The exporter of pod {Pod} can't be reached",
-            $"There are no metrics of this server. Look at kubectl -n {ns} describe pod {Pod}: the exporter's "
-                + "container may be failing, or a NetworkPolicy may block port 9121."),
+            $"There are no metrics of this server. Look at kubectl -n {ns} describe deployment {name}-exporter: its "
+                + "pod may be failing, or metricsClients may not name Prometheus."),
         new(
             "RedisMembersMissing", $"(count(redis_up{series} == 1) or vector(0)) < {members}", "5m", Critical,
             $"{name} has fewer than {members} servers that answer",

@@ -23,8 +23,8 @@ internal static class SentinelAlerts
         new(
             "RedisSentinelNotScraped", $"up{series} == 0", "5m", AlertSeverity.Warning,
             $"The exporter of the Sentinel {Pod} can't be reached",
-            $"There are no metrics of this Sentinel. Look at kubectl -n {ns} describe pod {Pod}: the exporter's "
-                + "container may be failing, or a NetworkPolicy may block port 9121."),
+            $"There are no metrics of this Sentinel. Look at kubectl -n {ns} describe deployment {name}-exporter: its "
+                + "pod may be failing, or metricsClients may not name Prometheus."),
         new(
             "RedisSentinelMasterDown", $"redis_sentinel_master_status{series} == 0", "1m", AlertSeverity.Critical,
             $"The Sentinel in pod {Pod} doesn't reach the master of {name}",

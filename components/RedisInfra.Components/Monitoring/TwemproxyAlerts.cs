@@ -31,8 +31,8 @@ internal static class TwemproxyAlerts
         new(
             "TwemproxyNotScraped", $"up{series} == 0", "5m", AlertSeverity.Warning,
             $"The exporter of the proxy {Pod} can't be reached",
-            $"There are no metrics of this proxy. Look at kubectl -n {ns} describe pod {Pod}: the exporter's container "
-                + "may be failing, its image may lack perl, or a NetworkPolicy may block port 9122."),
+            $"There are no metrics of this proxy. Look at kubectl -n {ns} describe deployment {name}-proxy-exporter: "
+                + "its pod may be failing, or metricsClients may not name Prometheus."),
         new(
             "TwemproxyProxiesMissing", $"(count(nutcracker_up{series} == 1) or vector(0)) < {proxies}", "5m",
             AlertSeverity.Critical,

@@ -12,9 +12,9 @@ internal sealed record Watched(
     string Product, Func<string, Dictionary<string, string>> LabelsOf, ImmutableArray<MetricsSource> Sources,
     Func<string, ImmutableArray<AlertRule>> Alerts, Func<string, ImmutableArray<Panel>> Panels)
 {
-    /// <summary>Redis servers, each with an exporter.</summary>
-    public static Watched Servers(string name, Monitored monitored) => new(
-        "Redis", what => Labels.Of(name, what), [MetricsSource.Servers(name)],
+    /// <summary>Redis servers, with the route to their exporter.</summary>
+    public static Watched Servers(string name, Monitored monitored, ExporterRoute route) => new(
+        "Redis", what => Labels.Of(name, what), [MetricsSource.Servers(name) with { Route = route }],
         ns => RedisAlerts.Of(name, ns, monitored),
         ns => RedisPanels.Of(MetricsSource.Servers(name).Series(name, ns), monitored));
 

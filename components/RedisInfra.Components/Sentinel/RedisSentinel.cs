@@ -50,15 +50,7 @@ public sealed class RedisSentinel : ComponentResource
         }
 
         if (args.Monitoring is { } monitoring)
-        {
-            MonitoringWatch.Declare(
-                scope, args, monitoring,
-                Watched.Servers(
-                        name,
-                        new Monitored(spec.Members, IsCluster: false, HasReplicas: true, !spec.Persistence.IsNone))
-                    .And(SentinelMonitoring.Watched(scope)),
-                topology);
-        }
+            MonitoringWatch.Declare(scope, args, monitoring, SentinelMonitoring.Watched(scope), topology);
 
         SetOutputs(scope, users, ways);
         ExternalEndpoint = Output.Tuple(Namespace, external.Endpoint).Apply(pair => pair.Item2);

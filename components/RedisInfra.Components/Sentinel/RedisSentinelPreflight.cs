@@ -38,6 +38,8 @@ internal static class RedisSentinelPreflight
         needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
         needs.Rules.Add(PreflightParts.Streams("portforward"));
         PreflightParts.AddLogins(needs);
+        if (args.Monitoring is not null)
+            needs.Rules.Add(PreflightParts.Made("apps", "deployments"));
         PreflightParts.AddCertificate(
             needs, scope, args.Tls, args.ClusterDomain, scope.Layout.SentinelName,
             $"{scope.Layout.MemberPods[0]}.{scope.Layout.NodesName}",

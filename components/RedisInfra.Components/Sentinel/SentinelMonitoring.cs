@@ -1,14 +1,21 @@
 namespace RedisInfra.Components;
 
-/// <summary>The monitoring of the Sentinels, each with an exporter in its pod.</summary>
+/// <summary>The monitoring of members and Sentinels.</summary>
 internal static class SentinelMonitoring
 {
-    public static Watched Watched(RedisSentinelScope scope)
+    public static Watched Watched(RedisSentinelScope scope) => Components.Watched.Servers(
+        scope.Name,
+        new Monitored(scope.Spec.Members, IsCluster: false, HasReplicas: true, !scope.Spec.Persistence.IsNone),
+        RedisExporter.Route(scope, scope.Layout.MemberPods, scope.Domain)).And(Sentinels(scope));
+
+    private static Watched Sentinels(RedisSentinelScope scope)
     {
         var labels = Labels.OfSentinel(scope.Name);
         labels["app.kubernetes.io/component"] = MetricsSource.MetricsComponent;
-        var source = new MetricsSource(
-            "sentinel", labels, Labels.SentinelSelector(scope.Name), MonitoringDefaults.Port);
+        var source = new MetricsSource("sentinel", labels, Labels.SentinelSelector(scope.Name), MonitoringDefaults.Port)
+        {
+            Route = RedisExporter.Route(scope, scope.Layout.SentinelPods, scope.SentinelDomain, SentinelDefaults.Port),
+        };
         // A failover needs a quorum that agrees on the failure, and a majority for the election.
         var needed = Math.Max(scope.Spec.Quorum, RedisSentinelSpec.Majority(scope.Spec.Sentinels));
         return new Watched(

@@ -62,12 +62,12 @@ internal static class SentinelServices
         network.Declare(
             "policy", layout.WorkloadName, Labels.Of(name, "policy"), members,
             NetworkPolicies.Pods([members, sentinels, proxies], ServerDefaults.Ports),
-            network.Clients([], ServerDefaults.Ports), network.Metrics(scope.MetricsPorts));
+            network.Clients([], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports));
         network.Declare(
             "sentinel-policy", layout.SentinelName, Labels.OfSentinel(name), sentinels,
             NetworkPolicies.Pods([members, sentinels], SentinelDefaults.Ports),
             network.Clients([scope.Args.SentinelService.Type], SentinelDefaults.Ports),
-            network.Metrics(scope.MetricsPorts));
+            scope.FromExporter(SentinelDefaults.Ports));
         if (scope.Args.Proxy is { } proxy)
         {
             network.Declare(

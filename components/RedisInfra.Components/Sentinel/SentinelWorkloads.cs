@@ -12,7 +12,6 @@ internal static class SentinelWorkloads
         var spec = PodParts.Spec(
             scope, args, SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, [scope.Data],
             server);
-        MonitoringParts.AddTo(scope, args.ImagePullPolicy, spec, server);
         spec.Volumes.Add(scope.Logins.OfServers(OwnUser.Admin, OwnUser.Replica));
         return new ServerSet(
             scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods,
@@ -27,7 +26,6 @@ internal static class SentinelWorkloads
         var spec = PodParts.Spec(
             scope, args, SentinelDefaults.SentinelGraceSeconds, scope.PlacementOf(selector), config, volumes: [],
             server);
-        MonitoringParts.AddTo(scope, args.ImagePullPolicy, spec, server);
         spec.Volumes.Add(scope.Logins.OfSentinels(OwnUser.Admin, OwnUser.Sentinel));
         return new ServerSet(
             scope, "sentinel", layout.SentinelName, labels, selector, layout.SentinelNodesName, layout.SentinelPods,

@@ -42,6 +42,13 @@ internal static class ServiceParts
         return new ServiceArgs { Metadata = metadata, Spec = spec };
     }
 
+    /// <summary>Tells Pulumi not to wait until an object is ready.</summary>
+    public static ObjectMetaArgs NotAwaited(this ObjectMetaArgs metadata)
+    {
+        metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, Inputs.Map(s_skipAwait));
+        return metadata;
+    }
+
     /// <summary>A selector that only selects one pod of a StatefulSet.</summary>
     public static Dictionary<string, string> SelectPod(Dictionary<string, string> selector, string pod) =>
         new(selector, StringComparer.Ordinal) { [PodName] = pod };
@@ -58,7 +65,7 @@ internal static class ServiceParts
             spec.IpFamilyPolicy = families.ToString();
         if (args.IsEarly)
         {
-            metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, Inputs.Map(s_skipAwait));
+            metadata.NotAwaited();
             // The Service of a single pod is its address, like its DNS name.
             spec.PublishNotReadyAddresses = selector.Any(label => label.Key == PodName);
         }

@@ -48,7 +48,7 @@ public sealed class RedisStandalone : ComponentResource
         var network = new NetworkPolicies(scope, args);
         network.Declare(
             "policy", name, Labels.Of(name, "policy"), Labels.Selector(name),
-            network.Clients([args.Service.Type], ServerDefaults.Ports), network.Metrics(scope.MetricsPorts));
+            network.Clients([args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports));
         // The Service depends on the server, because it is only ready when it has an endpoint.
         var service = new Service(
             scope.ChildName("service"),
@@ -56,8 +56,10 @@ public sealed class RedisStandalone : ComponentResource
                 args.Service, scope.Meta(spec.ServiceName, Labels.Of(name, "service")), spec.Selector,
                 scope.Logins.Ports.OfService()),
             scope.Child(server));
+        // The pod of a Deployment has no DNS name, so the exporter uses the Service.
         MonitoringWatch.OfServers(
-            scope, args, new Monitored(1, IsCluster: false, HasReplicas: false, !spec.Persistence.IsNone), server);
+            scope, args, new Monitored(1, IsCluster: false, HasReplicas: false, !spec.Persistence.IsNone),
+            RedisExporter.Route(scope, scope.Namespace.Apply(ns => HostOf(spec, args, ns))), server);
 
         // The outputs depend on the Service's URN: resources that use them wait for the server, and previews can show
         // them.
@@ -73,6 +75,13 @@ public sealed class RedisStandalone : ComponentResource
         ClusterChecks.Last(scope);
         RegisterOutputs();
     }
+
+    /// <summary>
+    /// The name of the Service. The preflight only checks the full name in a given certificate. All other certificates
+    /// also have the name without the domain, which works in every Kubernetes cluster.
+    /// </summary>
+    private static string HostOf(RedisStandaloneSpec spec, RedisStandaloneArgs args, string ns) =>
+        $"{spec.ServiceName}.{ns}.svc{(args.Tls?.Secret is null ? "" : ".cluster.local")}";
 
     /// <summary>The address of the Service inside the Kubernetes cluster: "host:port".</summary>
     [Output("endpoint")]

@@ -19,6 +19,8 @@ internal static class RedisStandalonePreflight
         needs.Rules.Add(PreflightParts.Awaited(
             "apps", scope.Spec.Workload == RedisStandaloneWorkload.Deployment ? "deployments" : "statefulsets"));
         PreflightParts.AddLogins(needs);
+        if (args.Monitoring is not null)
+            needs.Rules.Add(PreflightParts.Made("apps", "deployments"));
         PreflightParts.AddCertificate(needs, scope, args.Tls, "cluster.local", scope.Spec.ServiceName);
         if (scope.Spec.Storage is RedisStorage.Claims)
         {

@@ -88,7 +88,6 @@ internal static class RedisStandaloneWorkloads
         var spec = PodParts.Spec(
             scope, args, GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, volumes: [],
             server);
-        MonitoringParts.AddTo(scope, args.ImagePullPolicy, spec, server);
         NfsFolder.AddTo(spec, scope.Spec.Storage, server, args.Pod.UserId, scope.Spec.Folder);
         spec.Volumes.Add(scope.Logins.OfServers(OwnUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));

@@ -1,48 +1,49 @@
+using System.Collections.Immutable;
 using System.Globalization;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>The monitoring of the proxies, each with an exporter in its pod that uses the same image.</summary>
+/// <summary>The monitoring of proxies and shards. Shards with replicas have their own.</summary>
 internal static class ProxyMonitoring
 {
-    /// <summary>
-    /// The exporter's container. It has no access to the password. It has no readiness probe, because a proxy can serve
-    /// without it.
-    /// </summary>
-    public static ContainerArgs Container(TwemproxyScope scope, MonitoringArgs args) => new()
-    {
-        Name = "exporter",
-        Image = scope.Args.Proxy.Image!,
-        ImagePullPolicy = scope.Args.ImagePullPolicy,
-        Command = { "perl", $"{ContainerParts.Folder}/exporter.pl" },
-        Ports =
-        {
-            new ContainerPortArgs
-            {
-                Name = MonitoringDefaults.PortName, ContainerPortValue = TwemproxyDefaults.MetricsPort,
-                Protocol = "TCP",
-            },
-        },
-        Env =
-        {
-            Number("PROXY_STATS_PORT", scope.Spec.StatsPort), Number("METRICS_PORT", TwemproxyDefaults.MetricsPort),
-        },
-        Resources = ContainerParts.Resources(args.Resources),
-        VolumeMounts =
-        {
-            new VolumeMountArgs { Name = "config", MountPath = ContainerParts.Folder, ReadOnly = true },
-        },
-        SecurityContext = ContainerParts.Restricted(),
-        LivenessProbe = MonitoringParts.Health(TwemproxyDefaults.MetricsPort),
-    };
+    /// <summary>The role of the proxies' exporter. It runs in their image, and has no password.</summary>
+    public const string Role = "proxy-exporter";
 
-    public static Watched Watched(TwemproxyScope scope)
+    public static IReadOnlyDictionary<string, string> Scripts { get; } =
+        PodScripts.Of("Pods/scripts/http.pl", "Twemproxy/scripts/exporter");
+
+    public static void Declare(TwemproxyScope scope, MonitoringArgs args, Resource proxies)
+    {
+        new Exporter(
+            Role, scope.Args.Proxy.Image!,
+            [Number("PROXY_STATS_PORT", scope.Spec.StatsPort), Number("METRICS_PORT", MonitoringDefaults.Port)],
+            Output.Create(Scripts.ToImmutableDictionary()))
+        { Command = ["perl", $"{ContainerParts.Folder}/exporter.pl"] }.Declare(scope, scope.Args);
+        var plain = scope.Layout.Rings.Where(ring => !ring.HasReplicas).ToList();
+        var watched = plain.Count == 0 ? Proxies(scope) : Shards(scope, plain).And(Proxies(scope));
+        MonitoringWatch.Declare(scope, scope.Args, args, watched, proxies);
+    }
+
+    private static Watched Shards(TwemproxyScope scope, List<RingLayout> rings)
+    {
+        var pods = rings.SelectMany(ring => ring.Shards).Select(shard => shard.Pod).ToList();
+        var isPersistent = rings.Any(ring => !ring.Spec.Persistence.IsNone);
+        return Watched.Servers(
+            scope.Name, new Monitored(pods.Count, IsCluster: false, HasReplicas: false, isPersistent),
+            RedisExporter.Route(scope, pods, scope.Domain));
+    }
+
+    private static Watched Proxies(TwemproxyScope scope)
     {
         var labels = Labels.OfProxy(scope.Name);
         labels["app.kubernetes.io/component"] = MetricsSource.MetricsComponent;
-        var source = new MetricsSource(
-            "proxy", labels, Labels.ProxySelector(scope.Name), TwemproxyDefaults.MetricsPort);
+        var source = new MetricsSource("proxy", labels, Labels.ProxySelector(scope.Name), MonitoringDefaults.Port)
+        {
+            Route = new ExporterRoute(
+                Role, "__meta_kubernetes_pod_ip", "__metrics_path__",
+                Output.Create($"{ExporterRoute.Path}/{ExporterRoute.Pod}")),
+        };
         var ejects = scope.Spec.Rings.Any(ring => ring.Ejection is not null);
         return new Watched(
             "Redis", what => Labels.Of(scope.Name, what), [source],
@@ -50,6 +51,6 @@ internal static class ProxyMonitoring
             ns => TwemproxyPanels.Of(source.Series(scope.Name, ns)));
     }
 
-    private static EnvVarArgs Number(string name, int value) =>
-        new() { Name = name, Value = value.ToString(CultureInfo.InvariantCulture) };
+    private static (string, string) Number(string name, int value) =>
+        (name, value.ToString(CultureInfo.InvariantCulture));
 }

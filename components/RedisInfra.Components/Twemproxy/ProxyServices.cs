@@ -52,12 +52,10 @@ internal static class ProxyServices
         var (shards, proxies) = (Labels.Selector(name), Labels.ProxySelector(name));
         network.Declare(
             "shards-policy", layout.ShardsName, Labels.Of(name, "policy"), shards,
-            NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), network.Metrics(scope.MetricsPorts));
+            NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports));
         network.Declare(
             "proxy-policy", layout.ProxyName, Labels.OfProxy(name), proxies,
             network.Clients([scope.Args.Service.Type], scope.Spec.Rings.Select(ring => ring.Port)),
-            network.Metrics(scope.Monitoring is null
-                ? [scope.Spec.StatsPort]
-                : [scope.Spec.StatsPort, TwemproxyDefaults.MetricsPort]));
+            network.Metrics(scope.Spec.StatsPort), scope.FromExporter([scope.Spec.StatsPort], ProxyMonitoring.Role));
     }
 }

@@ -18,11 +18,9 @@ internal static class ProxyWorkload
     {
         var (labels, selector) = (Labels.OfProxy(scope.Name), Labels.ProxySelector(scope.Name));
         Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
-        IEnumerable<ContainerArgs> exporter =
-            scope.Args.Monitoring is { } monitoring ? [ProxyMonitoring.Container(scope, monitoring)] : [];
         var spec = PodParts.Spec(
             scope, scope.Args, TwemproxyDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, volumes: [],
-            [Proxy(scope), .. exporter]);
+            [Proxy(scope)]);
         spec.Volumes.Add(scope.Logins.OfProxies());
         spec.InitContainers.Add(Container(scope, "check", "sh", $"{ContainerParts.Folder}/check.sh"));
         // nutcracker blocks all requests while it resolves a name. By default, an unavailable DNS server would block it

@@ -14,7 +14,6 @@ internal static class ShardWorkloads
         var spec = PodParts.Spec(
             scope, args, TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(Selector(scope, ring)), config, [data],
             server);
-        MonitoringParts.AddTo(scope, args.ImagePullPolicy, spec, server);
         spec.Volumes.Add((scope.Logins with { Settings = TwemproxyUsers.SettingsOf(ring) }).OfServers(OwnUser.Admin));
         var labels = Labels.Of(scope.Name, Labels.NodeComponent, pool: ring.Spec.Name);
         return new ServerSet(

@@ -9,9 +9,6 @@ internal static class TwemproxyDefaults
     /// <summary>The default of nutcracker: STATS_PORT in nc_stats.h.</summary>
     public const int StatsPort = 22222;
 
-    /// <summary>The port of the proxies' exporter, after that of redis_exporter.</summary>
-    public const int MetricsPort = MonitoringDefaults.Port + 1;
-
     /// <summary>The default of nutcracker, with its limits: MBUF_SIZE in nc_mbuf.h.</summary>
     public const int MbufBytes = 16384;
 

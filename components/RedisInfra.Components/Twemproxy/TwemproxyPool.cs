@@ -41,7 +41,7 @@ public sealed class TwemproxyPool : ComponentResource
         ProxyServices.Stats(scope);
         var service = ProxyServices.Client(scope, proxies);
         if (args.Monitoring is { } monitoring)
-            MonitoringWatch.Declare(scope, args, monitoring, WatchedPods(scope), proxies);
+            ProxyMonitoring.Declare(scope, monitoring, proxies);
 
         // The outputs depend on the Service's URN: resources that use them wait for the proxies, and previews can show
         // them.
@@ -105,18 +105,6 @@ public sealed class TwemproxyPool : ComponentResource
     /// <summary>The namespace of all objects.</summary>
     [Output("namespace")]
     public Output<string> Namespace { get; private set; }
-
-    private static Watched WatchedPods(TwemproxyScope scope)
-    {
-        // Shards with replicas have their own monitoring.
-        var plain = scope.Spec.Rings.Where(ring => ring.Replicas == 0).ToList();
-        var proxies = ProxyMonitoring.Watched(scope);
-        return plain.Count == 0 ? proxies : Watched.Servers(
-            scope.Name,
-            new Monitored(
-                plain.Sum(ring => ring.Shards), IsCluster: false, HasReplicas: false,
-                plain.Any(ring => !ring.Persistence.IsNone))).And(proxies);
-    }
 
     private const int ShardPort = ServerDefaults.Port;
 

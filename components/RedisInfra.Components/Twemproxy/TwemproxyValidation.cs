@@ -77,8 +77,6 @@ internal static class TwemproxyValidation
         var ports = args.Pools.Select(pool => (Who: RingValidation.Prefix(pool.Name) + "Port", pool.Port))
             .Append((Who: "Proxy.StatsPort", Port: args.Proxy.StatsPort))
             .Append((Who: "the port of the kubelet's probes", Port: ContainerParts.HealthPort)).ToList();
-        if (args.Monitoring is not null)
-            ports.Add((Who: "the port of Monitoring's exporter", TwemproxyDefaults.MetricsPort));
         foreach (var (who, port) in ports)
         {
             if (port is < TwemproxyDefaults.MinPort or > TwemproxyDefaults.MaxPort)

@@ -17,7 +17,6 @@ internal sealed record PodSecretContent(
     public const string RevisionFile = "revision";
 
     private const string Deployment = "deployment";
-    private const string Exporter = "exporter.json";
     private const int RevisionLength = 16;
 
     /// <summary>The passwords that twemproxy accepts, and with which it logs in to the shards.</summary>
@@ -55,10 +54,6 @@ internal sealed record PodSecretContent(
         return HasFront(this) != HasFront(young)
             || (!HasFront(young) && Files.GetValueOrDefault(Shared) != young.Files.GetValueOrDefault(Shared));
     }
-
-    /// <summary>Whether exporters get another password with <paramref name="young"/>.</summary>
-    public bool ChangesExporters(PodSecretContent young) =>
-        Files.TryGetValue(Exporter, out var old) && young.Files.GetValueOrDefault(Exporter, old) != old;
 
     /// <summary>The digest of the content. It contains random passwords, so it reveals nothing.</summary>
     public string Revision => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(

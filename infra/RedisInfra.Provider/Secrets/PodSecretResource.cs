@@ -17,9 +17,6 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
     private const int MostNamed = 6;
     private const string Progress = "running pods get the new users, certificates and settings";
 
-    /// <summary>An exporter reads its password at each liveness probe, every 10 s. It can't confirm that.</summary>
-    private static readonly TimeSpan s_exportersReadWithin = TimeSpan.FromSeconds(12);
-
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
         var inputs = Require(OldOf(request.Inputs, request.Outputs));
@@ -88,9 +85,6 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
                 log.Progress(change.Urn, Progress);
                 var failed = await logins.SpreadAsync(step.Revision, cancellationToken);
                 await JudgeAsync(change, failed, index + 1, steps.Count);
-                if (now?.ChangesExporters(step) is true)
-                    await Task.Delay(s_exportersReadWithin, environment.Time, cancellationToken);
-                now = step;
             }
         });
 

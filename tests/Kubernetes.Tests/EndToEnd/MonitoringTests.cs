@@ -49,31 +49,48 @@ public sealed class MonitoringTests(LabCluster lab) : IAsyncLifetime
     }
 
     [LabFact]
-    public async Task Up_NewPasswordOfTheExporter_RestartsNothing()
+    public async Task Up_NewPasswordOfTheExporter_RestartsNoServer()
     {
         Write("required: false");
         (await _project.UpAsync()).Succeeded();
-        var (pods, old) = (await _project.PodStartsAsync(), await _project.SecretAsync($"{Name}-access", "exporter"));
+        var (pods, old) = (await ServerStartAsync(), await _project.SecretAsync($"{Name}-access", "exporter"));
 
         Write("required: false", revision: "second");
         (await _project.UpAsync()).Succeeded();
 
         await HasMetricsAsync();
-        Assert.Equal(pods, await _project.PodStartsAsync());
+        Assert.Equal(pods, await ServerStartAsync());
         Assert.StartsWith("WRONGPASS", await _project.RedisAsync($"{Name}-0", $"AUTH redisinfra-exporter {old}"));
     }
 
+    [LabFact]
+    public async Task Exporter_WithTls_SendsItsPasswordToNoOtherAddress()
+    {
+        Write("required: false", tls: "tls: { plainText: true }");
+        (await _project.UpAsync()).Succeeded();
+        await HasMetricsAsync();
+
+        // The same server, so the password would work.
+        var other = $"scrape?target=redis://{await _project.AddressAsync(Name)}:6379";
+        var answer = await _project.AskExporterAsync(lab, $"{Name}-exporter", other);
+
+        Assert.Contains("redis_up 0", answer);
+        Assert.Contains("NOAUTH", answer);
+    }
+
+    private Task<string> ServerStartAsync() => _project.KubectlAsync(
+        "get", "pod", $"{Name}-0", "-o", "jsonpath={.metadata.uid} {.status.containerStatuses[*].restartCount}");
+
     private async Task HasMetricsAsync()
     {
-        var metrics = await lab.KubectlAsync(
-            "get", "--raw", $"/api/v1/namespaces/{_project.Namespace}/pods/{Name}-0:9121/proxy/metrics");
-        Assert.Contains("\nredis_up 1\n", metrics.Replace("\r", ""));
+        var metrics = await _project.MetricsAsync(lab, Name, $"{Name}-0");
         Assert.Contains("\nredis_memory_max_bytes 5.0331648e+07\n", metrics);
     }
 
-    private void Write(string more, string revision = "first") => _project.WriteDeployment(Name, $$"""
+    private void Write(string more, string revision = "first", string tls = "") => _project.WriteDeployment(Name, $$"""
         topology: standalone
         ownUsersRevision: {{revision}}
+        {{tls}}
         storage: { ephemeral: {} }
         persistence: { appendOnly: "off", snapshots: false }
         resources: { cpu: 20m, memory: 64Mi }

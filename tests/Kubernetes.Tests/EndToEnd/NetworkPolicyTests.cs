@@ -14,9 +14,8 @@ public sealed class NetworkPolicyTests(ProtectedDeployments deployments) : IClas
     [InlineData("app.kubernetes.io/name=redis-sentinel,app.kubernetes.io/instance=set", "26379", "far-client:26379")]
     [InlineData("app.kubernetes.io/name=haproxy", "6379 6380 8404", "far-client:6379 far-client:6380")]
     // A node port is for everyone. Metrics are for some pods of the namespace.
-    [InlineData(
-        "app.kubernetes.io/instance=alone", "6379 9121",
-        "client:6379 client:9121 other:6379 far-client:6379 far-other:6379")]
+    [InlineData("app.kubernetes.io/instance=alone", "6379", "client:6379 other:6379 far-client:6379 far-other:6379")]
+    [InlineData("app.kubernetes.io/instance=alone-exporter", "9121", "client:9121")]
     // Clients only connect to the proxies. Nobody is named who may read their metrics.
     [InlineData("app.kubernetes.io/name=twemproxy", "6378 22121 22222", "client:22121 other:22121")]
     [InlineData("app.kubernetes.io/instance=pool,app.kubernetes.io/name=redis", "6379", "")]

@@ -30,9 +30,9 @@ public sealed class SecretTests(LabCluster lab)
         ["redis"] = ["-access.admin"],
         ["sentinel"] = ["-access.admin"],
         ["nutcracker"] = ["-access.proxy", "-access.password"],
-        // HAProxy and redis_exporter read nothing else. Their users have few permissions.
+        // HAProxy reads nothing else. Its user has few permissions.
         ["haproxy"] = ["-access.proxy"],
-        ["exporter"] = ["-access.exporter"],
+        ["exporter"] = [],
         // Only the start script has it.
         ["zookeeper"] = ["zookeeper-auth.password"],
     };

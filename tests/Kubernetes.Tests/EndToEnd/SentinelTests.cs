@@ -51,14 +51,10 @@ public sealed class SentinelTests(LabCluster lab) : IAsyncLifetime
         (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         foreach (var service in new[] { Name, $"{Name}-read", $"{Name}-sentinel" })
             await IsInternalAsync(service);
-        Assert.Contains("\nredis_up 1\n", (await lab.KubectlAsync(
-            "get", "--raw", $"/api/v1/namespaces/{_project.Namespace}/pods/{Name}-0:9121/proxy/metrics"))
-            .Replace("\r", ""));
+        await _project.MetricsAsync(lab, Name, $"{Name}-0");
         Assert.Matches(
             $"redis_sentinel_master_status{{master_address=\"[^\"]+\",master_name=\"{Name}\",master_status=\"ok\"}} 1",
-            await lab.KubectlAsync(
-                "get", "--raw",
-                $"/api/v1/namespaces/{_project.Namespace}/pods/{Name}-sentinel-0:9121/proxy/metrics"));
+            await _project.MetricsAsync(lab, Name, $"{Name}-sentinel-0"));
         await using var client = await _set.ConnectAsync(Name);
         await client.WriteAsync("key", Keys, Poll.Healing);
         await ReadsAreFromAReplicaAsync();

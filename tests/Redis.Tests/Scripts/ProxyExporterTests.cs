@@ -8,11 +8,13 @@ using RedisInfra.Components;
 
 namespace Redis.Tests.Scripts;
 
-/// <summary>The proxies' exporter beside Debian's nutcracker.</summary>
+/// <summary>The proxies' exporter with Debian's nutcracker.</summary>
 public sealed partial class ProxyExporterTests : IDisposable
 {
     /// <summary>All that Prometheus' text has a meaning for. nutcracker writes it into its JSON as it is.</summary>
     private const string OddName = "an-\"odd\"-\\one";
+
+    private const string Scrape = "/scrape/127.0.0.1";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-proxyexporter-").FullName;
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(60));
@@ -42,15 +44,15 @@ public sealed partial class ProxyExporterTests : IDisposable
         using var server = RedisServer.Start(Path.Combine(_folder, "shard"), shard, "--port", $"{shard}", "--save", "");
         await server.WaitUntilListeningAsync(_deadline.Token);
         await StartExporterAsync();
-        Assert.Equal(["nutcracker_up 0"], Figures(await GetAsync("/metrics")));
+        Assert.Equal(["nutcracker_up 0"], Figures(await GetAsync(Scrape)));
 
         var proxy = await StartProxyAsync(shard);
         for (var i = 0; i < 3; i++)
             Assert.Equal("OK", (await RedisCli.RunAsync(_deadline.Token, "-p", $"{_port}", "SET", "a", "1")).Trim());
         const string odd = "pool=\"alpha\",server=\"an-\\\"odd\\\"-\\\\one\"";
-        await UntilAsync(async () => (await GetAsync("/metrics"))
+        await UntilAsync(async () => (await GetAsync(Scrape))
             .Contains($"\nnutcracker_responses_total{{{odd}}} 3\n", StringComparison.Ordinal));
-        var text = await GetAsync("/metrics?of=all");
+        var text = await GetAsync($"{Scrape}?of=all");
         Assert.All(Figures(text), line => Assert.Matches(Line(), line));
         Assert.All(
             [
@@ -60,16 +62,18 @@ public sealed partial class ProxyExporterTests : IDisposable
                 "nutcracker_client_connections{pool=\"beta\"} 0",
             ],
             expected => Assert.Contains(expected, Figures(text)));
+        Assert.Equal(["nutcracker_up 0"], Figures(await GetAsync("/scrape/127.0.0.2")));
+        Assert.Equal(["nutcracker_up 0"], Figures(await GetAsync("/scrape/localhost")));
         Assert.Equal(1 + 6 * 2 + 12 * 2, Figures(text).Length);
 
         server.Kill();
         await RedisCli.RunAsync(_deadline.Token, "-p", $"{_port}", "GET", "a");
-        await UntilAsync(async () => !(await GetAsync("/metrics"))
+        await UntilAsync(async () => !(await GetAsync(Scrape))
             .Contains("nutcracker_forward_error_total{pool=\"alpha\"} 0\n", StringComparison.Ordinal));
 
         proxy.Kill();
         await proxy.WaitForExitAsync(_deadline.Token);
-        Assert.Equal(["nutcracker_up 0"], Figures(await GetAsync("/metrics")));
+        Assert.Equal(["nutcracker_up 0"], Figures(await GetAsync(Scrape)));
     }
 
     /// <summary>Something else listens there, and sends half of what nutcracker would.</summary>
@@ -84,7 +88,7 @@ public sealed partial class ProxyExporterTests : IDisposable
         listener.Start();
         await StartExporterAsync();
 
-        var asked = GetAsync("/metrics");
+        var asked = GetAsync(Scrape);
         using (var client = await listener.AcceptTcpClientAsync(_deadline.Token))
             await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(text), _deadline.Token);
 
@@ -99,11 +103,11 @@ public sealed partial class ProxyExporterTests : IDisposable
         listener.Start();
         await StartExporterAsync();
 
-        Assert.Equal(["nutcracker_up 0"], Figures(await GetAsync("/metrics")));
+        Assert.Equal(["nutcracker_up 0"], Figures(await GetAsync(Scrape)));
     }
 
     [Theory]
-    [InlineData("POST /metrics HTTP/1.1\r\n\r\n", "HTTP/1.1 405 ")]
+    [InlineData("POST /health HTTP/1.1\r\n\r\n", "HTTP/1.1 405 ")]
     [InlineData("GET /etc/passwd HTTP/1.1\r\n\r\n", "HTTP/1.1 404 ")]
     [InlineData("GET\r\n\r\n", "HTTP/1.1 400 ")]
     [InlineData("\0\u0001\u00ff\n\n", "HTTP/1.1 400 ")]
@@ -144,7 +148,7 @@ public sealed partial class ProxyExporterTests : IDisposable
     private async Task<Process> StartExporterAsync()
     {
         var script = Path.Combine(_folder, "exporter.pl");
-        await File.WriteAllTextAsync(script, WholeScript.Of(NutcrackerConfig.Scripts, "exporter.pl"), _deadline.Token);
+        await File.WriteAllTextAsync(script, WholeScript.Of(ProxyMonitoring.Scripts, "exporter.pl"), _deadline.Token);
         var start = new ProcessStartInfo("perl", [script]);
         start.Environment["PROXY_STATS_PORT"] = $"{_statsPort}";
         start.Environment["METRICS_PORT"] = $"{_metricsPort}";
@@ -176,7 +180,7 @@ public sealed partial class ProxyExporterTests : IDisposable
             ["-c", file, "-s", $"{_statsPort}", "-a", "127.0.0.1", "-i", "100", "-o", $"{file}.log"]))!;
         _processes.Add(proxy);
         await UntilAsync(async () =>
-            (await GetAsync("/metrics")).Contains("nutcracker_up 1\n", StringComparison.Ordinal));
+            (await GetAsync(Scrape)).Contains("nutcracker_up 1\n", StringComparison.Ordinal));
         return proxy;
     }
 

@@ -19,7 +19,8 @@ public sealed class RedisAlertsTests
     [Fact]
     public void Dashboard_Everything_UsesFiguresThatAnExporterTells()
     {
-        var panels = JsonNode.Parse(Dashboard.Render("cache", "prod", Watched.Servers("cache", s_all)))!["panels"]!
+        var watched = Watched.Servers("cache", s_all, route: null!);
+        var panels = JsonNode.Parse(Dashboard.Render("cache", "prod", watched))!["panels"]!
             .AsArray();
 
         Assert.Equal(panels.Count, panels.Select(panel => (int)panel!["id"]!).Distinct().Count());

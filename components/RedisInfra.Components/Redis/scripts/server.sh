@@ -17,7 +17,6 @@ common_conf() {
     transport_state 6379 > /run/redisinfra/transport
     note_login
     transport 6379
-    exporter_socket
     cat "$access/users"
     cat "$access/settings" > /run/redisinfra/settings
     cat /run/redisinfra/settings

@@ -115,11 +115,6 @@ transport() {
     done < /etc/redisinfra/redis.conf
 }
 
-# Prints the socket for an exporter in the same pod, which needs neither a port nor a certificate.
-exporter_socket() {
-    [ ! -d /run/redisinfra-socket ] || printf 'unixsocket /run/redisinfra-socket/redis\nunixsocketperm 700\n'
-}
-
 # PORT: prints all that a server must take up again when it changes.
 transport_state() {
     [ ! -s "$stable_ip" ] || printf '%s\n' "$(cat "$stable_ip")"

@@ -105,8 +105,11 @@ defaults
     timeout client 24h
     timeout server 24h
 
-# The metrics of the nutcracker with the current password.
+# The metrics of the nutcracker with the current password. Their readers must not use up the connections of clients.
 listen metrics
+    maxconn 16
+    timeout client 5s
+    timeout server 5s
     bind 127.0.0.1:$PROXY_STATS_PORT
 $(binds "$PROXY_STATS_PORT")
     server nutcracker $net.1:$PROXY_STATS_PORT

@@ -192,7 +192,6 @@ files:
   checks.pl: Twemproxy/scripts/checks.pl
   cli.sh: Pods/scripts/cli.sh
   common.sh: Pods/scripts/common.sh
-  exporter.pl: Twemproxy/scripts/exporter.pl
   follow.pl: Twemproxy/scripts/follow.pl
   front.sh: Twemproxy/scripts/front.sh
   health.pl: Pods/scripts/health.pl

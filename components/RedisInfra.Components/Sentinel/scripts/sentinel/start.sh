@@ -68,7 +68,6 @@ write_configuration() {
         transport_state 26379 > "$run/transport"
         note_login
         transport 26379
-        exporter_socket
         cat "$access/users"
     } >> "$run/sentinel.conf.new"
     mv "$run/sentinel.conf.new" "$run/sentinel.conf"

@@ -1,6 +1,6 @@
 #!/usr/bin/perl
-# exporter.pl: answers GET /metrics on METRICS_PORT with nutcracker's metrics from PROXY_STATS_PORT, and GET /health
-# with ok. It has no access to the password.
+# exporter.pl: answers GET /scrape/IP on METRICS_PORT with the metrics of the nutcracker at IP and PROXY_STATS_PORT,
+# and GET /health with ok. It has no access to the password.
 
 use strict;
 use warnings;
@@ -34,7 +34,8 @@ my @of_servers = (
 
 # Returns the metrics of nutcracker as JSON.
 sub ask_nutcracker {
-    my $socket = connect_to($ENV{PROXY_STATS_PORT});
+    my ($ip) = @_;
+    my $socket = connect_to($ENV{PROXY_STATS_PORT}, $ip);
     local $/ = \$stats_bytes;
     return <$socket>;
 }
@@ -82,7 +83,8 @@ sub described {
 }
 
 sub metrics {
-    my $pools = read_stats(within($stats_seconds, \&ask_nutcracker) // '');
+    my ($ip) = @_;
+    my $pools = read_stats(within($stats_seconds, sub { ask_nutcracker($ip) }) // '');
     my $text = "# HELP nutcracker_up Whether nutcracker returns its metrics.\n# TYPE nutcracker_up gauge\n"
         . 'nutcracker_up ' . ($pools ? 1 : 0) . "\n";
     my (@pools, @servers);
@@ -98,5 +100,8 @@ sub metrics {
 
 # Process 1 ignores signals without a handler.
 $SIG{TERM} = $SIG{INT} = sub { exit 0 };
-my %answers = ('/metrics' => \&metrics, '/health' => sub { "ok\n" });
-serve($ENV{METRICS_PORT}, sub { my $answer = $answers{$_[0]}; $answer ? ('200 OK', $answer->()) : () });
+serve($ENV{METRICS_PORT}, sub {
+    return ('200 OK', "ok\n") if $_[0] eq '/health';
+    my ($ip) = $_[0] =~ m{\A/scrape/(.+)} or return;
+    return ('200 OK', metrics($ip));
+});

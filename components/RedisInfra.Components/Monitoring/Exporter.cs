@@ -1,0 +1,122 @@
+using System.Collections.Immutable;
+using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+using KubernetesDeployment = Pulumi.Kubernetes.Apps.V1.Deployment;
+using StatefulSet = Pulumi.Kubernetes.Apps.V1.StatefulSet;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// An exporter, which reads the metrics of any pod that Prometheus names. It has a pod of its own, because a pod isn't
+/// ready while one of its containers is down. Nothing waits for it (ADR 0022).
+/// </summary>
+/// <param name="Role">The suffix in the names of its objects, after the component's name.</param>
+/// <param name="Image">Its image.</param>
+/// <param name="Variables">Its environment variables.</param>
+/// <param name="Files">Its files in <see cref="ContainerParts.Folder"/>. It restarts when they change.</param>
+internal sealed record Exporter(
+    string Role, Input<string> Image, IEnumerable<(string Name, string Value)> Variables,
+    Output<ImmutableDictionary<string, string>> Files)
+{
+    private const int GraceSeconds = 5;
+    private const int DigestLength = 12;
+    private const string Volume = "files";
+
+    /// <summary>Its command; null for that of the image.</summary>
+    public string[]? Command { get; init; }
+
+    /// <summary>Its certificates in <see cref="Logins.Folder"/>; null if it needs none.</summary>
+    public VolumeArgs? Certificates { get; init; }
+
+    /// <summary>Declares its Deployment, Secret, Service and NetworkPolicy.</summary>
+    public void Declare(MonitoredScope scope, ComponentArgs args)
+    {
+        var name = scope.ChildName(Role);
+        var (labels, selector) = (Labels.OfExporter(name), Labels.ExporterSelector(name));
+        // It changes after the StatefulSets: so it knows a server as long as that exists, also while its keys move.
+        Resource[] before =
+            [scope.Logins.Secret, .. scope.Children.Where(child => child is StatefulSet or ServiceAccount)];
+        var files = new Secret(
+            name,
+            new SecretArgs
+            {
+                Metadata = scope.Meta(name, labels),
+                Type = "Opaque",
+                StringData = Output.CreateSecret(Files),
+            },
+            scope.Child(before));
+        _ = new KubernetesDeployment(
+            name,
+            new DeploymentArgs
+            {
+                Metadata = scope.Meta(name, labels).NotAwaited(),
+                Spec = new DeploymentSpecArgs
+                {
+                    Replicas = 1,
+                    RevisionHistoryLimit = 3,
+                    Selector = new LabelSelectorArgs { MatchLabels = Inputs.Map(selector) },
+                    Template = PodParts.Template(
+                        args.Pod, labels, new() { ["redisinfra.io/config-digest"] = Digest }, Pod(scope, args)),
+                },
+            },
+            scope.Child([files, .. before]));
+        _ = new Service(
+            name,
+            ServiceParts.Client(
+                new RedisServiceArgs(), scope.Meta(name, labels).NotAwaited(), selector,
+                ServiceParts.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port)),
+            scope.Child());
+        var network = new NetworkPolicies(scope, args);
+        network.Declare($"{Role}-policy", name, labels, selector, network.Metrics(MonitoringDefaults.Port));
+    }
+
+    /// <summary>The digest of the files. Passwords in them are long and random, so it reveals nothing.</summary>
+    private Output<string> Digest =>
+        Output.Unsecret(Inputs.Text((InputMap<string>)Files).Apply(text => Naming.Digest(text, DigestLength)));
+
+    private PodSpecArgs Pod(MonitoredScope scope, ComponentArgs args)
+    {
+        var container = new ContainerArgs
+        {
+            Name = "exporter",
+            Image = Image,
+            ImagePullPolicy = args.ImagePullPolicy,
+            Ports = { ContainerParts.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port) },
+            Env = Variables.Select(one => new EnvVarArgs { Name = one.Name, Value = one.Value }).ToArray(),
+            Resources = ContainerParts.Resources(scope.Monitoring!.Resources),
+            VolumeMounts =
+            {
+                new VolumeMountArgs { Name = Volume, MountPath = ContainerParts.Folder, ReadOnly = true },
+            },
+            SecurityContext = ContainerParts.Restricted(),
+            LivenessProbe = Health(),
+            ReadinessProbe = Health(),
+        };
+        if (Command is not null)
+            container.Command = Command;
+        var pod = PodParts.Spec(scope.Name, GraceSeconds, args);
+        pod.Volumes.Add(new VolumeArgs
+        {
+            Name = Volume,
+            Secret = new SecretVolumeSourceArgs
+            {
+                SecretName = scope.ChildName(Role),
+                DefaultMode = Logins.ReadableByGroup,
+            },
+        });
+        if (Certificates is not null)
+        {
+            pod.Volumes.Add(Certificates);
+            container.VolumeMounts.Add(Logins.Mount());
+        }
+
+        pod.Containers.Add(container);
+        return pod;
+    }
+
+    private static ProbeArgs Health() =>
+        ContainerParts.Probe("/health", periodSeconds: 5, failureThreshold: 12, MonitoringDefaults.Port);
+}

@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using Pulumi;
+
+namespace RedisInfra.Components;
+
+/// <summary>redis_exporter: one for all Redis servers and Sentinels of a component.</summary>
+internal static class RedisExporter
+{
+    public const string Role = "exporter";
+
+    private const string Passwords = "passwords.json";
+
+    /// <summary>The route to pods with names in a domain.</summary>
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="pods">The names of the pods.</param>
+    /// <param name="domain">The domain of their headless Service.</param>
+    /// <param name="port">Their port without TLS.</param>
+    public static ExporterRoute Route(
+        MonitoredScope scope, IEnumerable<string> pods, Output<string> domain, int port = ServerDefaults.Port) =>
+        Route(scope, domain.Apply(name => $"{ExporterRoute.Pod}.{name}"), port) with { Pods = pods };
+
+    /// <summary>The route to the only server of a component, at this host.</summary>
+    public static ExporterRoute Route(MonitoredScope scope, Output<string> host, int port = ServerDefaults.Port)
+    {
+        var ports = scope.Logins.Ports;
+        var address = host.Apply(name => $"{(ports.HasTls ? "rediss" : "redis")}://{name}:{ports.Of(port)}");
+        return new ExporterRoute(Role, ExporterRoute.PodName, "__param_target", address) { Pods = [scope.Name] };
+    }
+
+    /// <summary>Declares it for the sources whose route leads to it; nothing if there are none.</summary>
+    public static void Declare(MonitoredScope scope, ComponentArgs args, Watched watched)
+    {
+        var routes = watched.Sources.Select(source => source.Route).OfType<ExporterRoute>()
+            .Where(route => route.Role == Role).ToList();
+        if (routes.Count == 0)
+            return;
+        var logins = scope.Logins;
+        var addresses = Output.All(
+            from route in routes
+            from pod in route.Pods
+            select route.Value.Apply(value => value.Replace(ExporterRoute.Pod, pod, StringComparison.Ordinal)));
+        var files = Output.Tuple(addresses, logins.PasswordOf(OwnUser.Exporter)).Apply(pair =>
+            ImmutableDictionary<string, string>.Empty.Add(Passwords, PasswordsOf(pair.Item1, pair.Item2)));
+        new Exporter(Role, scope.Monitoring!.Image, Variables(logins.Ports), files)
+        {
+            Certificates = logins.Tls is null ? null : logins.OfExporters(),
+        }.Declare(scope, args);
+    }
+
+    /// <summary>
+    /// The password by address. Whoever reaches the exporter can name any target, and only these get the password.
+    /// </summary>
+    private static string PasswordsOf(IEnumerable<string> addresses, string password) =>
+        MonitoringJson.Compact(MonitoringJson.Texts(addresses.Select(address => KeyValuePair.Create(
+            address.Replace("://", $"://{OwnUser.Exporter.Name}@", StringComparison.Ordinal), password))));
+
+    private static IEnumerable<(string, string)> Variables(ServerPorts ports)
+    {
+        yield return ("REDIS_USER", OwnUser.Exporter.Name);
+        yield return ("REDIS_PASSWORD_FILE", $"{ContainerParts.Folder}/{Passwords}");
+        // The exporter's user has no permission for CONFIG GET, which reveals passwords.
+        yield return ("REDIS_EXPORTER_CONFIG_COMMAND", "-");
+        // Shorter than any scrape timeout, so that a silent server isn't taken for a broken exporter.
+        yield return ("REDIS_EXPORTER_CONNECTION_TIMEOUT", "3s");
+        // It reads these files for each scrape, so renewed certificates need no restart.
+        if (ports.HasTls)
+            yield return ("REDIS_EXPORTER_TLS_CA_CERT_FILE", $"{Logins.Folder}/{ServerTls.Authority}");
+        if (!ports.IsMutual)
+            yield break;
+        yield return ("REDIS_EXPORTER_TLS_CLIENT_CERT_FILE", $"{Logins.Folder}/{ServerTls.Certificate}");
+        yield return ("REDIS_EXPORTER_TLS_CLIENT_KEY_FILE", $"{Logins.Folder}/{ServerTls.Key}");
+    }
+}

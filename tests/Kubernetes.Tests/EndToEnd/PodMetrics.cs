@@ -1,0 +1,42 @@
+using System.Text.Json.Nodes;
+
+namespace Kubernetes.Tests.EndToEnd;
+
+/// <summary>Asks exporters as Prometheus does, but through the API server, so no client has to be named.</summary>
+internal static class PodMetrics
+{
+    /// <summary>
+    /// The metrics of a Redis server, Sentinel or twemproxy, as soon as its exporter reaches it. No update waits for an
+    /// exporter.
+    /// </summary>
+    public static async Task<string> MetricsAsync(
+        this CliProject project, LabCluster lab, string deployment, string pod)
+    {
+        var (exporter, path) = pod.StartsWith($"{deployment}-proxy-", StringComparison.Ordinal)
+            ? ($"{deployment}-proxy-exporter",
+                "scrape/" + await project.KubectlAsync("get", "pod", pod, "-o", "jsonpath={.status.podIP}"))
+            : ($"{deployment}-exporter", $"scrape?target={await TargetAsync(project, deployment, pod)}");
+        var text = "";
+        await Poll.UntilAsync(
+            async () =>
+            {
+                text = (await project.AskExporterAsync(lab, exporter, path)).Replace("\r", "");
+                return text.Contains("\nredis_up 1\n") || text.Contains("\nnutcracker_up 1\n");
+            },
+            TimeSpan.FromMinutes(2), () => $"metrics of {pod}: {text}");
+        return text;
+    }
+
+    /// <summary>The answer of an exporter, or why there is none.</summary>
+    public static async Task<string> AskExporterAsync(
+        this CliProject project, LabCluster lab, string exporter, string path) => (await lab.TryKubectlAsync(
+        "get", "--raw", $"/api/v1/namespaces/{project.Namespace}/services/{exporter}:9121/proxy/{path}")).Output;
+
+    private static async Task<string> TargetAsync(CliProject project, string deployment, string pod)
+    {
+        var file = await project.SecretAsync($"{deployment}-exporter", @"passwords\.json");
+        var known = JsonNode.Parse(file)!.AsObject().Select(entry => entry.Key).ToList();
+        return known.Single(address => known.Count == 1 || address.Contains($"@{pod}."))
+            .Replace("redisinfra-exporter@", "");
+    }
+}
