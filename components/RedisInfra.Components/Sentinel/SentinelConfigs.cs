@@ -79,7 +79,7 @@ internal static class SentinelConfigs
     public static VersionedConfig OfProxies(RedisSentinelScope scope) => VersionedConfig.Of(
         scope, "proxy-config", scope.Layout.ProxyName, Labels.OfHaProxy(scope.Name), "haproxy.cfg",
         scope.Domain.Apply(domain => HaProxyConfig.Render(
-            scope.Layout.MemberPods, domain, scope.Logins.Ports, scope.Logins.MayNeedCertificates)),
+            scope.Layout.MemberPods, domain, scope.Logins.Ports, scope.Spec.DownAfter)),
         HaProxyConfig.Scripts);
 
     /// <summary>The lists of members and Sentinels, for the files of <see cref="SetVolume"/>.</summary>

@@ -40,9 +40,9 @@ internal static class SentinelProxies
         SecurityContext = ContainerParts.Restricted(),
         StartupProbe = ContainerParts.Probe("/live", 1, 60, SentinelDefaults.LivePort),
         LivenessProbe = ContainerParts.Probe("/live", 10, 6, SentinelDefaults.LivePort),
-        // Longer than a failover, because no proxy has a master then, and the clients would only lose their
-        // connections.
-        ReadinessProbe = ContainerParts.Probe("/ready", 2, 15, SentinelDefaults.ReadyPort),
+        // Longer than the longest DownAfter and a failover: no proxy gets an answer from the master then, and
+        // clients would only be refused.
+        ReadinessProbe = ContainerParts.Probe("/ready", 2, 40, SentinelDefaults.ReadyPort),
         Lifecycle = new LifecycleArgs
         {
             PreStop = new LifecycleHandlerArgs

@@ -1,104 +1,210 @@
-using System.Diagnostics;
-using Redis.Tests.Servers;
 using RedisInfra.Components;
 
 namespace Redis.Tests.Scripts;
 
-/// <summary>The proxies of a Sentinel set: Debian's HAProxy in front of a server on loopback.</summary>
-public sealed class HaProxyTests : IDisposable
+/// <summary>The proxies of a Sentinel set only close connections when the master has changed.</summary>
+public sealed class HaProxyTests
 {
-    private const string Password = "a-\"quoted\"-\\pass'word#$HOME:{x}";
-
-    private const string ProxyPassword = "0123456789abcdef";
-
-    private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-haproxy-").FullName;
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(60));
-    private readonly List<IDisposable> _processes = [];
-
-    public void Dispose()
-    {
-        foreach (var process in _processes)
-        {
-            (process as Process)?.Kill(entireProcessTree: true);
-            process.Dispose();
-        }
-
-        Directory.Delete(_folder, recursive: true);
-        _deadline.Dispose();
-    }
+    /// <summary>Long enough for several checks, and for names to be resolved again.</summary>
+    private static readonly TimeSpan s_fault = TimeSpan.FromSeconds(3);
 
     /// <summary>As on a Kubernetes cluster that has IPv6 alone, and as on any other.</summary>
     [Theory]
-    [InlineData("::1")]
-    [InlineData("127.0.0.1")]
-    public async Task Start_ClientsAndServersOfEitherFamily_AreServed_AlsoWithANewPassword(string address)
+    [InlineData("::1", "[::1]")]
+    [InlineData("127.0.0.1", "127.0.0.1")]
+    public async Task Start_ClientsAndServersOfEitherFamily_AreServed(string address, string host)
     {
-        var server = FreePorts.Next();
-        var user = UserLines.Of(OwnUser.Proxy.Name, OwnUser.Proxy.Rules!, ProxyPassword);
-        var conf = Path.Combine(_folder, "redis.conf");
-        await File.WriteAllTextAsync(conf, user, _deadline.Token);
-        var redis = RedisServer.Start(
-            _folder, server, conf, "--port", $"{server}", "--save", "", "--requirepass", Password);
-        _processes.Add(redis);
-        await redis.WaitUntilListeningAsync(_deadline.Token);
-        var host = address.Contains(':') ? $"[{address}]" : address;
-        var (write, ready) = (FreePorts.Next(), FreePorts.Next());
-        var config = HaProxyConfig.Render(["cache-0"], "nodes", ServerPorts.With(null))
-            .Replace("/run/redisinfra", _folder)
-            .Replace($"cache-0.nodes:{ServerDefaults.Port}", $"{host}:{server}")
-            .Replace($":{ServerDefaults.Port}\"", $":{write}\"")
-            .Replace($":{SentinelDefaults.ReadPort}\"", $":{FreePorts.Next()}\"")
-            .Replace($":{SentinelDefaults.LivePort}\"", $":{FreePorts.Next()}\"")
-            .Replace($":{SentinelDefaults.ReadyPort}\"", $":{ready}\"");
-        await File.WriteAllTextAsync(Path.Combine(_folder, "haproxy.cfg"), config, _deadline.Token);
-        Give(ProxyPassword);
-        Start();
+        using var set = new ProxiedSet();
+        await set.StartAsync(host);
 
-        using var client = new HttpClient();
-        while (!await IsReadyAsync(client, $"http://{host}:{ready}/ready"))
-            await Task.Delay(50, _deadline.Token);
-
-        var said = await RedisCli.RunAsync(
-            _deadline.Token, "-h", address, "-p", $"{write}", "--pass", Password, "--no-auth-warning", "ROLE");
-        Assert.StartsWith("master", said, StringComparison.Ordinal);
-
-        await RedisCli.RunAsync(
-            _deadline.Token, "-p", $"{server}", "--pass", Password, "ACL", "SETUSER", OwnUser.Proxy.Name, "resetpass",
-            ">another");
-        while (await IsReadyAsync(client, $"http://{host}:{ready}/ready"))
-            await Task.Delay(50, _deadline.Token);
-        Give("another");
-        while (!await IsReadyAsync(client, $"http://{host}:{ready}/ready"))
-            await Task.Delay(50, _deadline.Token);
+        Assert.Equal(0, await set.MemberOfAsync(await set.ConnectAsync(set.WritePort, address)));
     }
 
-    private void Give(string password)
+    [Theory]
+    [InlineData(false, 5000)]
+    [InlineData(true, 5000)]
+    [InlineData(false, 100)]
+    public async Task SlowScript_AlsoWithBusyReplies_ClosesNoConnection_AndRunsOnce(bool hasTls, int busyAfterMs)
     {
-        File.WriteAllText(Path.Combine(_folder, OwnUser.Proxy.Task), password);
-        File.WriteAllText(Path.Combine(_folder, "revision"), $"{password}\n");
+        const string script = """
+            local function now() local time = redis.call('TIME') return time[1] + time[2] / 1e6 end
+            local start = now()
+            while now() - start < 4.8 do end
+            return redis.call('INCR', 'runs')
+            """;
+        using var set = new ProxiedSet(hasTls);
+        await set.StartAsync();
+        await set.Admins[0].ExecuteAsync(set.Deadline, "CONFIG", "SET", "busy-reply-threshold", $"{busyAfterMs}");
+        var client = await set.ConnectAsync(set.WritePort);
+
+        await KeepsConnectionsAsync(set, async () =>
+            Assert.Equal(1, (await client.ExecuteAsync(set.Deadline, "EVAL", script, "0")).Integer));
     }
 
-    private void Start()
+    [Fact]
+    public async Task SilentMembers_KeepTheirClients_AndNewOnesWaitForTheMaster()
     {
-        foreach (var (name, text) in HaProxyConfig.Scripts)
-        {
-            File.WriteAllText(Path.Combine(_folder, name), text.Replace(Logins.Folder, _folder)
-                .Replace("/etc/redisinfra", _folder).Replace("/run/redisinfra", _folder));
-        }
+        using var set = new ProxiedSet();
+        await set.StartAsync();
 
-        _processes.Add(Process.Start("sh", [Path.Combine(_folder, "start.sh")]));
+        await KeepsConnectionsAsync(set, async () =>
+        {
+            set.Members.ForEach(member => member.Suspend());
+            await set.IsReadyAsync(false);
+            var waiting = set.MemberAtAsync(set.WritePort);
+            await Task.Delay(s_fault);
+            set.Members.ForEach(member => member.Continue());
+            Assert.Equal(0, await waiting);
+        });
     }
 
-    private async Task<bool> IsReadyAsync(HttpClient client, string url)
+    [Fact]
+    public async Task TooManyClients_CloseNoConnection()
     {
-        try
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+
+        await KeepsConnectionsAsync(set, async () =>
         {
-            using var reply = await client.GetAsync(url, _deadline.Token);
-            return reply.IsSuccessStatusCode;
-        }
-        catch (HttpRequestException)
+            await TellAllAsync(set, "CONFIG", "SET", "maxclients", "1");
+            await set.IsReadyAsync(false);
+            await Task.Delay(s_fault);
+        });
+    }
+
+    [Fact]
+    public async Task NewPassword_ThatArrivesLate_ClosesNoConnection()
+    {
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+
+        await KeepsConnectionsAsync(set, async () =>
         {
-            return false;
-        }
+            await TellAllAsync(set, "ACL", "SETUSER", OwnUser.Proxy.Name, "resetpass", ">another");
+            await set.IsReadyAsync(false);
+            Assert.Equal(0, await set.MemberAtAsync(set.WritePort));
+            set.Give("another");
+            await set.IsReadyAsync(true);
+        });
+    }
+
+    [Fact]
+    public async Task DnsFails_InAnyWay_ClosesNoConnection()
+    {
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+
+        await KeepsConnectionsAsync(set, async () =>
+        {
+            // No answer, SERVFAIL, NXDOMAIN and REFUSED.
+            foreach (var code in new int?[] { null, 2, 3, 5 })
+            {
+                set.Dns.Code = code;
+                await Task.Delay(code is null ? 3 * s_fault : s_fault);
+                Assert.Equal(0, await set.MemberAtAsync(set.WritePort));
+            }
+        });
+    }
+
+    [Fact]
+    public async Task ReplicaWithoutLink_KeepsItsReaders_AndGetsNoNewOnes()
+    {
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+
+        await KeepsConnectionsAsync(set, async () =>
+        {
+            await set.Admins[1].ExecuteAsync(set.Deadline, "REPLICAOF", "127.0.0.1", "1");
+            await set.LeadsToAsync(set.ReadPort, 0);
+        });
+    }
+
+    /// <summary>The pod's preStop hook sends this signal.</summary>
+    [Fact]
+    public async Task Stop_ClosesNoConnectionAtOnce()
+    {
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+
+        await KeepsConnectionsAsync(set, async () =>
+        {
+            set.Signal(10);
+            await Task.Delay(s_fault);
+        });
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task FrozenMasterIsReplaced_ItsClientsAreClosed_AndItGetsNoneWhenItReturns(bool hasTls)
+    {
+        using var set = new ProxiedSet(hasTls);
+        await set.StartAsync();
+        var old = await set.ConnectAsync(set.WritePort);
+        Assert.Equal(0, await set.MemberOfAsync(old));
+
+        set.Members[0].Suspend();
+        await set.Admins[1].ExecuteAsync(set.Deadline, "REPLICAOF", "NO", "ONE");
+
+        Assert.Equal(-1, await set.MemberOfAsync(old).WaitAsync(TimeSpan.FromSeconds(10)));
+        await set.LeadsToAsync(set.WritePort, 1);
+        var current = await set.ConnectAsync(set.WritePort);
+        // It still says that it is the master.
+        set.Members[0].Continue();
+        await Task.Delay(s_fault);
+        Assert.Equal(1, await set.MemberOfAsync(current));
+        Assert.Equal(1, await set.MemberAtAsync(set.WritePort));
+    }
+
+    [Fact]
+    public async Task MasterBecomesAReplica_ItsClientsAreClosed_AndNewOnesOnlyReachAMaster()
+    {
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+        var old = await set.ConnectAsync(set.WritePort);
+
+        await set.Admins[0].ExecuteAsync(set.Deadline, "REPLICAOF", "127.0.0.1", "1");
+
+        await set.UntilAsync(async () => await set.MemberOfAsync(old) == -1).WaitAsync(s_fault);
+        Assert.Equal(-1, await set.MemberAtAsync(set.WritePort));
+        await set.Admins[1].ExecuteAsync(set.Deadline, "REPLICAOF", "NO", "ONE");
+        await set.LeadsToAsync(set.WritePort, 1).WaitAsync(s_fault);
+    }
+
+    [Fact]
+    public async Task Check_CertificateOfAnotherNameOrAuthority_IsRefused_UntilThePodMountsThatAuthority()
+    {
+        using var set = new ProxiedSet(hasTls: true);
+        await set.StartAsync();
+        var other = ProxiedSet.NewAuthority();
+
+        await KeepsConnectionsAsync(set, async () =>
+        {
+            await set.PresentAsync(set.Authority, "others.test");
+            await set.IsReadyAsync(false);
+            await set.PresentAsync(set.Authority);
+            await set.IsReadyAsync(true);
+            await set.PresentAsync(other);
+            await set.IsReadyAsync(false);
+            set.Give(other);
+            await set.IsReadyAsync(true);
+        });
+    }
+
+    /// <summary>A writer and a reader still have their connections after the fault.</summary>
+    private static async Task KeepsConnectionsAsync(ProxiedSet set, Func<Task> fault)
+    {
+        var (writer, reader) = (await set.ConnectAsync(set.WritePort), await set.ConnectAsync(set.ReadPort));
+        Assert.Equal((0, 1), (await set.MemberOfAsync(writer), await set.MemberOfAsync(reader)));
+
+        await fault();
+
+        Assert.Equal((0, 1), (await set.MemberOfAsync(writer), await set.MemberOfAsync(reader)));
+    }
+
+    private static async Task TellAllAsync(ProxiedSet set, params string[] words)
+    {
+        foreach (var admin in set.Admins)
+            Assert.Equal("OK", (await admin.ExecuteAsync(set.Deadline, words)).Text);
     }
 }

@@ -53,7 +53,7 @@ spec:
         - {name: read, containerPort: 6380, protocol: TCP}
         - {name: live, containerPort: 8404, protocol: TCP}
         - {name: ready, containerPort: 8405, protocol: TCP}
-        readinessProbe: {failureThreshold: 15, httpGet: {path: /ready, port: 8405, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 40, httpGet: {path: /ready, port: 8405, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 128Mi}, requests: {cpu: 100m, memory: 128Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         startupProbe: {failureThreshold: 60, httpGet: {path: /live, port: 8404, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
@@ -222,21 +222,24 @@ files:
         log stdout format raw local0 notice
         fd-hard-limit 20000
         hard-stop-after 15s
-        # access.sh changes the password and the certificate of the checks through this socket.
+        # access.sh changes the password and the certificates of the checks through this socket.
         stats socket /run/redisinfra/haproxy.sock mode 600 level admin
+        # The id of the server that is the master, or 0.
+        set-var proc.master int(0)
+        set-var proc.master_tls int(0)
 
     # Names are resolved every second, because the address of a pod changes with every start. IPv6 addresses are
-    # used for pods without an IPv4 address.
+    # used for pods without an IPv4 address. While DNS fails, the last address is kept.
     resolvers kubernetes
         parse-resolv-conf
         resolve_retries 3
         timeout resolve 1s
         timeout retry 1s
         hold valid 1s
-        hold nx 1s
-        hold other 1s
-        hold refused 1s
-        hold timeout 1s
+        hold nx 1m
+        hold other 7d
+        hold refused 7d
+        hold timeout 7d
         hold obsolete 1s
 
     # Long timeouts, because clients may wait for messages.
@@ -245,11 +248,13 @@ files:
         log global
         option clitcpka
         option srvtcpka
+        srvtcpka-idle 10s
+        srvtcpka-intvl 2s
         timeout connect 2s
         timeout client 24h
         timeout server 24h
         timeout check 2s
-        default-server check inter 500ms fastinter 100ms fall 2 rise 1 on-marked-down shutdown-sessions
+        default-server check inter 500ms fastinter 100ms fall 2 rise 1
         default-server resolvers kubernetes resolve-prefer ipv4 init-addr none
 
     frontend live
@@ -263,7 +268,7 @@ files:
         timeout client 5s
         bind "${any}:8405" v4v6
         monitor-uri /ready
-        acl no_master nbsrv(master) lt 1
+        acl no_master nbsrv(claims) lt 1
         acl no_replica nbsrv(replicas) lt 1
         monitor fail if no_master no_replica
 
@@ -276,18 +281,36 @@ files:
         use_backend replicas if { nbsrv(replicas) gt 0 }
         default_backend master
 
-    backend master
-        balance first
+    # Gets no clients. A member that says that it is the master becomes it, unless another one is the master
+    # and still passes this check. So an old master that returns after a failover changes nothing.
+    backend claims
         option tcp-check
         tcp-check connect default
         tcp-check send-lf "AUTH redisinfra-proxy %[str(password),map(/run/redisinfra/login.map)]\r\n"
         tcp-check expect string +OK
         tcp-check send "INFO replication\r\nQUIT\r\n"
-        tcp-check expect string role:master
-        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379
-        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379
-        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379
+        tcp-check set-var(check.up) nbsrv(claims)
+        tcp-check set-var(check.rival) srv_id,sub(proc.master),mul(proc.master),mul(check.up)
+        tcp-check expect string-lf role:%[var(check.rival),iif(refused,master)]
+        tcp-check set-var(proc.master) srv_id
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 inter 250ms
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 inter 250ms
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 inter 250ms
 
+    # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the
+    # closed port 1 for all others, whose connections are then closed. With weight 0, only use-server chooses.
+    backend master
+        option tcp-check
+        tcp-check connect addr 127.0.0.1 port srv_id,sub(proc.master),not,iif(8404,1)
+        use-server cache-0 if { var(proc.master) -m int 1 }
+        use-server cache-1 if { var(proc.master) -m int 2 }
+        use-server cache-2 if { var(proc.master) -m int 3 }
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 weight 0 inter 100ms fastinter 10ms fall 3 on-marked-down shutdown-sessions
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 weight 0 inter 100ms fastinter 10ms fall 3 on-marked-down shutdown-sessions
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 weight 0 inter 100ms fastinter 10ms fall 3 on-marked-down shutdown-sessions
+
+    # A master that says that it is a replica is forgotten. A replica that fails this check gets no new readers.
+    # It keeps those that it has, unless its machine stops answering (tcp-ut).
     backend replicas
         balance leastconn
         option tcp-check
@@ -295,10 +318,12 @@ files:
         tcp-check send-lf "AUTH redisinfra-proxy %[str(password),map(/run/redisinfra/login.map)]\r\n"
         tcp-check expect string +OK
         tcp-check send "INFO replication\r\nQUIT\r\n"
+        tcp-check expect string role:slave
+        tcp-check set-var(proc.master) srv_id,sub(proc.master),bool,mul(proc.master)
         tcp-check expect string master_link_status:up
-        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379
-        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379
-        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 tcp-ut 5000
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 tcp-ut 5000
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 tcp-ut 5000
   login.sh: Sentinel/scripts/proxy/login.sh
   start.sh: Sentinel/scripts/proxy/start.sh
   stop.sh: Sentinel/scripts/proxy/stop.sh

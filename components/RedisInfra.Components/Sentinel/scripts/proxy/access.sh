@@ -27,6 +27,8 @@ if ! same "$run/login" "$run/login.new"; then
     if [ -e "$run/client.pem" ]; then
         tell "$(printf 'set ssl cert %s <<\n' "$run/client.pem"; cat "$run/client.pem")" 'Transaction*'
         tell "commit ssl cert $run/client.pem" '*Success*'
+        tell "$(printf 'set ssl ca-file %s <<\n' "$tls/ca.crt"; cat "$tls/ca.crt")" '[Tt]ransaction*'
+        tell "commit ssl ca-file $tls/ca.crt" '*Success*'
     fi
 fi
 confirm_login

@@ -13,7 +13,7 @@ read_login() {
     printf 'password %s\n' "$(cat "$access/proxy")" > "$run/login.map"
     take_certificates || :
     [ ! -d "$tls" ] || printf '%s\n' "$(cat "$tls/tls.crt")" "$(cat "$tls/tls.key")" > "$run/client.pem"
-    cat "$run/login.map" "$run/client.pem" > "$run/login.new" 2>/dev/null || :
+    cat "$run/login.map" "$run/client.pem" "$tls/ca.crt" > "$run/login.new" 2>/dev/null || :
 }
 
 # Notes that HAProxy uses what was read.
