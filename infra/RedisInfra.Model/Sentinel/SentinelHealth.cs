@@ -49,7 +49,10 @@ public static class SentinelHealth
         if (sentinel.QuorumProblem is { } problem)
         {
             yield return new Diagnostic("RI3511", Name(sentinel), $"it reports: {problem.TrimEnd('.')}",
-                "no failover can start without them", "Start the missing Sentinels");
+                "no failover can start without them",
+                "Start the Sentinels that don't run. If all run, this one knows others that don't exist: check who may "
+                + "publish to __sentinel__:hello, then run SENTINEL RESET on one Sentinel at a time, 30 s apart, "
+                + "while the master and all replicas are up");
         }
         var wrong = sentinel.MasterFlags.Where(flag => flag is not "master").ToList();
         if (wrong.Count > 0)
