@@ -22,7 +22,7 @@ public sealed class RedisCluster : ComponentResource
     {
         var (accepted, access) = this.Accept(RedisClusterValidation.Check(name, args), args, options);
         var spec = RedisClusterSpec.From(name, args);
-        this.Warn(RedisClusterValidation.Warn(spec));
+        this.Warn(SecurityWarnings.OfCluster(args, RedisClusterValidation.Warn(spec)));
 
         var scope = new ClusterScope(this, args, spec, RedisClusterLayout.Of(spec), accepted, access);
         scope = scope with { First = ClusterPreflight.Of(scope, options) };

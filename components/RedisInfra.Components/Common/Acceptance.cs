@@ -24,11 +24,25 @@ internal static class Acceptance
         }
     }
 
-    /// <summary>Shows warnings.</summary>
+    /// <summary>Shows warnings; those about inputs when their values are known.</summary>
     public static void Warn(this ComponentResource component, Violations warnings)
     {
-        foreach (var warning in warnings)
-            Log.Warn(warning.ToString(), component);
+        var plain = warnings.ToList();
+        Show(plain);
+        // The program waits for the task of every output.
+        _ = Output.Create(WaitAsync());
+
+        async Task<bool> WaitAsync()
+        {
+            Show((await warnings.AllAsync().ConfigureAwait(false)).Skip(plain.Count));
+            return true;
+        }
+
+        void Show(IEnumerable<Diagnostic> found)
+        {
+            foreach (var warning in found)
+                Log.Warn(warning.ToString(), component);
+        }
     }
 
     /// <summary>

@@ -25,7 +25,7 @@ internal sealed class ManagedDirectives
         ("logfile", "kubectl logs only shows the server's output", LeaveOut),
         ("pidfile", "nothing reads it, and the container's file system is read-only", LeaveOut),
         ("requirepass", "everyone who can read ConfigMaps would see it", "Use Password"),
-        ("masterauth masteruser", "replicas use the component's password", "Use Password"),
+        ("masterauth masteruser primaryauth primaryuser", "replicas use the component's password", "Use Password"),
         ("user", "everyone who can read ConfigMaps would see its password", "Use Users"),
         ("aclfile", "there is an argument for ACL users", "Use Users"),
         ("rename-command", "scripts and probes use the original names", LeaveOut),

@@ -27,7 +27,7 @@ public sealed class RedisSentinel : ComponentResource
     {
         var (accepted, access) = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
         var spec = RedisSentinelSpec.From(name, args);
-        this.Warn(RedisSentinelValidation.Warn(spec));
+        this.Warn(SecurityWarnings.OfSentinelSet(args, RedisSentinelValidation.Warn(spec)));
 
         var scope = new RedisSentinelScope(this, args, spec, RedisSentinelLayout.Of(spec), accepted, access);
         scope = args.First is null

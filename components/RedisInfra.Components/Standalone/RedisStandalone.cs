@@ -23,7 +23,7 @@ public sealed class RedisStandalone : ComponentResource
     {
         var (accepted, access) = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
         var spec = RedisStandaloneSpec.From(name, args);
-        this.Warn(RedisStandaloneValidation.Warn(spec));
+        this.Warn(SecurityWarnings.Of(args, RedisStandaloneValidation.Warn(spec)));
         var loss = Components.DataLoss.Of(spec.Storage, spec.Persistence).Text;
         Log.Info($"{RedisStandaloneValidation.Where(name)}: {loss}.", this);
 

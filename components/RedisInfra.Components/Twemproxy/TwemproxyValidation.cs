@@ -47,7 +47,13 @@ internal static class TwemproxyValidation
     {
         var found = new Violations(Where(name), Severity.Warning);
         foreach (var pool in args.Pools)
+        {
             RingValidation.Warn(pool, found);
+            // Shards with replicas are components that warn themselves.
+            if (pool.Replicas == 0)
+                SecurityWarnings.OfConfig($"Pools[\"{pool.Name}\"].", pool, found);
+        }
+
         if (args.Tls is not null)
         {
             found.Add(

@@ -1,0 +1,133 @@
+using System.IO.Enumeration;
+
+namespace RedisInfra.Components;
+
+/// <summary>Warnings about arguments that open a deployment to attacks. docs/security.md explains each.</summary>
+internal static class SecurityWarnings
+{
+    /// <summary>The channel on which Sentinels find one another.</summary>
+    private const string Hello = "__sentinel__:hello";
+
+    /// <summary>Directives with their safe value, and what any other value allows.</summary>
+    private static readonly (string Name, string Safe, string Risk)[] s_directives =
+    [
+        ("enable-module-command", "no", "an administrator's password is then enough to run any code in the pod"),
+        ("enable-debug-command", "no", "an administrator's password is then enough to crash the server"),
+        ("enable-protected-configs", "no", "an administrator's password is then enough to write files in the pod"),
+        ("acl-pubsub-default", "resetchannels", "users may then use channels that their rules don't name"),
+    ];
+
+    /// <summary>Adds the warnings that apply to Redis servers in any topology.</summary>
+    public static Violations Of(RedisServerArgs args, Violations found)
+    {
+        OfConfig("", args, found);
+        OfIssuer(args.Tls, found);
+        return found;
+    }
+
+    public static void OfConfig(string prefix, IRedisServer server, Violations found) => found.Check(
+        server.Config, config =>
+        {
+            foreach (var (name, safe, risk) in s_directives)
+            {
+                if (config.Any(pair => Is(pair.Key, name) && !Is(pair.Value.Trim(' ', '"', '\''), safe)))
+                    found.Add("RI2390", $"{prefix}Config sets \"{name}\"", risk, "Remove it, unless you need it");
+            }
+        });
+
+    public static Violations OfCluster(RedisServerArgs args, Violations found)
+    {
+        if (args is { NetworkPolicy: false, Tls: null })
+        {
+            found.Add(
+                "RI2391", "NetworkPolicy = false and Tls isn't set",
+                "the cluster bus has no password, so any pod can delete all keys",
+                "Set Tls, or NetworkPolicy = true");
+        }
+
+        return Of(args, found);
+    }
+
+    public static Violations OfSentinelSet(RedisServerArgs args, Violations found)
+    {
+        foreach (var user in args.Users)
+        {
+            found.Check(user.Rules, rules =>
+            {
+                if (MayPublishHello(rules))
+                {
+                    found.Add(
+                        "RI2392", $"Users[\"{user.Name}\"].Rules allow publishing to {Hello}",
+                        "false messages there can prevent failovers", "Name the user's channels, such as &app.*");
+                }
+            });
+        }
+
+        return Of(args, found);
+    }
+
+    /// <summary>Warns that other pods reach the ports that a ZooKeeper server keeps open for plain text.</summary>
+    public static Violations OfEnsemble(ComponentArgs args, RedisTlsArgs? tls, Violations found)
+    {
+        if (!args.NetworkPolicy && tls is { PlainText: false })
+        {
+            found.Add(
+                "RI2394", "NetworkPolicy = false and Tls is set",
+                "any pod can still use the ports 2181, 2888 and 3888 without TLS or a certificate",
+                "Set NetworkPolicy = true, or close these ports to other pods in another way");
+        }
+
+        OfIssuer(tls, found);
+        return found;
+    }
+
+    private static void OfIssuer(RedisTlsArgs? tls, Violations found) => found.Check(tls?.Issuer?.Kind, kind =>
+    {
+        if (kind == "ClusterIssuer")
+        {
+            found.Add(
+                "RI2393", "Tls.Issuer is a ClusterIssuer",
+                "servers don't check one another's names, so they trust every certificate of its authority",
+                "Keep the NetworkPolicies, or use an authority that only signs for this deployment");
+        }
+    });
+
+    /// <summary>Whether the rules of the user, or those of one of its selectors, allow it.</summary>
+    public static bool MayPublishHello(string rules)
+    {
+        // The first one is the user itself.
+        List<(bool Command, bool Channel)> sets = [default];
+        var at = 0;
+        foreach (var word in UserLines.Words(rules))
+        {
+            var rule = word;
+            if (at == 0 && rule[0] == '(')
+            {
+                sets.Add(default);
+                (at, rule) = (sets.Count - 1, rule[1..]);
+            }
+
+            var isLast = at > 0 && rule.EndsWith(')');
+            sets[at] = After(isLast ? rule[..^1] : rule, sets[at]);
+            at = isLast ? 0 : at;
+        }
+
+        return sets.Contains((true, true));
+    }
+
+    private static (bool, bool) After(string rule, (bool Command, bool Channel) may) => rule.ToLowerInvariant() switch
+    {
+        "allcommands" or "+@all" or "+@pubsub" or "+@fast" or "+publish" => (true, may.Channel),
+        "nocommands" or "-@all" or "-@pubsub" or "-@fast" or "-publish" => (false, may.Channel),
+        "allchannels" => (may.Command, true),
+        "resetchannels" => (may.Command, false),
+        ['&', ..] => (may.Command, may.Channel || MayMatchHello(rule[1..])),
+        _ => may,
+    };
+
+    /// <summary>A class such as [a-z], and all after it, counts as matching.</summary>
+    private static bool MayMatchHello(string glob) => FileSystemName.MatchesSimpleExpression(
+        glob.Split('[') is [var head, _, ..] ? $"{head}*" : glob, Hello, ignoreCase: false);
+
+    private static bool Is(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);
+}

@@ -1,0 +1,47 @@
+namespace RedisInfra.Components.Tests.Redis;
+
+public sealed class SecurityWarningsTests
+{
+    [Theory]
+    [InlineData("~* &* +@all -@dangerous", true)]
+    [InlineData("allchannels +PUBLISH", true)]
+    [InlineData("&__sentinel__:* +@pubsub", true)]
+    [InlineData("&*:h?llo +@fast", true)]
+    [InlineData("&[_a]* +publish", true)]
+    [InlineData("+@read (&* +publish)", true)]
+    [InlineData("~* +@all", false)]
+    [InlineData("&app.* +@all", false)]
+    [InlineData("&* +@all -publish", false)]
+    [InlineData("&* resetchannels +@all", false)]
+    [InlineData("+publish (&* +subscribe)", false)]
+    public void MayPublishHello_Rules_NeedTheCommandAndTheChannel(string rules, bool expected) =>
+        Assert.Equal(expected, SecurityWarnings.MayPublishHello(rules));
+
+    [Fact]
+    public async Task Warnings_Defaults_AreNone() => Assert.Empty(await CodesAsync(new()));
+
+    [Fact]
+    public async Task Warnings_RiskyArguments_AreAllReported() => Assert.Equal(
+        ["RI2390", "RI2391", "RI2392", "RI2393", "RI2394"],
+        [
+            .. await CodesAsync(new() { Config = { ["Enable-Debug-Command"] = "local" } }),
+            .. await CodesAsync(new() { NetworkPolicy = false, Config = { ["enable-module-command"] = "no" } }),
+            .. await CodesAsync(new() { Users = [new() { Name = "app", Rules = "&* +@all" }] }),
+            .. await CodesAsync(new() { Tls = new() { Issuer = new() { Name = "all", Kind = "ClusterIssuer" } } }),
+            .. await CodesAsync(new() { NetworkPolicy = false, Tls = new() }),
+        ]);
+
+    [Theory]
+    [InlineData("primaryauth")]
+    [InlineData("primaryuser")]
+    public void Find_NameOfValkey_IsRefusedToo(string name) => Assert.NotNull(ManagedDirectives.Of().Find(name));
+
+    private static async Task<List<string>> CodesAsync(RedisClusterArgs args)
+    {
+        var found = new Violations("cache");
+        SecurityWarnings.OfCluster(args, found);
+        SecurityWarnings.OfSentinelSet(args, found);
+        SecurityWarnings.OfEnsemble(args, args.Tls, found);
+        return [.. (await found.AllAsync()).Select(warning => warning.Code).Distinct()];
+    }
+}
