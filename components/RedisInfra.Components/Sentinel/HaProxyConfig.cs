@@ -140,7 +140,8 @@ internal static class HaProxyConfig
                 tcp-check set-var({{master}}) srv_id
 
             """);
-        Servers(pod => $"inter 250ms{way.Check(pod)}");
+        // inter also limits the time for connecting and for the TLS handshake.
+        Servers(pod => $"inter 1s downinter 250ms{way.Check(pod)}");
         text.Append(CultureInfo.InvariantCulture, $$"""
 
             # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the

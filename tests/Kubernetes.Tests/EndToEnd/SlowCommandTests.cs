@@ -16,7 +16,7 @@ public sealed class SlowCommandTests(LabCluster lab)
             storage: { ephemeral: {} }
             resources: { cpu: 20m, memory: 96Mi }
             sentinelResources: { cpu: 10m, memory: 48Mi }
-            proxy: { image: "docker.io/lab/haproxy:2.6-debian12", resources: { cpu: 20m, memory: 64Mi } }
+            proxy: { resources: { cpu: 20m, memory: 64Mi } }
             """);
         (await project.UpAsync()).Succeeded();
         var live = new LiveSet(project, "slow");

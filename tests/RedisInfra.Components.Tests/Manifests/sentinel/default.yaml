@@ -293,9 +293,9 @@ files:
         tcp-check set-var(check.rival) srv_id,sub(proc.master),mul(proc.master),mul(check.up)
         tcp-check expect string-lf role:%[var(check.rival),iif(refused,master)]
         tcp-check set-var(proc.master) srv_id
-        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 inter 250ms
-        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 inter 250ms
-        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 inter 250ms
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 inter 1s downinter 250ms
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 inter 1s downinter 250ms
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 inter 1s downinter 250ms
 
     # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the
     # closed port 1 for all others, whose connections are then closed. With weight 0, only use-server chooses.
