@@ -198,7 +198,7 @@ users:
 certificates: []
 claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/redis:7.4.2', argument: Image}]
+images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}]
 kubernetes: {namespace: default}
 lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
@@ -338,7 +338,7 @@ spec:
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
         - {name: REDIS_RESTART_DELAY_SECONDS, value: "32"}
-        image: docker.io/library/redis:7.4.2
+        image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "20"]}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
@@ -435,7 +435,7 @@ spec:
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
         - {name: REDIS_RESTART_DELAY_SECONDS, value: "32"}
-        image: docker.io/library/redis:7.4.2
+        image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "20"]}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
@@ -532,7 +532,7 @@ spec:
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
         - {name: REDIS_RESTART_DELAY_SECONDS, value: "32"}
-        image: docker.io/library/redis:7.4.2
+        image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "20"]}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]

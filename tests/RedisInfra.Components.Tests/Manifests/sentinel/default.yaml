@@ -44,7 +44,7 @@ spec:
       containers:
       - name: haproxy
         command: [sh, /etc/redisinfra/start.sh]
-        image: docker.io/library/haproxy:2.8.12
+        image: docker.io/library/haproxy:3.0.26
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "5"]}}}
         livenessProbe: {failureThreshold: 6, httpGet: {path: /live, port: 8404, scheme: HTTP}, periodSeconds: 10, successThreshold: 1, timeoutSeconds: 5}
@@ -398,7 +398,7 @@ users:
 certificates: []
 claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/redis:7.4.2', argument: Image}, {name: 'docker.io/library/haproxy:2.8.12', argument: Proxy.Image}]
+images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}]
 kubernetes: {namespace: default}
 lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
@@ -596,7 +596,7 @@ spec:
         - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
         - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
         - {name: MASTER_NAME, value: cache}
-        image: docker.io/library/redis:7.4.2
+        image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [timeout, "25", sh, /etc/redisinfra/stop.sh, "30000"]}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
@@ -673,7 +673,7 @@ spec:
         - {name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}
         - {name: REDIS_DOMAIN, value: cache-sentinels.default.svc.cluster.local}
         - {name: MASTER_NAME, value: cache}
-        image: docker.io/library/redis:7.4.2
+        image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         ports: [{name: sentinel, containerPort: 26379, protocol: TCP}]
         readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}

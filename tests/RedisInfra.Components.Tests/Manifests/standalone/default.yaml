@@ -87,7 +87,7 @@ users:
 # Preflight cache-preflight
 certificates: []
 claims: [{argument: Storage.StorageClass}]
-images: [{name: 'docker.io/library/redis:7.4.2', argument: Image}]
+images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}]
 kubernetes: {namespace: default}
 lasting: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
 namespaceDeclared: false
@@ -198,7 +198,7 @@ spec:
       - name: redis
         command: [sh, /etc/redisinfra/start.sh]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:7.4.2
+        image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
         readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}

@@ -250,7 +250,7 @@ users:
 certificates: []
 claims: [{argument: 'Pools["main"].Storage.StorageClass'}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/redis:7.4.2', argument: Image}, {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}]
+images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}]
 kubernetes: {namespace: default}
 lasting: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
 namespaceDeclared: false
@@ -417,7 +417,7 @@ spec:
       - name: redis
         command: [sh, /etc/redisinfra/start.sh]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:7.4.2
+        image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
         readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}

@@ -99,7 +99,7 @@ workload: zk
 certificates: []
 claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/zookeeper:3.9.3', argument: Image}]
+images: [{name: 'docker.io/library/zookeeper:3.9.5', argument: Image}]
 kubernetes: {namespace: default}
 lasting: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
 namespaceDeclared: false
@@ -213,7 +213,7 @@ spec:
         - {name: DOMAIN, value: zk-servers.default.svc.cluster.local}
         - {name: HEAP_MB, value: "614"}
         - {name: SUPER_PASSWORD, valueFrom: {secretKeyRef: {name: zk-auth, key: password}}}
-        image: docker.io/library/zookeeper:3.9.3
+        image: docker.io/library/zookeeper:3.9.5
         imagePullPolicy: IfNotPresent
         livenessProbe: {failureThreshold: 6, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 10, successThreshold: 1, timeoutSeconds: 5}
         ports: [{name: client, containerPort: 2181, protocol: TCP}, {name: peer, containerPort: 2888, protocol: TCP}, {name: election, containerPort: 3888, protocol: TCP}]
