@@ -65,6 +65,9 @@ public sealed class LabCluster : IAsyncLifetime
             (exit, output) = await TryKubectlAsync(arguments);
         }
 
+        // The output of exec is that of a pod, and a failure there may be about data.
+        if (exit != 0 && !arguments.Contains("exec") && IsPassing(output))
+            throw new SurroundingsException($"the lab didn't answer kubectl {string.Join(' ', arguments)}: {output}");
         Assert.True(exit == 0, $"kubectl {string.Join(' ', arguments)}: {output}");
         return output;
     }

@@ -55,8 +55,8 @@ public sealed class HealTests(ScenarioS3 scenario) : IClassFixture<ScenarioS3>
         var ready = Stopwatch.GetTimestamp();
         await IsOkOnAllAsync();
         var ok = Stopwatch.GetElapsedTime(ready);
-        Assert.InRange(ok, TimeSpan.Zero, s_healing);
         Assert.Empty(await scenario.FindLostAsync());
+        TimeLimitException.ThrowIfOver(s_healing, ok, "healing");
         await scenario.Cluster.IsWholeAsync(s_settling);
         var after = await PodsAsync();
         Assert.Empty(after.Values.Select(pod => pod.Address).Intersect(before.Values.Select(pod => pod.Address)));

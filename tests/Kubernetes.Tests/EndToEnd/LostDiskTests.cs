@@ -62,7 +62,7 @@ public sealed class LostDiskTests(LabCluster lab)
         await client.HasAllAsync("key", Keys);
     }
 
-    /// <summary>The delay stands for a large data set: the master needs 90 s to load it.</summary>
+    /// <summary>The delay simulates a large data set: the master needs 90 s to load it.</summary>
     [LabFact]
     public async Task SentinelSet_BothReplicasLoseTheirDisksWhileTheMasterLoads_KeepsEveryKey()
     {

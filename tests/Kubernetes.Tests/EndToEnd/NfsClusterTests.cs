@@ -36,7 +36,6 @@ public sealed class NfsClusterTests(LabCluster lab) : IAsyncLifetime
     }
 
     [LabFact]
-    [Trait("Category", "Default")]
     public Task Up_Scenario_FindsEachPodsVolumeAgain_AndGoesOutAndInWithItsKeys() => ScenarioRuns.OfAsync(
         "S6", "all pods deleted, then 6 to 8 to 6 members under load", FindsVolumesAndGoesOutAndInAsync);
 

@@ -21,7 +21,6 @@ public sealed class ReplicatedPoolTests(LabCluster lab) : IAsyncLifetime
     }
 
     [LabFact]
-    [Trait("Category", "Default")]
     public async Task MasterGoes_AndAShardComes_ClientsGoOnThroughTheSameProxies()
     {
         Write(shards: 2);

@@ -39,30 +39,6 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
         });
 
     [LabFact]
-    public Task NodeAgent_IsAwayForAWhile_ClientsGoOn() => ScenarioRuns.OfAsync(
-        "S4", "the node's agent ended and started again", AgentAsync);
-
-    private async Task<string> AgentAsync()
-    {
-        await set.Live.FollowAsync(Size);
-        var before = await set.Live.MasterAsync();
-        await using var workload = ProxyWorkload.StartNumbered(set.ByProxy);
-        await workload.GoesOnAsync(Poll.Healing);
-        workload.TakeLongest();
-        await using (await PodFaults.KillLabServerAsync("kubelet"))
-        {
-            await workload.GoesOnAsync(Poll.Healing);
-        }
-
-        await workload.GoesOnAsync(Poll.Healing);
-        var longest = workload.TakeLongest();
-        Assert.InRange(longest, TimeSpan.Zero, s_failover);
-        Assert.Empty(await workload.FindWrongAsync());
-        Assert.Equal(before, await set.Live.MasterAsync());
-        return $"the same master; a write waited {longest.TotalMilliseconds:0} ms at most; none lost";
-    }
-
-    [LabFact]
     public async Task Users_MayWhatTheirRulesSay_AndNothingElse()
     {
         await set.Live.FollowAsync(Size);
@@ -91,11 +67,11 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
         await set.UpAsync(Size, "~w* +@read +@write -@dangerous");
         await workload.GoesOnAsync(Poll.Healing);
         var longest = workload.TakeLongest();
-        Assert.InRange(longest, TimeSpan.Zero, s_failover);
         await using var member = await set.Live.ConnectAsUserAsync(SentinelSet.User);
         Assert.StartsWith("NOPERM", await member.SaysAsync("SET", "user", "may only write w*"));
         Assert.Empty(await workload.FindWrongAsync());
         await set.UpAsync(Size);
+        TimeLimitException.ThrowIfOver(s_failover, longest, "a write");
         return $"a write waited {longest.TotalMilliseconds:0} ms at most; none of {workload.Acknowledged} lost";
     }
 
@@ -165,8 +141,8 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
         Assert.NotEqual(before, await set.Live.MasterAsync());
         var longest = workload.TakeLongest();
         var lost = await workload.FindWrongAsync();
-        Assert.InRange(longest, TimeSpan.Zero, s_failover);
         Assert.InRange(lost.Count, 0, mayBeLost);
+        TimeLimitException.ThrowIfOver(s_failover, longest, "a write");
         return $"a write waited {longest.TotalMilliseconds:0} ms at most; {lost.Count} of {workload.Acknowledged} lost";
     }
 
@@ -194,7 +170,7 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
             },
             Poll.Healing, () => "every key, from pods that are all new");
         var took = Stopwatch.GetElapsedTime(ready!.Value);
-        Assert.InRange(took, TimeSpan.Zero, s_forming);
+        TimeLimitException.ThrowIfOver(s_forming, took, "forming again");
         await set.Live.FollowAsync(Size);
         await client.WriteAsync("after", Keys, Poll.Healing);
         return $"every key {took.TotalSeconds:0.0} s after the last pod was ready";

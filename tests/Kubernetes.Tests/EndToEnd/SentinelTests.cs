@@ -27,7 +27,6 @@ public sealed class SentinelTests(LabCluster lab) : IAsyncLifetime
     }
 
     [LabFact]
-    [Trait("Category", "Default")]
     public Task Up_Scenario_MastersPodDeleted_LosesNothing() => ScenarioRuns.OfAsync(
         "S4", "the stack file, and the master's pod deleted under load", LosesNothingAsync);
 
@@ -67,7 +66,6 @@ public sealed class SentinelTests(LabCluster lab) : IAsyncLifetime
         await _set.AnotherMasterAsync(before);
         await workload.GoesOnAsync(Poll.Healing);
         var longest = workload.TakeLongest();
-        Assert.InRange(longest, TimeSpan.Zero, s_failover);
         await _set.FollowAsync(3);
 
         Write($"members: 4\n{Scenario}");
@@ -79,6 +77,7 @@ public sealed class SentinelTests(LabCluster lab) : IAsyncLifetime
 
         (await _project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Empty(await _project.ObjectsAsync());
+        TimeLimitException.ThrowIfOver(s_failover, longest, "a write");
         return $"a write waited {longest.TotalMilliseconds:0} ms at most; none lost";
     }
 

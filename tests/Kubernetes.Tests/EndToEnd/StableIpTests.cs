@@ -7,7 +7,6 @@ public sealed class StableIpTests(LabCluster lab)
     private const string Service = "orders-1-1-ip";
 
     [LabFact]
-    [Trait("Category", "Default")]
     public async Task Client_ServicesAndPodsAreReplaced_Continues()
     {
         await using var project = await CliProject.CreateAsync(lab);

@@ -41,7 +41,6 @@ public sealed class StandaloneTests(LabCluster lab) : IAsyncLifetime
     [LabTheory]
     [InlineData("deployment")]
     [InlineData("statefulSet")]
-    [Trait("Category", "Default")]
     public async Task Up_Scenario_KeepsItsDataWhenThePodIsDeletedOrChanged(string workload)
     {
         Write(workload);

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Zookeeper;
 
 namespace Kubernetes.Tests.EndToEnd;
@@ -9,21 +10,22 @@ namespace Kubernetes.Tests.EndToEnd;
 /// </summary>
 internal sealed class ZookeeperClient : IAsyncDisposable
 {
-    private const int Port = 2181;
+    private const int Port = 2181, TlsPort = 2182;
     private static readonly TimeSpan s_session = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan s_request = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan s_sign = TimeSpan.FromSeconds(5);
     private readonly string _address;
+    private readonly (TlsSettings Settings, string Host)? _tls;
     private readonly SemaphoreSlim _turn = new(1);
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _signs;
     private ZookeeperConnection? _connection;
     private ZookeeperSession? _session;
 
-    public ZookeeperClient(string address)
+    public ZookeeperClient(string address, (TlsSettings Settings, string Host)? tls = null)
     {
-        _address = address;
+        (_address, _tls) = (address, tls);
         _signs = Task.Run(GiveSignsAsync);
     }
 
@@ -126,9 +128,12 @@ internal sealed class ZookeeperClient : IAsyncDisposable
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await socket.ConnectAsync(_address, Port, late.Token);
+            await socket.ConnectAsync(_address, _tls is null ? Port : TlsPort, late.Token);
+            Stream stream = new NetworkStream(socket, ownsSocket: true);
+            if (_tls is var (settings, host))
+                stream = await settings.WrapAsync(stream, host, late.Token);
             var connection = await ZookeeperConnection.OpenAsync(
-                new NetworkStream(socket, ownsSocket: true), _session, s_session, s_request, TimeProvider.System,
+                stream, _session, s_session, s_request, TimeProvider.System,
                 CancellationToken.None);
             Connections++;
             _session = connection.Session;

@@ -47,7 +47,6 @@ public sealed class ZookeeperTests(LabCluster lab) : IAsyncLifetime
     }
 
     [LabFact]
-    [Trait("Category", "Default")]
     public async Task Up_Scenario_KeepsSessionsAndData_GrowsAndShrinksWithAMajority()
     {
         (await _project.RunAsync("up", "--yes")).Succeeded().Says(

@@ -109,7 +109,7 @@ public sealed class RightsTests(LabCluster lab, LabNamespace place) : IClassFixt
             Assert.Empty(PreflightRules.Evaluate(Subject, place.Name, s_needs with { NodePorts = [] }, facts));
         }
 
-        Assert.InRange(best, TimeSpan.Zero, s_fast);
+        TimeLimitException.ThrowIfOver(s_fast, best, "the check");
     }
 
     private KubernetesSettings Settings(string kubeconfig, string context) =>

@@ -4,6 +4,7 @@ using RedisInfra.Admin.Resp;
 
 namespace Redis.Tests.Connection;
 
+[Trait("Category", "Default")]
 public sealed class RespConnectionTests : IAsyncLifetime
 {
     /// <summary>The server doesn't answer any more until it is killed.</summary>

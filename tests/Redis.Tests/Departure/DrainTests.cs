@@ -14,6 +14,7 @@ using RedisInfra.Model.Topology;
 namespace Redis.Tests.Departure;
 
 /// <summary>Members that leave a cluster of four shards with a replica each.</summary>
+[Trait("Category", "Default")]
 public sealed class DrainTests : IAsyncLifetime
 {
     private const int Keys = 4000;

@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 
 namespace Redis.Tests.Formation;
 
+[Trait("Category", "Default")]
 public sealed class FormTests(ITestOutputHelper output)
 {
     [Theory]

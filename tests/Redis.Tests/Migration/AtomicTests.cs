@@ -9,6 +9,7 @@ using Xunit.Abstractions;
 namespace Redis.Tests.Migration;
 
 /// <summary>Newer servers, which move slots by themselves: Redis 8.4, Valkey 9.</summary>
+[Trait("Category", "Default")]
 public sealed class AtomicTests(ITestOutputHelper output)
 {
     [NewerServersTheory]

@@ -11,6 +11,7 @@ namespace Redis.Tests.Migration;
 /// <summary>
 /// What has gone wrong elsewhere when slots were moved. Each test fails without the rule that it is for.
 /// </summary>
+[Trait("Category", "Default")]
 public sealed class HazardTests
 {
     /// <summary>Hazard 1: a node that not everybody knows gets no slots yet.</summary>

@@ -8,6 +8,7 @@ namespace Redis.Tests.Persistence;
 /// Each persistence, as components declare it, with real servers: what comes back after kill -9 is all that was
 /// acknowledged but for the loss that previews state, and a change of persistence carries everything over.
 /// </summary>
+[Trait("Category", "Default")]
 public sealed class RestoreTests : IDisposable
 {
     private static readonly Dictionary<string, RedisPersistence> s_all = new()

@@ -6,6 +6,7 @@ using RedisInfra.Model.Ring;
 namespace Redis.Tests.Ring;
 
 /// <summary>A pool's ring changes as a deployment changes it: its proxies stay, and ask the servers.</summary>
+[Trait("Category", "Default")]
 public sealed class RingServingTests : RingServingScene
 {
     private const string KillsVariable = "REDISINFRA_KILLS";

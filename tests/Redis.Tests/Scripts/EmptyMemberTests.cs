@@ -5,6 +5,7 @@ namespace Redis.Tests.Scripts;
 /// <summary>
 /// A member that is loading, silent or away may have data: no empty member ever becomes the master of one that has.
 /// </summary>
+[Trait("Category", "Default")]
 public sealed class EmptyMemberTests : IDisposable
 {
     private const string Function =

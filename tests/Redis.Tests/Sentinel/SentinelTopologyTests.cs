@@ -94,7 +94,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
             one => Assert.Equal((2, 2, 2), (one.Quorum, one.Sentinels.Length, one.Replicas.Length)));
         var kept = await _set.Nodes.AskServerAsync(now.Master!.Endpoint, _deadline.Token, "DBSIZE");
         Assert.InRange(kept.Integer, acknowledged, acknowledged + 1); // the last one's reply may be lost
-        Assert.True(slowest < TimeSpan.FromSeconds(20), $"a write took {slowest.TotalSeconds:0.0} s");
+        TimeLimitException.ThrowIfOver(TimeSpan.FromSeconds(20), slowest, "a write");
     }
 
     /// <summary>Pods that went without a drain: they are forgotten all the same.</summary>

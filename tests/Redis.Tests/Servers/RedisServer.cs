@@ -59,7 +59,13 @@ public sealed class RedisServer : IDisposable
             catch (SocketException)
             {
                 if (_process.HasExited)
-                    throw new InvalidOperationException($"the server at {Port} exited: {Log()}");
+                {
+                    var text = $"the server at {Port} exited: {Log()}";
+                    throw text.Contains("Address already in use", StringComparison.Ordinal)
+                        ? new SurroundingsException(text)
+                        : new InvalidOperationException(text);
+                }
+
                 await Task.Delay(10, cancellationToken);
             }
         }

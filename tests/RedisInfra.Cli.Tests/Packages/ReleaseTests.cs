@@ -5,6 +5,7 @@ using RedisInfra.Cli.Common;
 
 namespace RedisInfra.Cli.Tests.Packages;
 
+[Trait("Category", "Slow")]
 public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFiles>
 {
     [Fact]

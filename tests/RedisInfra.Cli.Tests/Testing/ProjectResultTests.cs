@@ -23,6 +23,20 @@ public class ProjectResultTests
         Assert.Equal("Some.Tests: the run broke off", Assert.Single(result.Failed).Name);
     }
 
+    [Theory]
+    [InlineData("Redis.Tests", "RedisInfra.Tests.TimeLimitException : a write took 21 s", true)]
+    [InlineData("Kubernetes.Tests", "RedisInfra.Tests.SurroundingsException : the lab didn't answer", true)]
+    [InlineData("RedisInfra.Model.Tests", "RedisInfra.Tests.TimeLimitException : planning took 2 s", false)]
+    [InlineData("Kubernetes.Tests", "Assert.Empty() Failure: Collection was not empty", false)]
+    [InlineData("Kubernetes.Tests", "not within 300 s: every key, from pods that are all new", false)]
+    [InlineData("Redis.Tests", "System.OperationCanceledException : The operation was canceled.", false)]
+    [InlineData("Redis.Tests", "System.AggregateException : lost\nRedisInfra.Tests.TimeLimitException : late", false)]
+    public void ToRunAgain_OnlyHasTimeLimitsAndSurroundings(string project, string reason, bool runsAgain)
+    {
+        var failed = new TestResult("A", TestOutcome.Failed, TimeSpan.Zero) { Reason = reason };
+        Assert.Equal(runsAgain, new ProjectResult(project, [failed], []).ToRunAgain.Contains(failed));
+    }
+
     private static ProjectResult Of(params (string Name, TestOutcome Outcome)[] tests) =>
         new("Some.Tests", [.. tests.Select(test => new TestResult(test.Name, test.Outcome, TimeSpan.Zero))], []);
 }

@@ -13,6 +13,13 @@ internal sealed record ProjectResult(
     /// <summary>The failures of tests that passed when they ran again.</summary>
     public IReadOnlyList<TestResult> Flaky { get; private init; } = [];
 
+    /// <summary>The lines of RedisInfra, if coverage was measured.</summary>
+    public IReadOnlyList<Coverage.Line> Lines { get; init; } = [];
+
+    /// <summary>The failed tests that get a second try. Unit tests never do.</summary>
+    public IReadOnlyList<TestResult> ToRunAgain =>
+        Obstacle is null && !TestGroup.IsUnit(Project) ? [.. Tests.Where(test => test.MayRunAgain)] : [];
+
     public IEnumerable<TestResult> Failed => Tests.Where(test => test.Outcome == TestOutcome.Failed);
 
     /// <summary>The same, and a failure more: not all tests ran.</summary>
@@ -22,7 +29,7 @@ internal sealed record ProjectResult(
         Obstacle = obstacle,
     };
 
-    /// <summary>After the failed tests ran once more: what came of them then counts.</summary>
+    /// <summary>After some failed tests ran once more: what came of them then counts.</summary>
     public ProjectResult With(ProjectResult again)
     {
         var names = again.Tests.Select(test => test.Name).ToHashSet();

@@ -14,8 +14,8 @@ internal static class TestCommand
         var group = new Argument<string[]>("group")
         {
             Description = "What to run: unit, redis (real servers), kubernetes (the lab), soak (what takes long, "
-                + "and the same faults again and again: hours), all. When left out: unit, redis, and of the "
-                + "Kubernetes tests one for each topology.",
+                + "and the same faults again and again: hours), all. When left out: the tests of every run, "
+                + "which end within 15 minutes.",
             Arity = ArgumentArity.ZeroOrMore,
         };
         group.AcceptOnlyFromAmong([.. TestGroup.All.Select(g => g.Name), All]);
@@ -28,12 +28,27 @@ internal static class TestCommand
             Description = "A Markdown file: what the tests ran of the scenarios goes into its table.",
         };
         record.AcceptExistingOnly();
-        var command = new Command("test", "Run the project's own tests.") { group, filter, record };
+        var share = new Option<uint?>("--share")
+        {
+            Description = "Run a share of the tests that aren't in every run. Any number selects one.",
+        };
+        var durations = new Option<bool>("--record-durations")
+        {
+            Description = $"Write how long the tests took to tests/{Shares.File}, from which the shares are made.",
+        };
+        var command = new Command("test", "Run the project's own tests.") { group, filter, share, record, durations };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(share) is not null && result.GetResult(group) is { Tokens.Count: > 0 })
+                result.AddError("--share selects tests of all groups. Leave out the group.");
+        });
         command.SetAction((parsed, token) =>
         {
-            var groups = Choose(parsed.GetValue(group) ?? [], parsed.GetValue(filter) is not null);
+            var groups = parsed.GetValue(share) is { } number
+                ? TestGroup.Others((int)(number % int.MaxValue))
+                : Choose(parsed.GetValue(group) ?? [], parsed.GetValue(filter) is not null);
             return new TestRunner(console, Repository.Root, TimeProvider.System)
-                .RunAsync(groups, parsed.GetValue(filter), parsed.GetValue(record), token);
+                .RunAsync(groups, parsed.GetValue(filter), parsed.GetValue(record), parsed.GetValue(durations), token);
         });
         return command;
     }

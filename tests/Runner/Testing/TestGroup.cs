@@ -1,9 +1,7 @@
 namespace RedisInfra.Runner.Testing;
 
 /// <summary>
-/// A set of tests, by what they need. A test that takes long or does the same again and again has
-/// <c>[Trait("Category", "Soak")]</c>, whatever it needs. One on Kubernetes that belongs to every run has
-/// <c>[Trait("Category", "Default")]</c>.
+/// A set of tests, by what they need. The trait Category says how often a test runs: see docs/contributing.md.
 /// </summary>
 /// <param name="Name">What the command line calls it.</param>
 /// <param name="Holds">Whether a test project is of it.</param>
@@ -15,9 +13,10 @@ internal sealed record TestGroup(string Name, Func<string, bool> Holds, string F
     public const string KubernetesProject = "Kubernetes.Tests";
     public const string Soak = "Category=Soak";
     private const string Once = "Category!=Soak";
+    private const string Always = "Category=Default";
+    private const string NotAlways = $"Category!=Default&{Once}";
 
-    private static readonly TestGroup s_unit =
-        new("unit", project => project is not (RedisProject or KubernetesProject), Once, Turn: 1);
+    private static readonly TestGroup s_unit = new("unit", IsUnit, Once, Turn: 1);
 
     private static readonly TestGroup s_redis = new("redis", project => project == RedisProject, Once, Turn: 2);
 
@@ -30,7 +29,28 @@ internal sealed record TestGroup(string Name, Func<string, bool> Holds, string F
 
     /// <summary>What runs when nothing is named.</summary>
     public static readonly IReadOnlyList<TestGroup> Default =
-        [s_unit, s_redis, s_kubernetes with { Filter = "Category=Default" }];
+    [
+        s_unit with { Filter = $"Category!=Slow&{Once}", MeasuresCoverage = true },
+        s_redis with { Filter = $"{Always}&{Once}" },
+        s_kubernetes with { Filter = Always },
+    ];
+
+    /// <summary>Which share of its tests runs (see <see cref="Shares"/>); null for all of them.</summary>
+    public int? Share { get; private init; }
+
+    /// <summary>Whether the lines that its tests run are counted.</summary>
+    public bool MeasuresCoverage { get; private init; }
+
+    /// <summary>A share of the tests that are neither in <see cref="Default"/> nor soak tests.</summary>
+    public static IReadOnlyList<TestGroup> Others(int share) =>
+    [
+        s_unit with { Filter = "Category=Slow" },
+        s_redis with { Filter = NotAlways, Share = share },
+        s_kubernetes with { Filter = NotAlways, Share = share },
+    ];
+
+    /// <summary>Whether the tests of a project need neither servers nor the lab.</summary>
+    public static bool IsUnit(string project) => project is not (RedisProject or KubernetesProject);
 
     /// <summary>The group's projects under <paramref name="testsFolder"/>, by name.</summary>
     public IReadOnlyList<string> FindProjects(string testsFolder) =>

@@ -18,6 +18,16 @@ internal sealed record TestResult(string Name, TestOutcome Outcome, TimeSpan Too
     /// <summary>The first lines of the message and the stack trace of a failed test.</summary>
     public string Reason { get; init; } = "";
 
+    /// <summary>
+    /// Whether it failed only because of a time limit or its surroundings. Tests say so with the exceptions in
+    /// tests/Shared. Any other failure, a timeout of the test too, may be a lost key.
+    /// </summary>
+    public bool MayRunAgain => Outcome == TestOutcome.Failed && Reason.Split(" : ")[0]
+        is "RedisInfra.Tests.TimeLimitException" or "RedisInfra.Tests.SurroundingsException";
+
+    /// <summary>The full name of a test's method: its name without arguments.</summary>
+    public static string MethodOf(string name) => name.Split('(')[0];
+
     /// <summary>The results in a .trx file; one that is neither passed nor skipped failed.</summary>
     public static IReadOnlyList<TestResult> Read(string trx)
     {

@@ -20,7 +20,8 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
     private readonly Lock _gate = new();
 
     public async Task<int> RunAsync(
-        IReadOnlyList<TestGroup> groups, string? filter, FileInfo? record, CancellationToken cancellationToken)
+        IReadOnlyList<TestGroup> groups, string? filter, FileInfo? record, bool recordsDurations,
+        CancellationToken cancellationToken)
     {
         var began = time.GetTimestamp();
         if (!await BuildAsync(groups, cancellationToken))
@@ -39,6 +40,14 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
             await File.WriteAllTextAsync(record.FullName, ScenarioTable.Merge(text, scenarios), cancellationToken);
         }
 
+        if (recordsDurations)
+        {
+            var ran = results.Where(result => !TestGroup.IsUnit(result.Project)).SelectMany(result => result.Tests);
+            await File.WriteAllLinesAsync(Durations, ReadShares().With(ran), cancellationToken);
+        }
+
+        if (groups.Any(group => group.MeasuresCoverage))
+            Say(Coverage.Summary(results.SelectMany(result => result.Lines)));
         return Conclude(results);
     }
 
@@ -58,6 +67,10 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
         Say(total.ToString());
         return total.Failed == 0 && refused == 0 && total.Passed > 0 ? ExitCodes.Done : ExitCodes.Failed;
     }
+
+    private string Durations => Path.Combine(_tests, Shares.File);
+
+    private Shares ReadShares() => new(File.ReadLines(Durations));
 
     private static bool IsCi => Environment.GetEnvironmentVariable("CI") is "true" or "1";
 
@@ -82,13 +95,13 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
         var began = time.GetTimestamp();
         var needs = new TestNeeds(console);
         var results = new List<ProjectResult>();
-        var ready = new List<(string Project, string Filter)>();
+        var ready = new List<(string Project, TestGroup Group)>();
         foreach (var group in groups)
         {
             foreach (var project in group.FindProjects(_tests))
             {
                 if (await needs.MakeAsync(project, cancellationToken))
-                    ready.Add((project, filter is null ? group.Filter : $"({group.Filter})&({filter})"));
+                    ready.Add((project, group));
                 else
                     results.Add(new ProjectResult(project, [], []).With("what its tests need could not be made"));
             }
@@ -101,7 +114,7 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
         };
         await Parallel.ForEachAsync(ready, sideBySide, async (run, token) =>
         {
-            var result = await RunProjectAsync(run.Project, run.Filter, token);
+            var result = await RunProjectAsync(run.Project, run.Group, filter, token);
             lock (_gate)
                 results.Add(result);
         });
@@ -110,23 +123,34 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
         return results;
     }
 
-    /// <summary>
-    /// A test that fails by chance must not keep everything back: it runs once more, and is reported as flaky.
-    /// </summary>
     private async Task<ProjectResult> RunProjectAsync(
-        string project, string filter, CancellationToken cancellationToken)
+        string project, TestGroup group, string? filter, CancellationToken cancellationToken)
     {
-        var result = await RunOnceAsync(project, filter, cancellationToken);
-        return result.Obstacle is null && result.Failed.Any()
-            ? result.With(await RunOnceAsync(project, ProjectRun.FilterOf(result.Failed), cancellationToken))
-            : result;
+        var chosen = group.Filter;
+        if (group.Share is { } number)
+        {
+            var shares = ReadShares().Of(project, await _run.ListAsync(project, chosen, cancellationToken));
+            var share = shares[number % shares.Count];
+            if (share.Count == 0)
+                return new ProjectResult(project, [], []).With("its tests could not be listed");
+            Say($"  {project}: share {number % shares.Count} of 0 to {shares.Count - 1}, {share.Count} test methods");
+            chosen = string.Join('|', share.Select(method => $"FullyQualifiedName={method}"));
+        }
+
+        var result = await RunOnceAsync(
+            project, filter is null ? chosen : $"({chosen})&({filter})", group.MeasuresCoverage, cancellationToken);
+        if (result.ToRunAgain is not [_, ..] again)
+            return result;
+        Say(again.Select(test => $"second try: {test.Name}: {test.Reason.Split('\n')[0]}"));
+        return result.With(await RunOnceAsync(project, ProjectRun.FilterOf(again), false, cancellationToken));
     }
 
-    private async Task<ProjectResult> RunOnceAsync(string project, string filter, CancellationToken cancellationToken)
+    private async Task<ProjectResult> RunOnceAsync(
+        string project, string filter, bool measuresCoverage, CancellationToken cancellationToken)
     {
         var began = time.GetTimestamp();
         var lines = new List<string>();
-        var result = await _run.RunAsync(project, filter, lines.Add, cancellationToken);
+        var result = await _run.RunAsync(project, filter, measuresCoverage, lines.Add, cancellationToken);
         if (result.Tests.Count == 0)
             return result;
 

@@ -1,0 +1,48 @@
+using RedisInfra.Admin.Resp;
+using static Kubernetes.Tests.EndToEnd.TopologyTrial;
+
+namespace Kubernetes.Tests.EndToEnd;
+
+/// <summary>The topologies that <see cref="FailoverTopologyTests"/> doesn't have, in every run.</summary>
+[Collection(LightLabCollection.Name)]
+[Trait("Category", "Default")]
+public sealed class OtherTopologyTests(LabCluster lab)
+{
+    [LabFact]
+    public Task Standalone_LosesItsPodAndGetsMemory_LosesNoWrite()
+    {
+        var lines = $"topology: standalone\n{Small}\n{Claims}\n{User()}";
+        return RunAsync(lab, lines, lines.Replace("128Mi", "160Mi"), $"{Name}-0");
+    }
+
+    [LabFact]
+    public Task Twemproxy_LosesAPodAndGetsAShard_LosesNoWrite()
+    {
+        return RunAsync(lab, Lines(2), Lines(3), $"{Name}-a-0", $"{Name}/a");
+
+        static string Lines(int shards) =>
+            $"topology: twemproxy\npools: {{ a: {{ shards: {shards}, {Small}, {Claims} }} }}";
+    }
+
+    /// <summary>Without monitoring: the lab's ZooKeeper has no Prometheus provider.</summary>
+    [LabFact]
+    public async Task Zookeeper_LosesAPod_LosesNoNode()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        project.WriteDeployment(
+            Name, $"topology: zookeeper\ntls: {{}}\n{Claims}\nresources: {{ cpu: 20m, memory: 256Mi }}");
+        (await project.UpAsync()).Succeeded();
+        var tls = new TlsSettings
+        {
+            CaCertificate = await project.OutputAsync("caCertificates", Name),
+        };
+        await using var client = new ZookeeperClient(
+            await project.AddressAsync(Name), (tls, $"{Name}.{project.Namespace}.svc"));
+        await client.CreateAsync("/kept", "yes");
+
+        await ReplaceAsync(project, $"{Name}-0");
+
+        Assert.Equal("yes", await client.ReadAsync("/kept"));
+        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+    }
+}
