@@ -1,4 +1,5 @@
 using Kubernetes.Tests.EndToEnd;
+using RedisInfra.Components;
 
 namespace Kubernetes.Tests.Reliability;
 
@@ -63,7 +64,8 @@ public sealed class ChangeTests(LabCluster lab) : ClusterTrial(lab)
     [LabFact]
     public async Task Up_NewerRedis_LosesNothing()
     {
-        string[] images = [await ImageAsync("7.2"), await ImageAsync("8")];
+        string[] images = [await ImageAsync("7.2"), $"image: {Images.Redis}"];
+        Project.Write($"image: {LabCluster.OldRedisImage}");
         await ThroughAsync("change: Redis 7.0 to 7.2 to 8", 0, async () =>
         {
             foreach (var image in images)
