@@ -62,7 +62,7 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// passwords, for example because one has leaked. Nothing restarts.
     /// </summary>
     /// <value>None unless set.</value>
-    public Input<string>? OwnUsersRevision { get; set; }
+    public string? OwnUsersRevision { get; set; }
 
     /// <summary>
     /// Encryption with TLS. It can be switched on and off while clients use the servers: first both ports are open,

@@ -44,7 +44,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     /// passwords, for example because one has leaked. Nothing restarts.
     /// </summary>
     /// <value>None unless set.</value>
-    public Input<string>? OwnUsersRevision { get; set; }
+    public string? OwnUsersRevision { get; set; }
 
     /// <summary>
     /// Encryption between clients and proxies, at the same ports. Because twemproxy doesn't support TLS, HAProxy runs
