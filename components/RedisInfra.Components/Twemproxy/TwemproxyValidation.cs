@@ -54,6 +54,7 @@ internal static class TwemproxyValidation
                 SecurityWarnings.OfConfig($"Pools[\"{pool.Name}\"].", pool, found);
         }
 
+        SecurityWarnings.OfProbes(args, found);
         if (args.Tls is not null)
         {
             found.Add(
