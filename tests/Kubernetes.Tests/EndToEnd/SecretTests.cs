@@ -73,7 +73,8 @@ public sealed class SecretTests(LabCluster lab)
         var file = await File.ReadAllTextAsync(_project.StackFile);
         await File.WriteAllTextAsync(
             _project.StackFile,
-            file.Replace("~cluster:*", "-nosuchcommand").Replace(LabCluster.OldRedisImage, "docker.io/lab/NoSuchImage:1"));
+            file.Replace("~cluster:*", "-nosuchcommand")
+                .Replace(LabCluster.OldRedisImage, "docker.io/lab/NoSuchImage:1"));
         await RunAsync(false, "up", "--yes", "--skip-preview", "--continue-on-error");
 
         var secrets = JsonNode.Parse(await _project.KubectlAsync("get", "secrets", "-o", "json"))!;
