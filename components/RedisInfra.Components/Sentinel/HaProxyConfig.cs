@@ -5,8 +5,8 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Creates the configuration of HAProxy. It remembers which member is the master, and only closes connections when that
-/// one says that it is a replica, or fails its check while another one says that it is the master. A failed check alone
-/// closes nothing, because only the Sentinels decide whether a master has failed.
+/// one says that it is a replica, or is silent for as long as the Sentinels wait while another one says that it is the
+/// master. A failed check alone closes nothing, because only the Sentinels decide whether a master has failed.
 /// </summary>
 internal static class HaProxyConfig
 {
@@ -133,6 +133,7 @@ internal static class HaProxyConfig
             # Gets no clients. A member that says that it is the master becomes it, unless another one is the master
             # and still passes this check. So an old master that returns after a failover changes nothing.
             backend {{way.Claims}}
+                timeout check 1s
             {{s_check}}
                 tcp-check set-var(check.up) nbsrv({{way.Claims}})
                 tcp-check set-var(check.rival) srv_id,sub({{master}}),mul({{master}}),mul(check.up)
@@ -140,8 +141,10 @@ internal static class HaProxyConfig
                 tcp-check set-var({{master}}) srv_id
 
             """);
-        // inter also limits the time for connecting and for the TLS handshake.
-        Servers(pod => $"inter 1s downinter 250ms{way.Check(pod)}");
+        // A check of a silent member takes 1 s (with TLS, inter limits the handshake), and the next follows 0.1 s
+        // later. So the master only loses its claim when the Sentinels give it up, too.
+        var fall = Math.Max(2, (int)Math.Ceiling(downAfter.TotalSeconds / 1.1));
+        Servers(pod => $"inter 1s downinter 250ms fall {Number(fall)}{way.Check(pod)}");
         text.Append(CultureInfo.InvariantCulture, $$"""
 
             # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the

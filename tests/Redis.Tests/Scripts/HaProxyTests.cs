@@ -156,6 +156,25 @@ public sealed class HaProxyTests
         Assert.Equal(1, await set.MemberAtAsync(set.WritePort));
     }
 
+    /// <summary>The Sentinels keep the master, so writes to the stale one would be lost.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task MasterStallsForLessThanDownAfter_WhileAStaleOneAnswers_KeepsItsClients(bool hasTls)
+    {
+        using var set = new ProxiedSet(hasTls) { DownAfter = TimeSpan.FromSeconds(15) };
+        await set.StartAsync();
+        var client = await set.ConnectAsync(set.WritePort);
+        await set.Admins[1].ExecuteAsync(set.Deadline, "REPLICAOF", "NO", "ONE");
+
+        set.Members[0].Suspend();
+        await Task.Delay(set.DownAfter / 2);
+        set.Members[0].Continue();
+
+        Assert.Equal(0, await set.MemberOfAsync(client));
+        Assert.Equal(0, await set.MemberAtAsync(set.WritePort));
+    }
+
     [Fact]
     public async Task MasterBecomesAReplica_ItsClientsAreClosed_AndNewOnesOnlyReachAMaster()
     {

@@ -18,6 +18,8 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
     private readonly int _live = FreePorts.Next(), _ready = FreePorts.Next();
     private Process? _proxy;
 
+    public TimeSpan DownAfter { get; init; } = TimeSpan.FromSeconds(5);
+
     public LoopbackDns Dns { get; } = new();
 
     public List<RedisServer> Members { get; } = [];
@@ -40,7 +42,7 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
     public async Task<ProxiedSet> StartAsync(string? address = null)
     {
         var ports = ServerPorts.With(hasTls ? new RedisTlsArgs() : null);
-        var config = HaProxyConfig.Render(["cache-0", "cache-1"], Domain, ports, TimeSpan.FromSeconds(30));
+        var config = HaProxyConfig.Render(["cache-0", "cache-1"], Domain, ports, DownAfter);
         WriteCertificate(_folder, Authority);
         for (var number = 0; number < 2; number++)
         {

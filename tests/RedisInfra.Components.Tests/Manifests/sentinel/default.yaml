@@ -284,6 +284,7 @@ files:
     # Gets no clients. A member that says that it is the master becomes it, unless another one is the master
     # and still passes this check. So an old master that returns after a failover changes nothing.
     backend claims
+        timeout check 1s
         option tcp-check
         tcp-check connect default
         tcp-check send-lf "AUTH redisinfra-proxy %[str(password),map(/run/redisinfra/login.map)]\r\n"
@@ -293,9 +294,9 @@ files:
         tcp-check set-var(check.rival) srv_id,sub(proc.master),mul(proc.master),mul(check.up)
         tcp-check expect string-lf role:%[var(check.rival),iif(refused,master)]
         tcp-check set-var(proc.master) srv_id
-        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 inter 1s downinter 250ms
-        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 inter 1s downinter 250ms
-        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 inter 1s downinter 250ms
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 inter 1s downinter 250ms fall 5
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 inter 1s downinter 250ms fall 5
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 inter 1s downinter 250ms fall 5
 
     # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the
     # closed port 1 for all others, whose connections are then closed. With weight 0, only use-server chooses.
