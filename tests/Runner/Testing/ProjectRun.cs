@@ -77,7 +77,7 @@ internal sealed partial class ProjectRun(string testsFolder, TimeProvider time)
         }
     }
 
-    /// <summary>Only a test project knows where coverlet is, but it's faster to run its assembly.</summary>
+    /// <summary>The build writes down where coverlet is, because an assembly doesn't know it.</summary>
     private string[] Collect(string project) =>
     [
         "--collect", Coverage.Collector,

@@ -12,7 +12,7 @@ internal sealed class TestNeeds(IAnsiConsole console)
     {
         TestGroup.RedisProject => HaveServersAsync(cancellationToken),
         TestGroup.KubernetesProject => HaveLabAsync(cancellationToken),
-        "Tidy.Tests" => TryShellCheckAsync(cancellationToken),
+        TestGroup.TidyProject => TryShellCheckAsync(cancellationToken),
         _ => Task.FromResult(true),
     };
 

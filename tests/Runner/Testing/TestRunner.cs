@@ -137,8 +137,10 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
             chosen = string.Join('|', share.Select(method => $"FullyQualifiedName={method}"));
         }
 
+        // The tests of the source inspect the assemblies, to which coverlet would add its code.
+        var measuresCoverage = group.MeasuresCoverage && project != TestGroup.TidyProject;
         var result = await RunOnceAsync(
-            project, filter is null ? chosen : $"({chosen})&({filter})", group.MeasuresCoverage, cancellationToken);
+            project, filter is null ? chosen : $"({chosen})&({filter})", measuresCoverage, cancellationToken);
         if (result.ToRunAgain is not [_, ..] again)
             return result;
         Say(again.Select(test => $"second try: {test.Name}: {test.Reason.Split('\n')[0]}"));
