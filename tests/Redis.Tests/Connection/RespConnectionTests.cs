@@ -48,7 +48,8 @@ public sealed class RespConnectionTests : IAsyncLifetime
     [Fact]
     public async Task ExecuteAsync_ManyCallersAtOnce_EachGetsItsOwnReply()
     {
-        await using var connection = await ConnectAsync();
+        // The last caller's time includes the turns of all others.
+        await using var connection = await ConnectAsync(command: TimeSpan.FromSeconds(100));
 
         var replies = await Task.WhenAll(Enumerable.Range(0, 2000).Select(async i =>
             (i, reply: await connection.ExecuteAsync(RespCommand.Of("ECHO", $"{i}"), _deadline.Token))));
