@@ -33,7 +33,8 @@ internal sealed record TestGroup(string Name, Func<string, bool> Holds, string F
     [
         s_unit with { Filter = $"Category!=Slow&{Once}", MeasuresCoverage = true },
         s_redis with { Filter = $"{Always}&{Once}" },
-        s_kubernetes with { Filter = Always },
+        // Not beside the Redis tests: on two cores, starting pods made their clients time out.
+        s_kubernetes with { Filter = Always, Turn = 3 },
     ];
 
     /// <summary>Which share of its tests runs (see <see cref="Shares"/>); null for all of them.</summary>
