@@ -27,6 +27,7 @@ public sealed class SentinelExporterUserTests : IDisposable
     {
         _set.StartAll();
         await _set.FormedAsync();
+        await _set.CanFailOverAsync();
 
         var names = (await _set.AskAsync(0, "COMMAND", "LIST")).Split('\n');
         // A command with subcommands is none by itself.
