@@ -7,8 +7,7 @@ internal static class LabScripts
     public static string Home =>
         Environment.GetEnvironmentVariable("LAB_HOME") is { Length: > 0 } home
             ? home
-            : Path.Combine(
-                Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache", "redisinfra", "lab");
+            : Path.Combine(UserCache.Folder, "lab");
 
     public static string Kubeconfig => Path.Combine(Home, "kubeconfig");
 

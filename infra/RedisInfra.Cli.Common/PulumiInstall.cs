@@ -1,0 +1,28 @@
+using System.Runtime.InteropServices;
+using RedisInfra.Cli.Common.Tools;
+
+namespace RedisInfra.Cli.Common;
+
+/// <summary>The Pulumi CLI: the user's, or else one that is installed for RedisInfra, without language hosts.</summary>
+internal static class PulumiInstall
+{
+    private static readonly Version s_version = new(3, 125, 0);
+
+    public static Tool Tool { get; } = new("pulumi", s_version)
+    {
+        Programs = ["pulumi"],
+        Packages = ["pulumi-core"],
+        Release = new("https://github.com/pulumi/pulumi/releases/download", "REDISINFRA_PULUMI_MIRROR", _ => new(
+            $"v{s_version}/pulumi-v{s_version}-{Platform}.tar.gz", $"v{s_version}/pulumi-{s_version}-checksums.txt",
+            Entry: "pulumi/pulumi")),
+        VersionVariables = scratch => [$"PULUMI_HOME={scratch}", "PULUMI_SKIP_UPDATE_CHECK=true"],
+    };
+
+    private static string Platform =>
+        $"{(OperatingSystem.IsMacOS() ? "darwin" : "linux")}-{RuntimeInformation.OSArchitecture}".ToLowerInvariant();
+
+    /// <summary>The full path of the executable.</summary>
+    /// <exception cref="RefusedException">RI6063: it wasn't found and couldn't be installed.</exception>
+    public static async Task<string> FindAsync(Action<string> tell, CancellationToken cancellationToken) =>
+        (await ToolInstaller.Create(tell).FindAsync(Tool, cancellationToken))[0];
+}

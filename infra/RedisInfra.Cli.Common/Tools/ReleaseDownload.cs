@@ -1,0 +1,73 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+using System.Security.Cryptography;
+
+namespace RedisInfra.Cli.Common.Tools;
+
+/// <summary>Downloads a program of a release, and checks it against the published checksum.</summary>
+internal static class ReleaseDownload
+{
+    private const UnixFileMode Executable = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+        | UnixFileMode.GroupRead | UnixFileMode.GroupExecute | UnixFileMode.OtherRead | UnixFileMode.OtherExecute;
+
+    /// <summary>Writes the program to <paramref name="target"/>, and nothing else.</summary>
+    /// <exception cref="IOException">The download failed, or it isn't what was published.</exception>
+    public static async Task SaveAsync(Uri root, ReleaseFile file, string target, CancellationToken cancellationToken)
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromSeconds(30) });
+        using var checksums = new MemoryStream();
+        await GetAsync(http, new Uri(root, file.ChecksumPath), checksums, cancellationToken);
+        var published = file.ChecksumIn(System.Text.Encoding.UTF8.GetString(checksums.ToArray()))
+            ?? throw new IOException($"{file.ChecksumPath} has no checksum for {file.Name}");
+
+        await using var download = File.Create($"{target}.download", 1 << 16, FileOptions.DeleteOnClose);
+        await GetAsync(http, new Uri(root, file.Path), download, cancellationToken);
+        download.Position = 0;
+        var actual = Convert.ToHexString(await SHA256.HashDataAsync(download, cancellationToken));
+        if (!actual.Equals(published, StringComparison.OrdinalIgnoreCase))
+            throw new IOException($"{file.Name} doesn't have the published checksum");
+
+        download.Position = 0;
+        await using var program = File.Create(target);
+        await (file.Entry is null
+            ? download.CopyToAsync(program, cancellationToken)
+            : UnpackAsync(download, file, program, cancellationToken));
+        program.Flush(flushToDisk: true);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(target, Executable);
+    }
+
+    private static async Task GetAsync(HttpClient http, Uri url, Stream target, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var response = await http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+            if (!response.IsSuccessStatusCode)
+                throw new HttpRequestException($"the server answers {(int)response.StatusCode}");
+
+            await response.Content.CopyToAsync(target, cancellationToken);
+        }
+        catch (HttpRequestException failed)
+        {
+            // Not the whole URL: that of a mirror may contain a password.
+            throw new IOException($"{url.Segments[^1]} can't be read: {failed.GetBaseException().Message}", failed);
+        }
+    }
+
+    // The archive's names are only compared, so it can't choose where anything is written.
+    private static async Task UnpackAsync(
+        Stream archive, ReleaseFile file, Stream target, CancellationToken cancellationToken)
+    {
+        await using var tar = new TarReader(new GZipStream(archive, CompressionMode.Decompress, leaveOpen: true));
+        while (await tar.GetNextEntryAsync(copyData: false, cancellationToken) is { } entry)
+        {
+            if (entry.Name == file.Entry && entry.DataStream is { } content)
+            {
+                await content.CopyToAsync(target, cancellationToken);
+                return;
+            }
+        }
+
+        throw new IOException($"{file.Name} has no file {file.Entry}");
+    }
+}

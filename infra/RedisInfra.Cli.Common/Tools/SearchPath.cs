@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+
+namespace RedisInfra.Cli.Common.Tools;
+
+/// <summary>Finds programs on a PATH, and asks them for their version.</summary>
+internal static partial class SearchPath
+{
+    private static readonly TimeSpan s_answerTime = TimeSpan.FromMinutes(1);
+
+    /// <summary>The full path of the first executable with this name; null if there is none.</summary>
+    public static string? Find(string? path, string program) => (path ?? "")
+        .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
+        .Select(folder => Path.GetFullPath(Path.Combine(folder, program)))
+        .FirstOrDefault(IsExecutable);
+
+    /// <summary>Also false for a link whose target is gone.</summary>
+    public static bool IsExecutable(string file)
+    {
+        try
+        {
+            return File.Exists(file)
+                && (OperatingSystem.IsWindows() || File.GetUnixFileMode(file).HasFlag(UnixFileMode.UserExecute));
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Null if the program fails, takes too long, or prints no version.</summary>
+    public static async Task<Version?> VersionAsync(Tool tool, string program, CancellationToken cancellationToken)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(s_answerTime);
+        var scratch = Directory.CreateTempSubdirectory("redisinfra-");
+        try
+        {
+            var lines = new List<string>();
+            var exit = await Child.RunAsync(
+                "env", [.. tool.VersionVariables(scratch.FullName), program, tool.VersionArgument], lines.Add, null,
+                limit.Token);
+            return exit == 0 && Version.TryParse(Number().Match(string.Join(' ', lines)).Value, out var version)
+                ? version
+                : null;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return null;
+        }
+        finally
+        {
+            scratch.Delete(recursive: true);
+        }
+    }
+
+    [GeneratedRegex(@"\d+\.\d+\.\d+")]
+    private static partial Regex Number();
+}

@@ -1,0 +1,32 @@
+namespace RedisInfra.Cli.Common.Tools;
+
+/// <summary>Programs of others that RedisInfra runs, and where to get them.</summary>
+/// <param name="Name">Its name in messages, and in the name of its folder.</param>
+/// <param name="Version">The version that is installed if the PATH has none that fits.</param>
+internal sealed record Tool(string Name, Version Version)
+{
+    /// <summary>The names of its executables.</summary>
+    public required IReadOnlyList<string> Programs { get; init; }
+
+    /// <summary>The packages of conda-forge that contain them.</summary>
+    public required IReadOnlyList<string> Packages { get; init; }
+
+    /// <summary>The downloads of its makers; null if only conda-forge is used.</summary>
+    public Release? Release { get; init; }
+
+    /// <summary>The argument that makes a program print its version.</summary>
+    public string VersionArgument { get; init; } = "version";
+
+    /// <summary>The variables for that call, as NAME=VALUE. It gets a folder that is deleted afterwards.</summary>
+    public Func<string, string[]> VersionVariables { get; init; } = _ => [];
+
+    /// <summary>Whether later minor and major versions fit too.</summary>
+    public bool AcceptsNewer { get; init; } = true;
+
+    /// <summary>The versions that fit, in words.</summary>
+    public string Needed => AcceptsNewer ? $"{Version.ToString(2)} or newer" : Version.ToString(2);
+
+    public bool Accepts(Version found) =>
+        (found.Major, found.Minor).CompareTo((Version.Major, Version.Minor)) is var order
+        && (order == 0 || (order > 0 && AcceptsNewer));
+}

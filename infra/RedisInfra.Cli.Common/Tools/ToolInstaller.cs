@@ -1,0 +1,181 @@
+using System.ComponentModel;
+
+namespace RedisInfra.Cli.Common.Tools;
+
+/// <summary>
+/// Gets a tool from the first place that has it: the PATH, an earlier installation, conda-forge, or its release.
+/// An installation gets its name only when it is complete, so a folder with that name can be used without a check.
+/// </summary>
+/// <param name="cache">The folder of the installations.</param>
+/// <param name="variable">Reads an environment variable.</param>
+/// <param name="tell">Gets a line for everything that takes time or is passed over.</param>
+internal sealed class ToolInstaller(string cache, Func<string, string?> variable, Action<string> tell)
+{
+    private const int MicromambaTries = 3;
+    private static readonly TimeSpan s_installTime = TimeSpan.FromMinutes(30);
+
+    /// <summary>The installer for this process, with the user's cache unless another folder is given.</summary>
+    public static ToolInstaller Create(Action<string> tell, string? cache = null) =>
+        new(cache ?? Path.Combine(UserCache.Folder, "tools"), Environment.GetEnvironmentVariable, tell);
+
+    /// <summary>The full paths of the tool's programs, in their order.</summary>
+    /// <exception cref="RefusedException">RI6063: no place has them.</exception>
+    public async Task<IReadOnlyList<string>> FindAsync(Tool tool, CancellationToken cancellationToken)
+    {
+        var home = Path.GetFullPath(Path.Combine(cache, $"{tool.Name}-{tool.Version}"));
+        var own = ProgramsIn(home, tool);
+        var onPath = tool.Programs.Select(program => SearchPath.Find(variable("PATH"), program)).ToList();
+        List<string> tried = [];
+        if (onPath.IndexOf(null) is >= 0 and var missing)
+        {
+            tried.Add($"PATH: it has no {tool.Programs[missing]}");
+        }
+        else if (await FindMisfitAsync(tool, onPath.OfType<string>().Except(own), cancellationToken) is { } misfit)
+        {
+            tell($"{misfit}, but {tool.Needed} is needed. It isn't used.");
+            tried.Add($"PATH: {misfit}");
+        }
+        else
+        {
+            return [.. onPath.OfType<string>()];
+        }
+
+        try
+        {
+            if (IsComplete(home, tool) || await InstallAsync(tool, home, tried, cancellationToken))
+                return own;
+        }
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        {
+            tried.Add($"installing in {cache}: {failed.Message}");
+        }
+
+        var mirror = tool.Release is null ? "" : $", or set {tool.Release.MirrorVariable} to a mirror of its releases";
+        throw new RefusedException(string.Join(Environment.NewLine, [
+            $"RI6063 {tool.Name}: version {tool.Needed} is needed, but it wasn't found and couldn't be installed.",
+            .. tried.Select(line => $"  {line}"),
+            $"Install it and put {string.Join(", ", tool.Programs)} on the PATH, or install micromamba{mirror}."]));
+    }
+
+    private static string[] ProgramsIn(string folder, Tool tool) =>
+        [.. tool.Programs.Select(program => Path.Combine(folder, "bin", program))];
+
+    private static bool IsComplete(string folder, Tool tool) => ProgramsIn(folder, tool).All(SearchPath.IsExecutable);
+
+    private static void Delete(string folder)
+    {
+        if (Directory.Exists(folder))
+            Directory.Delete(folder, recursive: true);
+    }
+
+    private static async Task<string?> FindMisfitAsync(
+        Tool tool, IEnumerable<string> programs, CancellationToken cancellationToken)
+    {
+        foreach (var program in programs)
+        {
+            var version = await SearchPath.VersionAsync(tool, program, cancellationToken);
+            if (version is null || !tool.Accepts(version))
+                return version is null ? $"{program} doesn't print its version" : $"{program} is version {version}";
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns whether it is installed. Each way that fails adds its reason to the list.</summary>
+    private async Task<bool> InstallAsync(
+        Tool tool, string home, List<string> tried, CancellationToken cancellationToken)
+    {
+        Directory.CreateDirectory(cache);
+        await using var held = await LockAsync(tool, $"{home}.lock", cancellationToken);
+        return IsComplete(home, tool)
+            || await TryAsync("micromamba", (folder, token) => FromCondaAsync(tool, folder, token))
+            || (tool.Release is { } release
+                && await TryAsync("download", (folder, token) => FromReleaseAsync(tool, release, folder, token)));
+
+        async Task<bool> TryAsync(string way, Func<string, CancellationToken, Task> fill)
+        {
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            limit.CancelAfter(s_installTime);
+            // A new name each time: the micromamba of a process that was killed may still write to its folder.
+            var unfinished = Directory.CreateDirectory($"{home}.new").FullName;
+            var folder = Path.Combine(unfinished, Path.GetRandomFileName());
+            try
+            {
+                await fill(folder, limit.Token);
+                if (!IsComplete(folder, tool))
+                    throw new IOException("it didn't install all programs");
+
+                Delete(home);
+                Directory.Move(folder, home);
+                return true;
+            }
+            catch (Exception failed) when (failed is IOException or InvalidDataException or Win32Exception
+                || (failed is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+            {
+                tried.Add($"{way}: {(failed is OperationCanceledException ? "it took too long" : failed.Message)}");
+                return false;
+            }
+            finally
+            {
+                Delete(unfinished);
+            }
+        }
+    }
+
+    /// <summary>Waits for another process, whose installation has a time limit. A lock ends with its process.</summary>
+    private async Task<FileStream> LockAsync(Tool tool, string file, CancellationToken cancellationToken)
+    {
+        var wouldBlock = OperatingSystem.IsLinux() ? 11 : 35; // EWOULDBLOCK
+        for (var told = false; ; told = true)
+        {
+            try
+            {
+                return File.Open(file, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+            }
+            catch (IOException locked) when (locked.HResult == wouldBlock)
+            {
+                if (!told)
+                    tell($"Waiting for another process that installs {tool.Name}.");
+
+                await Task.Delay(TimeSpan.FromMilliseconds(200), cancellationToken);
+            }
+        }
+    }
+
+    private async Task FromCondaAsync(Tool tool, string folder, CancellationToken cancellationToken)
+    {
+        var micromamba = SearchPath.Find(variable("PATH"), "micromamba")
+            ?? throw new IOException("it isn't on the PATH");
+        tell($"Installing {tool.Name} {tool.Version} from conda-forge in {cache}.");
+        string[] arguments =
+        [
+            "create", "--yes", "--quiet", "--prefix", folder, "--override-channels", "--channel", "conda-forge",
+            .. tool.Packages.Select(package => $"{package}={tool.Version}"),
+        ];
+        var lines = new List<string>();
+        for (var attempt = 0; attempt < MicromambaTries; attempt++)
+        {
+            lines.Clear();
+            Delete(folder);
+            if (await Child.RunAsync(micromamba, arguments, lines.Add, cancellationToken) == 0)
+                return;
+        }
+
+        throw new IOException($"it failed: {string.Join(' ', lines.TakeLast(5).Select(line => line.Trim()))}");
+    }
+
+    private async Task FromReleaseAsync(Tool tool, Release release, string folder, CancellationToken cancellationToken)
+    {
+        var url = variable(release.MirrorVariable) is { Length: > 0 } mirror ? mirror : release.Url;
+        if (!Uri.TryCreate($"{url.TrimEnd('/')}/", UriKind.Absolute, out var root)
+            || root.Scheme is not ("http" or "https"))
+        {
+            throw new IOException($"{release.MirrorVariable} isn't an http or https URL");
+        }
+
+        tell($"Installing {tool.Name} {tool.Version} from {root.Host} in {cache}.");
+        Directory.CreateDirectory(Path.Combine(folder, "bin"));
+        foreach (var (program, target) in tool.Programs.Zip(ProgramsIn(folder, tool)))
+            await ReleaseDownload.SaveAsync(root, release.FileOf(program), target, cancellationToken);
+    }
+}
