@@ -1,3 +1,5 @@
+using RedisInfra.Cli.Common.Tools;
+
 namespace RedisInfra.Cli.Common;
 
 /// <summary>The lab's scripts in infra/lab, each with its exit code and its lines.</summary>
@@ -25,6 +27,20 @@ internal static class LabScripts
     /// <summary>Creates and starts the lab, if that isn't done yet. Returns the first exit code that isn't 0.</summary>
     public static async Task<int> UpAsync(Action<string> line, CancellationToken cancellationToken)
     {
+        if (await RunAsync("check.sh", [], line, cancellationToken) is not ExitCodes.Done and var impossible)
+            return impossible;
+
+        try
+        {
+            var installer = ToolInstaller.Create(text => line($"lab: {text}"), Path.Combine(Home, "tools"));
+            await LabKubernetes.LinkAsync(Home, installer, cancellationToken);
+        }
+        catch (RefusedException refused)
+        {
+            line(refused.Message);
+            return ExitCodes.Failed;
+        }
+
         var installed = await RunAsync("install.sh", [], line, cancellationToken);
         return installed != ExitCodes.Done ? installed : await RunAsync("start.sh", [], line, cancellationToken);
     }

@@ -65,17 +65,17 @@ lock() {
   export LAB_LOCKED=1
 }
 
-# debian_sources deb|deb-src FOLDER: writes the machine's Debian sources as files for apt and mmdebstrap
+# debian_sources FOLDER: writes the machine's Debian sources as files for mmdebstrap
 debian_sources() {
   local f
-  rm -rf "$2" && mkdir -p "$2"
+  rm -rf "$1" && mkdir -p "$1"
   for f in /etc/apt/sources.list.d/*.sources; do
     [ -e "$f" ] && grep -qE '^Suites:.* ?\bbookworm( |$)' "$f" || continue
-    sed "s/^Types:.*/Types: $1/" "$f" > "$2/$(basename "$f")"
+    sed "s/^Types:.*/Types: deb/" "$f" > "$1/$(basename "$f")"
   done
-  sed -nE "s/^deb(-src)?( .*[^a-z-]bookworm(-updates|-security)? .*)/$1\2/p" \
-    /etc/apt/sources.list /etc/apt/sources.list.d/*.list 2> /dev/null | sort -u > "$2/debian.list"
-  [ -s "$2/debian.list" ] || rm "$2/debian.list"
+  sed -nE "s/^deb(-src)?( .*[^a-z-]bookworm(-updates|-security)? .*)/deb\2/p" \
+    /etc/apt/sources.list /etc/apt/sources.list.d/*.list 2> /dev/null | sort -u > "$1/debian.list"
+  [ -s "$1/debian.list" ] || rm "$1/debian.list"
 }
 
 # rootfs_with_redis VERSION FOLDER: writes FOLDER/rootfs.tar, Debian with this Redis from conda-forge. It is in

@@ -1,13 +1,13 @@
 #!/bin/bash
-# install.sh: installs everything that start.sh needs, from Debian's packages and conda-forge. The first run takes
-# about 3 minutes on 2 cores; later runs take a second. If it is interrupted, run it again: it
-# continues, because every result is only moved to its place when it is complete.
+# install.sh: installs what start.sh needs from Debian's packages and conda-forge, except for Kubernetes, which
+# `redisinfra lab up` gets first. The first run takes about 3 minutes on 2 cores; later runs take a second. If it is
+# interrupted, run it again: it continues, because every result is only moved to its place when it is complete.
 set -eu
 . "$(dirname "$0")/common.sh"
 "$HERE/check.sh"
 lock
-STAGES=11
-mkdir -p "$L"/{src,log,etc,pki,run,img,nfs,sbin,home,cni/net.d,apt/lists/partial,apt/cache/archives/partial}
+STAGES=10
+mkdir -p "$L"/{log,etc,pki,run,img,nfs,sbin,cni/net.d}
 cd "$L"
 
 install_packages() {
@@ -45,7 +45,7 @@ has_image() { tar -xOf "img/$1.tar" manifest.json 2> /dev/null | grep -qF "$2"; 
 debian() {
   local suite=$1
   shift
-  debian_sources deb "$L/apt/image-parts"
+  debian_sources "$L/apt/image-parts"
   sed -i "s/bookworm/$suite/g" "$L"/apt/image-parts/*
   nice mmdebstrap --quiet --variant=minbase --mode=root "$@" "$suite" - "$L"/apt/image-parts/*
 }
@@ -131,8 +131,6 @@ write_configuration() {
 stage "Debian packages"
 install_packages
 "$HERE/check.sh" # again, because some checks need packages that were just installed
-stage "Kubernetes server programs"
-"$HERE/kubernetes.sh"
 stage "pause image"
 make_pause_image
 stage "image $OLD_REDIS_IMAGE"

@@ -152,12 +152,9 @@ start_control_plane() {
 
 start_node() {
   local socket=unix://$L/run/containerd.sock
-  local old=
-  case $(bin/kubelet --version) in *" v1.20."*) old=--container-runtime=remote ;; esac
-  # shellcheck disable=SC2086 # $old is a flag or nothing
   # sbin comes first because of the mount in it
   run_in_lab kubelet env "PATH=$L/sbin:$PATH" bin/kubelet --config=etc/kubelet.yaml \
-    --kubeconfig=etc/kubelet.kubeconfig $old --container-runtime-endpoint="$socket" \
+    --kubeconfig=etc/kubelet.kubeconfig --container-runtime-endpoint="$socket" \
     --image-service-endpoint="$socket" --hostname-override=lab-node --node-ip=$NODE_IP --root-dir="$L/kubelet" \
     --cert-dir="$L/pki"
   run_in_lab kube-proxy bin/kube-proxy --config=etc/proxy.yaml

@@ -9,7 +9,7 @@ internal static class LabCommands
 {
     public static Command Create(IAnsiConsole console)
     {
-        var lab = new Command("lab", "A real single-node Kubernetes on this machine, made of Debian packages.");
+        var lab = new Command("lab", "A real single-node Kubernetes on this machine.");
         lab.Add(Up(console));
         lab.Add(Down(console));
         lab.Add(Status(console));
@@ -19,7 +19,7 @@ internal static class LabCommands
 
     private static Command Up(IAnsiConsole console)
     {
-        var command = new Command("up", "Make the lab where there is none (4 to 9 minutes, once) and start it.");
+        var command = new Command("up", "Make the lab where there is none (about 4 minutes, once) and start it.");
         command.SetAction((_, token) => LabProgress.ShowAsync(console, LabScripts.UpAsync, token));
         return command;
     }
