@@ -88,27 +88,11 @@ public sealed partial class KubeClient : IAsyncDisposable
     public Task<KubeResource?> FindResourceAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         _discovery.FindAsync(apiVersion, kind, cancellationToken);
 
-    /// <summary>
-    /// The resource for a kind: in the version asked for, else in the first of <paramref name="fallbacks"/> that is
-    /// served.
-    /// </summary>
+    /// <summary>The resource for a kind.</summary>
     /// <exception cref="Model.Diagnostics.DiagnosticException">RI4008, with the versions that are served.</exception>
-    public async Task<KubeResource> ResolveAsync(
-        string apiVersion, string kind, IEnumerable<string>? fallbacks, CancellationToken cancellationToken)
-    {
-        foreach (var version in (fallbacks ?? []).Prepend(apiVersion))
-        {
-            if (await FindResourceAsync(version, kind, cancellationToken) is { } found)
-                return found;
-        }
-
-        throw KubeErrors.NotServed(
+    public async Task<KubeResource> ResolveAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
+        await FindResourceAsync(apiVersion, kind, cancellationToken) ?? throw KubeErrors.NotServed(
             apiVersion, kind, await ServedVersionsAsync(apiVersion, kind, cancellationToken));
-    }
-
-    /// <inheritdoc cref="ResolveAsync(string, string, IEnumerable{string}?, CancellationToken)"/>
-    public Task<KubeResource> ResolveAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
-        ResolveAsync(apiVersion, kind, null, cancellationToken);
 
     /// <summary>The versions of <paramref name="apiVersion"/>'s group in which the cluster serves the kind.</summary>
     public Task<IReadOnlyList<string>> ServedVersionsAsync(

@@ -26,10 +26,6 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         var isKnown = !old.IsEmpty && PropertyValues.SameNamespace(old, inputs);
         if (isKnown)
             needs = needs.Since(Read(old));
-        needs = needs with
-        {
-            AsksBudgetVersions = !environment.AppliesBetaKinds && needs.Rules.Any(rule => rule.Group == "policy"),
-        };
         var facts = new PreflightFacts();
         if (PropertyValues.HasUnknown(access) || settings is null or { Namespace: "" })
             await SkippedAsync(urn, subject, "the cluster", "its kubeconfig, context or namespace isn't known yet");

@@ -80,7 +80,7 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
     public ImmutableArray<AccessRule> Rules { get; init; } = [];
 
     /// <summary>Whether the version of PodDisruptionBudgets matters.</summary>
-    public bool AsksBudgetVersions { get; init; }
+    public bool AsksBudgetVersions => Rules.Any(rule => rule.Group == "policy");
 
     /// <summary>Whether the cluster has to be asked for more than whether the component exists.</summary>
     public bool AsksCluster => ClusterDomain is not null || Claims.Length > 0 || Places.Length > 0

@@ -102,10 +102,8 @@ public sealed class ObjectTests(LabCluster lab, LabNamespace ns) : IClassFixture
     }
 
     [LabFact]
-    public async Task ResolveAsync_VersionThatIsNotServed_TakesTheFallbackOrSaysWhatIsServed()
+    public async Task ResolveAsync_VersionThatIsNotServed_SaysWhatIsServed()
     {
-        var found = await _client.ResolveAsync("policy/v2", "PodDisruptionBudget", ["policy/v1"], default);
-        Assert.Equal("policy/v1", found.ApiVersion);
         var refused = await Assert.ThrowsAsync<RedisInfra.Model.Diagnostics.DiagnosticException>(
             () => _client.ResolveAsync("policy/v2", "PodDisruptionBudget", default));
         Assert.Equal(

@@ -15,7 +15,6 @@ public sealed class PreflightCheckTests
     private readonly FakeEngine _engine = new();
     private readonly List<PreflightInputs> _asked = [];
     private readonly FakeObjects _objects = new() { Served = { "v1/Namespace" } };
-    private bool _appliesBetaKinds;
     private Func<PreflightFacts> _answer = () => new PreflightFacts { Namespace = new("Active", null) };
 
     [Fact]
@@ -170,20 +169,15 @@ public sealed class PreflightCheckTests
         Assert.Empty(_asked);
     }
 
-    /// <summary>The embedded engine also applies beta versions, so it doesn't matter there.</summary>
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Check_Budgets_AsksForTheirVersionWhereItMatters(bool appliesBetaKinds)
+    [Fact]
+    public async Task Check_Budgets_AsksForTheirVersion()
     {
-        _appliesBetaKinds = appliesBetaKinds;
-
         await CheckAsync(Needs().SetItem("rules", Bags.List(Bags.Map(
             ("group", new PropertyValue("policy")),
             ("resources", Bags.List(new PropertyValue("poddisruptionbudgets"))),
             ("verbs", Bags.List(new PropertyValue("create")))))));
 
-        Assert.Equal(!appliesBetaKinds, Assert.Single(_asked).AsksBudgetVersions);
+        Assert.True(Assert.Single(_asked).AsksBudgetVersions);
     }
 
     /// <summary>One that is there stays as it is: somebody else's labels are on it.</summary>
@@ -281,7 +275,6 @@ public sealed class PreflightCheckTests
         CancellationToken.None)
     {
         OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_objects),
-        AppliesBetaKinds = _appliesBetaKinds,
     }, (_, needs, _) =>
     {
         _asked.Add(needs);
