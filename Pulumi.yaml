@@ -1,8 +1,10 @@
 name: redis-infra
 description: Redis on Kubernetes, grown, shrunk, healed and rotated without losing a key.
-runtime: dotnet
-main: stacks/RedisInfra.Stacks
+runtime:
+  name: dotnet
+  options:
+    binary: infra/commands/redisinfra-stacks # the program in stacks/
 plugins:
   providers:
     - name: redisinfra
-      path: infra/RedisInfra.Provider
+      path: infra/commands

@@ -22,7 +22,7 @@ jobs:
       options: --privileged --cgroupns=host --init
       volumes: [/lab]
     env:
-      PulumiSdk: embedded
+      PulumiSdk: stand-ins
       LAB_HOME: /lab
       GROUP: ${{ matrix.group }}
     steps:

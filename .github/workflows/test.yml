@@ -11,7 +11,7 @@ jobs:
     permissions:
       contents: read
     env:
-      PulumiSdk: embedded
+      PulumiSdk: stand-ins
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:

@@ -14,7 +14,8 @@ internal static class Invocation
     {
         try
         {
-            var parsed = create(Terminal.Open()).Parse(args);
+            // A value may begin with "@".
+            var parsed = create(Terminal.Open()).Parse(args, new() { ResponseFileTokenReplacer = null });
             using var interrupts = new Interrupts();
             var configuration = new InvocationConfiguration
             {

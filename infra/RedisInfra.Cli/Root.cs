@@ -1,7 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Cli.Clusters;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Hosts;
+using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Repairs;
 using RedisInfra.Cli.Rings;
 using RedisInfra.Cli.Sentinels;
@@ -17,9 +17,10 @@ internal static class Root
     {
         var root = new RootCommand("Redis on Kubernetes: deploy, scale, upgrade and repair it without losing a key.");
         root.Add(ProjectFolder.Option);
-        foreach (var command in HostCommands.Create(console))
+        foreach (var command in PulumiCommands.Create(console))
             root.Add(command);
 
+        root.Add(SetupCommand.Create(console));
         root.Add(StatusCommand.Create(console));
         root.Add(RepairCommands.Create(console));
         root.Add(ClusterCommands.Create(console, Environment.GetEnvironmentVariable));

@@ -5,7 +5,7 @@ namespace RedisInfra.Provider;
 
 /// <summary>
 /// Notices that the engine has ended: nothing accepts connections at the address that it gave on the command line.
-/// Without an address (the embedded host runs the provider in its own process) there is nothing to watch.
+/// Without an address there is nothing to watch.
 /// </summary>
 internal sealed class EngineWatch : IAsyncDisposable
 {

@@ -45,10 +45,10 @@ public class BannedApiTests
             select file.At(access, access.ToString()));
 
     [Fact]
-    public void Source_OutsideTheEmbeddedHost_HasNoConditionalCode() =>
+    public void Source_OutsideTheStandIns_HasNoConditionalCode() =>
         Findings.None(
             from file in SourceTree.CSharp
-            where !file.Path.StartsWith("infra/embedded/", StringComparison.Ordinal)
+            where !file.Path.StartsWith("infra/stand-ins/", StringComparison.Ordinal)
             from trivia in file.Syntax.DescendantTrivia(descendIntoTrivia: true)
             where trivia.GetStructure() is IfDirectiveTriviaSyntax
             select $"{file.Path}: {trivia.ToString().Trim()}");

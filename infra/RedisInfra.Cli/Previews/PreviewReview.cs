@@ -37,16 +37,6 @@ internal sealed class PreviewReview
     {
         command.Add(_failOn);
         command.Add(_markdown);
-        if (command.Options.FirstOrDefault(option => option.Name == "--skip-preview") is not { } skip)
-            return;
-        command.Validators.Add(result =>
-        {
-            if (result.GetResult(_failOn) is { Implicit: false } && result.GetResult(skip) is { Implicit: false })
-            {
-                result.AddError("RI6036 --fail-on: it needs the preview, but --skip-preview is set, too. "
-                    + "Remove one of them.");
-            }
-        });
     }
 
     /// <summary>Whether the command line has one of the options.</summary>
@@ -55,10 +45,9 @@ internal sealed class PreviewReview
 
     /// <summary>The effects as text; and why the command is refused, if it is.</summary>
     /// <param name="parsed">The command line.</param>
-    /// <param name="document">The document that <c>pulumi preview --json</c> prints.</param>
-    public (string Text, string? Refusal) Of(ParseResult parsed, string document)
+    /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
+    public (string Text, string? Refusal) Of(ParseResult parsed, JsonNode json)
     {
-        var json = JsonNode.Parse(document)!;
         var preview = PreviewDocument.Read(json);
         var effects = PreviewEffects.In(preview);
         if (parsed.GetValue(_markdown) is { } file)

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Hosts;
 using RedisInfra.Cli.Status;
 using Spectre.Console;
 
@@ -20,7 +19,7 @@ internal static class RepairCommands
         var data = new Command("data", "Repair files that Redis can't read, after copying them.") { yes };
         data.SetAction(async (parsed, token) =>
         {
-            var records = await HostState.ReadAsync(console, ProjectFolder.Of(parsed), parsed.GetValue(stack), token);
+            var records = await StateReader.ReadAsync(console, ProjectFolder.Of(parsed), parsed.GetValue(stack), token);
             return await RepairAsync(console, records, parsed.GetValue(yes), token);
         });
         return new Command("repair", "Repair servers that can't start.") { stack, data };

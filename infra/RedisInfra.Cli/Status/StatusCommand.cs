@@ -1,6 +1,5 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Hosts;
 using RedisInfra.Cli.Repairs;
 using RedisInfra.Model.Diagnostics;
 using Spectre.Console;
@@ -20,7 +19,7 @@ internal static class StatusCommand
         };
         command.SetAction(async (parsed, token) =>
         {
-            var records = await HostState.ReadAsync(
+            var records = await StateReader.ReadAsync(
                 console, ProjectFolder.Of(parsed), parsed.GetValue(stack), token);
             var status = await StackStatus.ReadAsync(records, token);
             if (parsed.GetValue(json))

@@ -1,11 +1,10 @@
 using System.CommandLine;
-using RedisInfra.Bench.Hosts;
 using RedisInfra.Cli.Common;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
 
-/// <summary><c>redisinfra bench create | rebalance | ring | idle | plan | preview</c>.</summary>
+/// <summary><c>redisinfra bench create | rebalance | ring | idle | plan</c>.</summary>
 internal static class BenchCommand
 {
     private const int DefaultRounds = 3;
@@ -19,9 +18,6 @@ internal static class BenchCommand
         bench.Add(RingBenchCommand.Create(console));
         bench.Add(IdleBenchCommand.Create(console));
         bench.Add(Planning(console));
-        var preview = new Command("preview", "What the engine itself costs: preview and up of 1,000 resources.");
-        preview.SetAction((_, token) => EngineBench.RunAsync(console, TimeProvider.System, token));
-        bench.Add(preview);
         return bench;
     }
 

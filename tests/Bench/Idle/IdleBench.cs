@@ -77,9 +77,8 @@ internal sealed class IdleBench(TimeSpan time)
             Path.Combine(folder, "Pulumi.idle.yaml"), kind.ToStack(Namespace), cancellationToken);
         Environment.SetEnvironmentVariable("PULUMI_BACKEND_URL", $"file://{folder}");
         Environment.SetEnvironmentVariable("PULUMI_CONFIG_PASSPHRASE", "idle");
-        var program = Path.Combine(AppContext.BaseDirectory, "redisinfra.dll");
         string[] up = ["up", "--cwd", folder, "--stack", "idle", "--yes", "--skip-preview"];
-        await RunAsync(DotNet.Program, [program, .. up], cancellationToken);
+        await RunAsync(Path.Combine(Repository.Root, "redisinfra"), up, cancellationToken);
     }
 
     private static Task<string> KubectlAsync(string[] arguments, CancellationToken cancellationToken) =>

@@ -19,6 +19,7 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-e2e-").FullName;
     private readonly LabNamespace _namespace = new(lab);
+    private bool _isPlain;
 
     public string Namespace => _namespace.Name;
 
@@ -107,8 +108,23 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
 
     public CliRun Start(string verb, params string[] more) => StartOn(Stack, verb, more);
 
-    public CliRun StartOn(string stack, string verb, params string[] more) =>
-        new([verb, "--cwd", _folder, "--stack", stack, .. more], Environment);
+    public CliRun StartOn(string stack, string verb, params string[] more)
+    {
+        string[] words = [verb, "--cwd", _folder, "--stack", stack, .. more];
+        return _isPlain
+            ? new("sh", ["-c", "eval \"$(\"$0\" setup)\" && exec pulumi \"$@\"", CliRun.Launcher, .. words], Environment)
+            : new(CliRun.Launcher, words, Environment);
+    }
+
+    /// <summary>From now on, commands go to plain <c>pulumi</c>, as docs/command-line.md describes it.</summary>
+    public async Task UsePlainPulumiAsync()
+    {
+        var file = Path.Combine(_folder, "Pulumi.yaml");
+        await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace(
+            "runtime: dotnet", "runtime: { name: dotnet, options: { binary: redisinfra-stacks } }"));
+        _isPlain = true;
+        (await RunAsync("stack", "init")).Succeeded();
+    }
 
     public async Task<CliResult> RunAsync(string verb, params string[] more)
     {

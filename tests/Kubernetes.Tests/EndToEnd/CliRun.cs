@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text;
+using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.EndToEnd;
 
@@ -10,10 +11,9 @@ internal sealed class CliRun : IAsyncDisposable
     private readonly StringBuilder _text = new();
     private readonly Task _reading;
 
-    public CliRun(IEnumerable<string> arguments, IReadOnlyDictionary<string, string?> environment)
+    public CliRun(string program, IEnumerable<string> arguments, IReadOnlyDictionary<string, string?> environment)
     {
-        var program = Path.Combine(AppContext.BaseDirectory, "redisinfra.dll");
-        var start = new ProcessStartInfo("dotnet", ["exec", program, .. arguments])
+        var start = new ProcessStartInfo(program, arguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
@@ -26,6 +26,8 @@ internal sealed class CliRun : IAsyncDisposable
         _process.StandardInput.Close();
         _reading = Task.WhenAll(ReadAsync(_process.StandardOutput), ReadAsync(_process.StandardError));
     }
+
+    public static string Launcher { get; } = Path.Combine(Repository.Root, "redisinfra");
 
     public int Id => _process.Id;
 
@@ -65,13 +67,16 @@ internal sealed class CliRun : IAsyncDisposable
         Poll.UntilAsync(() => Task.FromResult(HasExited || Text.Contains(text, StringComparison.Ordinal)), limit,
             () => $"\"{text}\" in:\n{Text}");
 
-    /// <summary>It keeps what it holds and does nothing, until <see cref="ContinueAsync"/>.</summary>
-    public Task SuspendAsync() => SignalAsync("STOP");
-
-    public Task ContinueAsync() => SignalAsync("CONT");
+    /// <summary>Stops the process below it whose command line has this text, until the result is called.</summary>
+    public async Task<Func<Task>> SuspendAsync(string text)
+    {
+        var id = Below(Id).First(one => File.ReadAllText($"/proc/{one}/cmdline").Contains(text));
+        await SignalAsync("STOP", id);
+        return () => SignalAsync("CONT", id);
+    }
 
     /// <summary>As Ctrl-C, which a process that was started in the background ignores.</summary>
-    public Task InterruptAsync() => SignalAsync("TERM");
+    public Task InterruptAsync() => SignalAsync("TERM", Id);
 
     /// <summary>kill -9: this process alone, as an operator or the system would.</summary>
     public async Task KillAsync()
@@ -88,9 +93,15 @@ internal sealed class CliRun : IAsyncDisposable
         _process.Dispose();
     }
 
-    private async Task SignalAsync(string signal)
+    private static IEnumerable<int> Below(int parent) =>
+        from thread in Directory.GetDirectories($"/proc/{parent}/task")
+        from child in File.ReadAllText($"{thread}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        from id in Below(int.Parse(child)).Prepend(int.Parse(child))
+        select id;
+
+    private static async Task SignalAsync(string signal, int id)
     {
-        using var kill = Process.Start("kill", ["-s", signal, $"{Id}"]);
+        using var kill = Process.Start("kill", ["-s", signal, $"{id}"]);
         await kill.WaitForExitAsync();
         Assert.Equal(0, kill.ExitCode);
     }

@@ -60,13 +60,12 @@ public sealed class DestroyTests(LabCluster lab)
         await using var first = project.Start("up", "--yes", "--skip-preview");
         await first.WaitForAsync("creating", s_deadline);
         // However slow the others are, it doesn't end before.
-        await first.SuspendAsync();
+        var resume = await first.SuspendAsync("--config-file");
         var second = await project.RunAsync("up", "--yes", "--skip-preview");
         var destroy = await project.RunAsync("destroy", "--yes", "--skip-preview");
         Assert.False(first.HasExited, first.Text);
-        await first.ContinueAsync();
-        string[] holder =
-            ["RI5002", $"process {first.Id} of {Environment.UserName} on {Environment.MachineName} since "];
+        await resume();
+        string[] holder = ["RI5002", $" of {Environment.UserName} on {Environment.MachineName} since "];
         second.Failed(holder);
         destroy.Failed(holder);
         (await first.EndAsync(s_deadline)).Succeeded();

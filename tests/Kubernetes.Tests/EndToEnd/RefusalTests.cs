@@ -90,8 +90,8 @@ public sealed class RefusalTests(LabCluster lab) : IAsyncLifetime
 
         var half = state[..(state.Length / 2)];
         await File.WriteAllTextAsync(_project.StateFile, half);
-        (await _project.UpAsync()).Refused("RI5001", _project.StateFile);
-        (await _project.RunAsync("destroy", "--yes")).Refused("RI5001");
+        (await _project.UpAsync()).Refused("RI6023", "failed to load checkpoint");
+        (await _project.RunAsync("destroy", "--yes")).Refused("RI6023");
         Assert.Equal(half, await File.ReadAllTextAsync(_project.StateFile));
         Assert.Equal(objects, (await _project.ObjectsAsync()).Order(s_byName));
 
@@ -104,7 +104,7 @@ public sealed class RefusalTests(LabCluster lab) : IAsyncLifetime
 
     private async Task<CliResult> RefusesAsync(params string[] says)
     {
-        var result = (await _project.UpAsync()).Refused(says);
+        var result = (await _project.RunAsync("up", "--yes")).Refused(says);
         Assert.Empty(await _project.ObjectsAsync());
         if (File.Exists(_project.StateFile))
         {

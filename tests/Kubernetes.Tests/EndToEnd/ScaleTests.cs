@@ -15,6 +15,44 @@ public sealed partial class ScaleTests(LabCluster lab)
         "S2", "3 to 4 to 3 to 4 to 3 shards under load, up killed once", OutAndInAndOutAgainAsync);
 
     [LabFact]
+    public async Task PlainPulumi_ShardsOutAndInAndKilledInAMove_LosesNothing()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        var cluster = new LiveCluster(project);
+        await project.UsePlainPulumiAsync();
+        (await project.RunAsync("up", "--yes")).Succeeded().Says($"+ {CliProject.Resources} created");
+        await using var workload = await Workload.StartAsync(cluster, keys: 1000);
+        await workload.HasAllKeysAsync(Poll.Healing);
+        await ScaleAsync(project, shards: 4, "");
+
+        project.Write(shards: "3");
+        var leaving = (await cluster.AddressesAsync())["orders-3-0"];
+        await using (var run = project.Start("up", "--yes", "--skip-preview"))
+        {
+            await run.WaitForAsync("orders-drain updating", s_beginning);
+            using var deadline = new CancellationTokenSource(s_beginning);
+            while (await OwnSlotsAsync() == 4096)
+                deadline.Token.ThrowIfCancellationRequested();
+            await run.KillAsync();
+        }
+
+        Console.WriteLine($"after the kill, orders-3-0 has {await OwnSlotsAsync()} slots");
+        (await project.RunAsync("cancel", "--yes")).Succeeded();
+        (await project.RunAsync("up", "--yes")).Succeeded();
+        await IsEvenAsync(cluster, shards: 3, members: 6);
+        (await project.RunAsync("refresh", "--yes")).Succeeded();
+        (await project.RunAsync("refresh", "--yes", "--expect-no-changes")).Succeeded();
+        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        Assert.NotNull(await project.OutputAsync("endpoints", CliProject.Deployment));
+        await workload.GoesOnAsync(Poll.Healing);
+        Assert.Empty(await workload.FindLostAsync());
+        (await project.RunAsync("destroy", "--yes")).Succeeded().Says($"- {CliProject.Resources} deleted");
+
+        async Task<int> OwnSlotsAsync() => Slots((await cluster.AskAsync(leaving, "CLUSTER", "NODES")).Split('\n')
+            .Single(line => line.Contains("myself", StringComparison.Ordinal)));
+    }
+
+    [LabFact]
     public async Task Up_ReplicasOutAndIn_LosesNothing()
     {
         await using var project = await CliProject.CreateAsync(lab);

@@ -85,7 +85,7 @@ public sealed class SecretTests(LabCluster lab)
         await RunAsync(true, "stack", "output", "--json");
         await RunAsync(true, "destroy", "--yes", "--diff");
         File.Delete(_project.StackFile);
-        foreach (var left in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
+        foreach (var left in Marks.FilesIn(folder))
             _marks.Check(left, await File.ReadAllTextAsync(left));
         _marks.AssertHidden();
     }

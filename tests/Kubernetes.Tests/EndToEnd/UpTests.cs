@@ -22,7 +22,7 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
     public async Task Up_FromNothing_EndsWithAFormedCluster()
     {
         deployed.FirstUp.Succeeded().Says(
-            $"+ {CliProject.Resources} to create", $"+ {CliProject.Resources} created", "3 masters and 3 replicas",
+            "Effects: ", $"+ {CliProject.Resources} created", "3 masters and 3 replicas",
             $"{CliProject.Deployment}: \"{CliProject.Deployment}.{Project.Namespace}.svc:6379\"",
             "connectionStrings", "[secret]");
         Assert.DoesNotContain(await Cluster.PasswordAsync(), deployed.FirstUp.Output, StringComparison.Ordinal);

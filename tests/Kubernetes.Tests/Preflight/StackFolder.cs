@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using Kubernetes.Tests.EndToEnd;
 
 namespace Kubernetes.Tests.Preflight;
 
@@ -36,23 +36,15 @@ internal sealed class StackFolder : IDisposable
     /// <summary>Runs redisinfra in a process of its own, as a user does.</summary>
     public async Task<(int Exit, string Output)> RunAsync(params string[] arguments)
     {
-        var start = new ProcessStartInfo(
-            Environment.ProcessPath is { } host && Path.GetFileNameWithoutExtension(host) == "dotnet" ? host : "dotnet",
-            [Path.Combine(AppContext.BaseDirectory, "redisinfra.dll"), .. arguments, "--cwd", _root, "--stack", "t"])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            RedirectStandardInput = true,
-        };
-        start.Environment["PULUMI_BACKEND_URL"] = "file://" + Path.Combine(_root, "state");
-        start.Environment["PULUMI_CONFIG_PASSPHRASE"] = "a passphrase";
-        using var process = Process.Start(start)!;
-        process.StandardInput.Close();
-        var output = process.StandardOutput.ReadToEndAsync();
-        var error = process.StandardError.ReadToEndAsync();
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(4));
-        await process.WaitForExitAsync(limit.Token);
-        return (process.ExitCode, await output + await error);
+        await using var run = new CliRun(
+            CliRun.Launcher, [.. arguments, "--cwd", _root, "--stack", "t"],
+            new Dictionary<string, string?>
+            {
+                ["PULUMI_BACKEND_URL"] = "file://" + Path.Combine(_root, "state"),
+                ["PULUMI_CONFIG_PASSPHRASE"] = "a passphrase",
+            });
+        var (exit, output) = await run.EndAsync(CliProject.Limit);
+        return (exit, output);
     }
 
     public void Dispose() => Directory.Delete(_root, recursive: true);

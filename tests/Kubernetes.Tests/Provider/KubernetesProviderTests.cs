@@ -1,7 +1,8 @@
 using System.Diagnostics;
-using RedisInfra.Embedded.Engine.Providers;
-using RedisInfra.Embedded.Engine.Providers.Kubernetes;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.StandIns.Plugins;
+using RedisInfra.StandIns.Plugins.Kubernetes;
 
 namespace Kubernetes.Tests.Provider;
 
@@ -94,6 +95,19 @@ public sealed class KubernetesProviderTests(LabCluster lab, LabNamespace place)
 
         Assert.Equal("RI4502", Assert.Single(error.Diagnostics).Code);
         Assert.Equal("mine", await place.KubectlAsync("get", "cm", "taken", "-o", "jsonpath={.data.a}"));
+    }
+
+    [LabFact]
+    public async Task Update_OfWhatTheOfficialProviderCreated_ChangesAndRemovesItsFields()
+    {
+        await place.KubectlAsync(
+            "create", "configmap", "theirs", "--from-literal=a=1", "--from-literal=b=1",
+            "--field-manager=pulumi-kubernetes");
+        var yaml = "{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs}, data: {a: '2'}}";
+
+        await _provider.UpdateAsync(new(ConfigMap, $"{place.Name}/theirs", [], []), yaml);
+
+        Assert.Equal("{\"a\":\"2\"}", await place.KubectlAsync("get", "cm", "theirs", "-o", "jsonpath={.data}"));
     }
 
     [LabFact]

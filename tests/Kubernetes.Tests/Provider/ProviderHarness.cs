@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Embedded.Engine.Tests.Providers;
-using Embedded.Engine.Tests.Providers.Kubernetes;
 using Pulumi;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Embedded.Engine.Providers.Kubernetes;
+using RedisInfra.StandIns.Plugins.Kubernetes;
+using StandIns.Plugins.Tests;
+using StandIns.Plugins.Tests.Kubernetes;
 using Bag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
 namespace Kubernetes.Tests.Provider;

@@ -1,5 +1,4 @@
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Tests.Hosts;
 
 namespace RedisInfra.Cli.Tests.Packages;
 

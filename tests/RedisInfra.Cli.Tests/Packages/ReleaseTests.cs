@@ -36,7 +36,7 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
             ((bool)json["resource"]!, (string?)json["name"], (string?)json["version"]));
     }
 
-    /// <summary>One that was built for the embedded host has no engine to serve, and says so.</summary>
+    /// <summary>It prints its port, and ends because no engine is at that address.</summary>
     [Fact]
     public async Task Provider_IsOneFileThatNeedsNoDotNet()
     {
@@ -51,10 +51,10 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
             "env", ["-C", release.Provider, "sha256sum", "-c", "SHA256SUMS"], lines.Add, default));
         Assert.Equal(0, await Child.RunAsync("tar", ["-xzf", archives[1], "-C", folder], lines.Add, default));
         var program = Assert.Single(Directory.EnumerateFileSystemEntries(folder));
-        await Child.RunAsync("env", ["-i", program], lines.Add, default);
+        await Child.RunAsync("env", ["-i", program, "127.0.0.1:1"], lines.Add, default);
 
         Assert.Equal("pulumi-resource-redisinfra", Path.GetFileName(program));
-        Assert.Contains(lines, line => line.Contains("built for the embedded host"));
+        Assert.Contains(lines, line => ushort.TryParse(line, out _));
     }
 
     [Theory]

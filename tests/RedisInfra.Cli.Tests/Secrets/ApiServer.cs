@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Tests.Hosts;
 
 namespace RedisInfra.Cli.Tests.Secrets;
 

@@ -50,6 +50,13 @@ internal sealed class Marks
         !file.Key.EndsWith("settings", StringComparison.Ordinal)
         && !s_open.Contains(file.Key.Replace("proxy-", "", StringComparison.Ordinal)) && (string?)file.Value != "";
 
+    /// <summary>
+    /// The files in a folder, without Pulumi's copies of the stack file: they have what isn't encrypted there (RI1015).
+    /// </summary>
+    public static IEnumerable<string> FilesIn(string folder) =>
+        Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+            .Where(file => !file.EndsWith(".history.json", StringComparison.Ordinal));
+
     /// <summary>Looks for secrets in a text.</summary>
     /// <param name="place">The text's name in the result.</param>
     /// <param name="text">The text.</param>

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Tests.Hosts;
 
 namespace RedisInfra.Cli.Tests.Secrets;
 
@@ -55,12 +54,11 @@ public sealed class SecretTests : IDisposable
 
         await RunAsync(ExitCodes.Done, "refresh", "--yes", "--diff");
         await RunAsync(ExitCodes.Done, "stack", "export");
-        await RunAsync(ExitCodes.Done, "config");
         _server.Refused = [];
         await RunAsync(ExitCodes.Done, "destroy", "--yes", "--diff");
 
         File.Delete(Path.Combine(_folder, "Pulumi.dev.yaml"));
-        foreach (var file in Directory.EnumerateFiles(_folder, "*", SearchOption.AllDirectories))
+        foreach (var file in Marks.FilesIn(_folder))
             _marks.Check(file, await File.ReadAllTextAsync(file));
         foreach (var request in _server.Requests)
             _marks.Check("a request", request);
@@ -122,8 +120,9 @@ public sealed class SecretTests : IDisposable
         var (exit, said) = await CommandLine.RunAsync(
             _folder,
             [
-                $"PULUMI_CONFIG_PASSPHRASE={_passphrase}", $"KUBECONFIG={_folder}/kubeconfig", $"HOME={_folder}",
-                $"TMPDIR={_folder}", .. CommandLine.RedisInfra, .. arguments, "--stack", "dev",
+                $"PULUMI_CONFIG_PASSPHRASE={_passphrase}", $"KUBECONFIG={_folder}/kubeconfig",
+                $"PULUMI_BACKEND_URL=file://{_folder}", $"TMPDIR={_folder}",
+                .. CommandLine.RedisInfra, .. arguments, "--stack", "dev",
             ]);
         _marks.Check(string.Join(' ', arguments), said);
         Assert.True(exit == expected, $"{string.Join(' ', arguments)}: exit code {exit}\n{said}");

@@ -8,7 +8,7 @@ internal static class Coverage
 {
     /// <summary>Which assemblies are measured: the product, without the stand-ins for Pulumi.</summary>
     public const string Collector = "XPlat Code Coverage;Include=[RedisInfra.*]*,[redisinfra]*,[pulumi-resource-*]*;"
-        + "Exclude=[RedisInfra.Embedded.*]*;ExcludeByFile=**/obj/**;SingleHit=true";
+        + "Exclude=[RedisInfra.StandIns.*]*;ExcludeByFile=**/obj/**;SingleHit=true";
 
     /// <summary>The lines in a report of the format Cobertura.</summary>
     public static IEnumerable<Line> Read(XDocument report) =>

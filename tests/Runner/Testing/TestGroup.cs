@@ -11,6 +11,7 @@ internal sealed record TestGroup(string Name, Func<string, bool> Holds, string F
 {
     public const string RedisProject = "Redis.Tests";
     public const string KubernetesProject = "Kubernetes.Tests";
+    public const string CliProject = "RedisInfra.Cli.Tests";
     public const string TidyProject = "Tidy.Tests";
     public const string Soak = "Category=Soak";
     private const string Once = "Category!=Soak";

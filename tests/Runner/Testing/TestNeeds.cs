@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Runner.Testing;
 
-/// <summary>What the tests of a project need besides themselves: Redis servers, or the lab.</summary>
+/// <summary>What the tests of a project need besides themselves: Redis servers, the Pulumi CLI, or the lab.</summary>
 internal sealed class TestNeeds(IAnsiConsole console)
 {
     /// <summary>Makes what is missing. False when that failed.</summary>
@@ -12,12 +12,20 @@ internal sealed class TestNeeds(IAnsiConsole console)
     {
         TestGroup.RedisProject => HaveServersAsync(cancellationToken),
         TestGroup.KubernetesProject => HaveLabAsync(cancellationToken),
+        TestGroup.CliProject => HavePulumiAsync(cancellationToken),
         TestGroup.TidyProject => TryShellCheckAsync(cancellationToken),
         _ => Task.FromResult(true),
     };
 
+    /// <summary>Tests start ./redisinfra as users do. Its first run builds it and installs the Pulumi CLI.</summary>
+    private async Task<bool> HavePulumiAsync(CancellationToken cancellationToken) => await Child.RunAsync(
+        Path.Combine(Repository.Root, "redisinfra"), ["stack", "--help"], null, console.WriteLine, cancellationToken)
+        == ExitCodes.Done;
+
     private async Task<bool> HaveLabAsync(CancellationToken cancellationToken)
     {
+        if (!await HavePulumiAsync(cancellationToken))
+            return false;
         if (await LabScripts.FindObstacleAsync(cancellationToken) is { } obstacle)
         {
             console.WriteLine(obstacle); // the tests skip themselves and say why

@@ -1,0 +1,36 @@
+using System.CommandLine;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Deploy;
+
+/// <summary><c>eval "$(./redisinfra setup)"</c>: lets a shell run plain <c>pulumi</c> as ./redisinfra does.</summary>
+internal static class SetupCommand
+{
+    public static Command Create(IAnsiConsole console)
+    {
+        var yes = new Option<bool>("--yes", "-y") { Description = "Create the lab if no cluster is configured." };
+        var command = new Command("setup", "Print the variables for plain pulumi: eval \"$(./redisinfra setup)\".")
+        {
+            yes,
+        };
+        command.SetAction(async (parsed, token) =>
+        {
+            var cli = await PulumiCli.OpenAsync(new Project(ProjectFolder.Of(parsed)), token);
+            Console.Error.WriteLine(PulumiEnvironment.Describe(cli.Path));
+            var variables = new Dictionary<string, string>(cli.Variables);
+            var probe = new ClusterProbe(console);
+            // Without --yes it does what a preview does: it uses a lab that runs, and starts none.
+            var request = new ClusterRequest(
+                parsed.GetValue(yes) ? "up" : "preview", null, null, parsed.GetValue(yes), MayAsk: false,
+                Console.Error.WriteLine);
+            if (!probe.HasKubeconfig && await new ClusterGuard(probe).EnsureAsync(request, token) is not null)
+                variables["KUBECONFIG"] = probe.LabKubeconfig;
+            foreach (var (name, value) in variables)
+                Console.WriteLine($"export {name}='{value.Replace("'", @"'\''")}'");
+            return ExitCodes.Done;
+        });
+        return command;
+    }
+}

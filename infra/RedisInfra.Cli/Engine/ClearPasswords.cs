@@ -1,0 +1,23 @@
+using RedisInfra.Model.Diagnostics;
+using YamlDotNet.RepresentationModel;
+
+namespace RedisInfra.Cli.Engine;
+
+/// <summary>Finds passwords in a stack file that aren't encrypted. A program can't tell them from the others.</summary>
+internal static class ClearPasswords
+{
+    public static Diagnostic? In(YamlFile file) =>
+        Paths("", file.At("config")).ToList() is [var first, ..] all
+            ? new(
+                "RI1015", file.Path, $"{all.Count} of its passwords aren't encrypted",
+                "everyone who can read it, or the stack's history in the backend, knows them",
+                $"Encrypt them: redisinfra config set --secret --path '{first.TrimStart('.')}'", Severity.Warning)
+            : null;
+
+    private static IEnumerable<string> Paths(string path, YamlNode? node) => node switch
+    {
+        YamlMappingNode map => map.Children.SelectMany(entry => Paths($"{path}.{entry.Key}", entry.Value)),
+        YamlSequenceNode list => list.Children.SelectMany((item, index) => Paths($"{path}[{index}]", item)),
+        _ => path.EndsWith("password", StringComparison.OrdinalIgnoreCase) ? [path] : [],
+    };
+}

@@ -1,0 +1,42 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Net;
+using System.Text.RegularExpressions;
+
+namespace RedisInfra.Cli.Engine;
+
+/// <summary>A process that has locked a stack in a folder or a bucket.</summary>
+internal sealed partial record LockHolder(string User, string Host, int Id, string Since)
+{
+    /// <summary>Whether it certainly ended. That can only be known on its own machine.</summary>
+    public bool IsDead => Host == Dns.GetHostName() && !IsPulumi(Id);
+
+    /// <summary>The holders that an error of the Pulumi CLI names.</summary>
+    public static IReadOnlyList<LockHolder> In(string errors) =>
+    [
+        .. Line().Matches(errors).Select(match => match.Groups).Select(found => new LockHolder(
+            found["user"].Value, found["host"].Value, int.Parse(found["id"].Value, CultureInfo.InvariantCulture),
+            found["since"].Value)),
+    ];
+
+    public override string ToString() => $"process {Id} of {User} on {Host} since {Since}";
+
+    /// <summary>Another program may have got its id. A killed process has no command line.</summary>
+    private static bool IsPulumi(int id)
+    {
+        try
+        {
+            if (OperatingSystem.IsLinux())
+                return File.ReadAllText($"/proc/{id}/cmdline").Split('\0')[0].Contains("pulumi");
+            using var process = Process.GetProcessById(id);
+            return true;
+        }
+        catch (Exception gone) when (gone is IOException or ArgumentException)
+        {
+            return false;
+        }
+    }
+
+    [GeneratedRegex(@": created by (?<user>.*)@(?<host>\S*) \(pid (?<id>\d+)\) at (?<since>\S+)")]
+    private static partial Regex Line();
+}

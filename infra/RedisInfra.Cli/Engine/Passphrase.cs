@@ -1,0 +1,46 @@
+using System.Security.Cryptography;
+
+namespace RedisInfra.Cli.Engine;
+
+/// <summary>This machine's passphrase, for users who haven't set one: docs/adr/0006-passphrase.md.</summary>
+internal static class Passphrase
+{
+    public const string Variable = "PULUMI_CONFIG_PASSPHRASE", FileVariable = "PULUMI_CONFIG_PASSPHRASE_FILE";
+
+    /// <summary>An empty passphrase counts, as it does for Pulumi.</summary>
+    public static bool IsSet => Environment.GetEnvironmentVariable(Variable) is not null
+        || Environment.GetEnvironmentVariable(FileVariable) is { Length: > 0 };
+
+    /// <summary>The path of its file, which is created the first time.</summary>
+    public static string OfMachine()
+    {
+        var settings = Environment.GetFolderPath(
+            Environment.SpecialFolder.ApplicationData, Environment.SpecialFolderOption.DoNotVerify);
+        var file = Path.Combine(Directory.CreateDirectory(Path.Combine(settings, "redisinfra")).FullName, "passphrase");
+        if (File.Exists(file))
+            return file;
+
+        var draft = $"{file}.{Guid.NewGuid():N}";
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        if (!OperatingSystem.IsWindows())
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        using (var stream = new FileStream(draft, options))
+        {
+            stream.Write([.. RandomNumberGenerator.GetItems("0123456789abcdef"u8, 64), (byte)'\n']);
+            stream.Flush(flushToDisk: true);
+        }
+
+        try
+        {
+            File.Move(draft, file, overwrite: false);
+            Console.Error.WriteLine($"Made a passphrase for this machine's stacks: {file}. Keep a copy.");
+        }
+        catch (IOException) when (File.Exists(file))
+        {
+            // Another process was faster.
+            File.Delete(draft);
+        }
+
+        return file;
+    }
+}

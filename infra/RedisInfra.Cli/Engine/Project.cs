@@ -1,0 +1,35 @@
+using YamlDotNet.RepresentationModel;
+
+namespace RedisInfra.Cli.Engine;
+
+/// <summary>A folder with Pulumi.yaml and stack files.</summary>
+internal sealed record Project(string Folder)
+{
+    public YamlFile File { get; } = YamlFile.Read(Path.Combine(Folder, "Pulumi.yaml"));
+
+    public string? Backend => File.Text("backend", "url");
+
+    /// <summary>Whether it names no program, so that the one of RedisInfra reads its stack files.</summary>
+    public bool HasOnlyStackFiles =>
+        (File.Text("runtime") ?? File.Text("runtime", "name")) == "dotnet"
+        && File.Text("runtime", "options", "binary") is null
+        && Directory.Exists(Main) && !Directory.EnumerateFiles(Main, "*.*proj").Any();
+
+    /// <summary>The stacks that have a file.</summary>
+    public IEnumerable<string> Stacks => !Directory.Exists(StacksFolder) ? []
+        : Directory.EnumerateFiles(StacksFolder, "Pulumi.*.yaml")
+            .Select(path => Path.GetFileNameWithoutExtension(path)["Pulumi.".Length..]);
+
+    private string Main => Path.GetFullPath(Path.Combine(Folder, File.Text("main") ?? ""));
+
+    private string StacksFolder => Path.Combine(Folder, File.Text("stackConfigDir") ?? "");
+
+    /// <summary>The path of a stack's file. The name may begin with an organization and a project.</summary>
+    public string FileOf(string stack) => Path.Combine(StacksFolder, $"Pulumi.{stack.Split('/')[^1]}.yaml");
+
+    /// <summary>Writes the same project into another folder, with the program that reads stack files.</summary>
+    public void CopyWithProgram(string folder) => File.CopyTo(
+        folder, ("main", Main),
+        ("runtime", new YamlMappingNode(
+            "name", "dotnet", "options", new YamlMappingNode("binary", "redisinfra-stacks"))));
+}

@@ -1,0 +1,95 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using RedisInfra.Cli.Common;
+
+namespace RedisInfra.Cli.Engine;
+
+/// <summary>
+/// Runs the Pulumi CLI. It is never killed by a cancellation, because that would leave its lock: Ctrl-C and SIGTERM
+/// reach it as Ctrl-C, and it ends when it is ready to.
+/// </summary>
+/// <param name="Path">The executable.</param>
+/// <param name="Folder">The folder of the project that it works on.</param>
+/// <param name="Variables">What it gets in addition to the environment of this process.</param>
+internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary<string, string> Variables)
+{
+    private const int SigInt = 2;
+
+    /// <summary>On a terminal, the keyboard's Ctrl-C reaches the CLI by itself.</summary>
+    private static bool SharesTerminal => !Console.IsInputRedirected;
+
+    /// <summary>Finds or installs the CLI, and prepares its environment for a project.</summary>
+    public static async Task<PulumiCli> OpenAsync(Project project, CancellationToken cancellationToken)
+    {
+        var path = await PulumiInstall.FindAsync(Console.Error.WriteLine, cancellationToken);
+        return new(path, project.Folder, PulumiEnvironment.Prepare(path, project));
+    }
+
+    /// <summary>Runs a command that has the standard streams of this process.</summary>
+    public Task<PulumiResult> PassAsync(IEnumerable<string> arguments, CancellationToken cancellationToken) =>
+        RunAsync(new(Path, arguments), cancellationToken);
+
+    /// <summary>Runs a command whose output the user sees. Its errors are only in the result.</summary>
+    public Task<PulumiResult> ShowAsync(IEnumerable<string> arguments, CancellationToken cancellationToken) =>
+        RunAsync(new(Path, arguments) { RedirectStandardError = true }, cancellationToken);
+
+    /// <summary>Runs a command that asks nothing and shows nothing.</summary>
+    public Task<PulumiResult> ReadAsync(IEnumerable<string> arguments, CancellationToken cancellationToken) => RunAsync(
+        new(Path, ["--non-interactive", .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true },
+        cancellationToken);
+
+    private async Task<PulumiResult> RunAsync(ProcessStartInfo start, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        start.WorkingDirectory = Folder;
+        foreach (var (name, value) in Variables)
+            start.Environment[name] = value;
+        // A signal to the whole group must not arrive twice: the second Ctrl-C ends the engine in the middle of a step.
+        if (!SharesTerminal)
+            StartThrough(start, "/usr/bin/setsid");
+        // An engine that outlived a killed ./redisinfra would go on unseen, and hold the lock.
+        StartThrough(start, "/usr/bin/setpriv", "--pdeathsig", "KILL");
+
+        var started = new TaskCompletionSource<Process>(TaskCreationOptions.RunContinuationsAsynchronously);
+        // For the kernel, the parent is the thread that started it. So this thread waits until the end.
+        var ended = Task.Factory.StartNew(
+            () =>
+            {
+                var child = Process.Start(start)!;
+                started.SetResult(child);
+                child.WaitForExit();
+            },
+            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        await await Task.WhenAny(started.Task, ended);
+        using var process = await started.Task;
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Forward);
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Forward);
+        var (output, errors) = (Read(start.RedirectStandardOutput ? process.StandardOutput : null),
+            Read(start.RedirectStandardError ? process.StandardError : null));
+        await ended;
+        return new(process.ExitCode == 0, await output, await errors);
+
+        void Forward(PosixSignalContext signal)
+        {
+            signal.Cancel = true;
+            if (!ended.IsCompleted && !(SharesTerminal && signal.Signal == PosixSignal.SIGINT))
+                _ = Kill(process.Id, SigInt);
+        }
+
+        static Task<string> Read(StreamReader? stream) =>
+            stream?.ReadToEndAsync(CancellationToken.None) ?? Task.FromResult("");
+    }
+
+    /// <summary>Lets a program of Linux start it, which then becomes it. Other systems do without.</summary>
+    private static void StartThrough(ProcessStartInfo start, string program, params string[] options)
+    {
+        if (!File.Exists(program))
+            return;
+        foreach (var word in options.Append(start.FileName).Reverse())
+            start.ArgumentList.Insert(0, word);
+        start.FileName = program;
+    }
+
+    [DllImport("libc", EntryPoint = "kill")]
+    private static extern int Kill(int process, int signal);
+}

@@ -1,0 +1,75 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Cli.Engine;
+
+/// <summary>A stack of a project, and the CLI that works on it.</summary>
+internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
+{
+    public string[] Option => ["--stack", Name];
+
+    /// <summary>The named stack; else that of the environment, the selected one, or the only one.</summary>
+    /// <exception cref="DiagnosticException">RI1001: there is no project. RI6026: no stack is selected.</exception>
+    public static async Task<Stack> FindAsync(string folder, string? name, CancellationToken cancellationToken)
+    {
+        var project = new Project(folder);
+        if (!File.Exists(project.File.Path))
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI1001", folder, "it should be a project", "it has no Pulumi.yaml",
+                "Run the command in the project's folder"));
+        }
+
+        var cli = await PulumiCli.OpenAsync(project, cancellationToken);
+        name ??= Environment.GetEnvironmentVariable("PULUMI_STACK") is { Length: > 0 } named ? named : null;
+        if (name is not null)
+            return new(cli, project, name);
+        if (await cli.ReadAsync(["stack", "--show-name", "-Q"], cancellationToken) is { Succeeded: true } selected)
+            return new(cli, project, selected.Output.Trim());
+        var known = await KnownAsync(cli, project, cancellationToken);
+        return known is [var only] ? new(cli, project, only) : throw new DiagnosticException(new Diagnostic(
+            "RI6026", folder, "no stack is selected", $"the project has {Listed(known)}",
+            "Name one with --stack, or select it with `redisinfra stack select`"));
+    }
+
+    /// <summary>Reads the state, as <c>pulumi stack export</c> prints it.</summary>
+    /// <param name="mayCreate">Whether a stack that has only a file is created.</param>
+    /// <param name="options">Options of that command.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <exception cref="DiagnosticException">RI6025: there is no such stack. RI6023: it can't be read.</exception>
+    public async Task<JsonNode> ReadAsync(bool mayCreate, string[] options, CancellationToken cancellationToken)
+    {
+        var export = await Cli.ReadAsync(["stack", "export", .. options, .. Option], cancellationToken);
+        if (export.Succeeded || !export.Errors.Contains("no stack named", StringComparison.Ordinal))
+            return JsonNode.Parse(export.Required("stack export"))!;
+        if (!mayCreate || !File.Exists(Project.FileOf(Name)))
+            throw new DiagnosticException(Unknown(await KnownAsync(Cli, Project, cancellationToken)));
+
+        // The CLI writes this machine's salt into the file, which a team shares.
+        var text = await File.ReadAllBytesAsync(Project.FileOf(Name), cancellationToken);
+        var created = await Cli.ReadAsync(["stack", "init", "--no-select", .. Option], cancellationToken);
+        await File.WriteAllBytesAsync(Project.FileOf(Name), text, CancellationToken.None);
+        created.Required("stack init");
+        return new JsonObject();
+    }
+
+    private Diagnostic Unknown(IReadOnlyList<string> known)
+    {
+        var init = $"`redisinfra stack init {Name}` creates it";
+        var (why, fix) = File.Exists(Project.FileOf(Name))
+            ? ("only its file exists", $"`redisinfra up --stack {Name}` creates it")
+            : ($"the project has {Listed(known)}",
+                Spelling.Nearest(Name, known) is { } meant ? $"Did you mean \"{meant}\"? {init}" : init);
+        return new("RI6025", $"stack \"{Name}\"", "it is requested", why, fix);
+    }
+
+    private static string Listed(IReadOnlyList<string> names) => names.Count == 0 ? "none" : string.Join(", ", names);
+
+    private static async Task<IReadOnlyList<string>> KnownAsync(
+        PulumiCli cli, Project project, CancellationToken cancellationToken)
+    {
+        var list = (await cli.ReadAsync(["stack", "ls", "--json"], cancellationToken)).Required("stack ls");
+        var created = JsonNode.Parse(list)!.AsArray().Select(stack => (string)stack!["name"]!);
+        return [.. created.Union(project.Stacks).Order(StringComparer.Ordinal)];
+    }
+}

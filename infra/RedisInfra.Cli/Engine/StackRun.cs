@@ -1,0 +1,135 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json.Nodes;
+using YamlDotNet.RepresentationModel;
+
+namespace RedisInfra.Cli.Engine;
+
+/// <summary>
+/// Runs up, preview, refresh and destroy on a stack. It leaves the user's files as they are
+/// (docs/adr/0006-passphrase.md), and cleans up after a killed run (docs/adr/0005-pending-operations.md).
+/// </summary>
+internal sealed class StackRun : IDisposable
+{
+    private readonly DirectoryInfo _copies = Directory.CreateTempSubdirectory("redisinfra-run-");
+    private readonly Stack _stack;
+    private readonly JsonNode _state;
+    private readonly string[] _options;
+    private readonly FileStream? _turn;
+
+    /// <param name="stack">The stack.</param>
+    /// <param name="state">Its state.</param>
+    /// <param name="settings">Its file.</param>
+    /// <param name="editsSettings">Whether the command line sets values in that file.</param>
+    public StackRun(Stack stack, JsonNode state, YamlFile settings, bool editsSettings)
+    {
+        (_stack, _state, Settings) = (stack, state, settings);
+        var salt = (string?)state["deployment"]?["secrets_providers"]?["state"]?["salt"];
+        var file = editsSettings || (settings.At("encryptionsalt") ?? settings.At("secretsprovider")) is not null
+            ? settings.Path
+            : settings.CopyTo(_copies.FullName, salt is null ? [] : [("encryptionsalt", salt)]);
+        _options = [.. stack.Option, "--config-file", file];
+        if (stack.Project.HasOnlyStackFiles)
+        {
+            stack.Project.CopyWithProgram(_copies.FullName);
+            _stack = stack with { Cli = stack.Cli with { Folder = _copies.FullName } };
+        }
+
+        _turn = TakeTurn(stack);
+    }
+
+    public YamlFile Settings { get; }
+
+    /// <summary>A value of the stack's configuration; null if there is none.</summary>
+    public async Task<string?> SettingAsync(string key, CancellationToken cancellationToken)
+    {
+        var value = Settings.At("config", key) ?? _stack.Project.File.At("config", key);
+        if (value is YamlScalarNode || (value is null && Settings.At("environment") is null))
+            return value?.ToString();
+        var read = await ReadAsync(["config", "get", key], cancellationToken);
+        return value is null && !read.Succeeded ? null : read.Required("config get").TrimEnd('\n');
+    }
+
+    /// <summary>Runs a command and reads its output.</summary>
+    public Task<PulumiResult> ReadAsync(string[] arguments, CancellationToken cancellationToken) =>
+        UnlockedAsync(() => _stack.Cli.ReadAsync([.. arguments, .. _options], cancellationToken), cancellationToken);
+
+    /// <summary>Runs a command whose output the user sees.</summary>
+    public Task<PulumiResult> ShowAsync(string[] arguments, CancellationToken cancellationToken) =>
+        UnlockedAsync(() => _stack.Cli.ShowAsync([.. arguments, .. _options], cancellationToken), cancellationToken);
+
+    /// <summary>Turns the operations that a killed run left pending into work for the next update.</summary>
+    /// <param name="asksCluster">Whether the cluster can say which of their objects exist.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    public async Task RecoverAsync(bool asksCluster, CancellationToken cancellationToken)
+    {
+        if (_turn is null || PendingOperations.Settle(_state) is not { } settled)
+            return;
+        await ImportAsync(settled.State, cancellationToken);
+        Console.Error.WriteLine($"An earlier run was killed. Continuing with: {string.Join(", ", settled.Names)}.");
+        if (!asksCluster || settled.ToRefresh.Count == 0)
+            return;
+
+        var refresh = await ReadAsync(
+            ["refresh", "--yes", "--skip-preview", .. settled.ToRefresh.Select(urn => $"--target={urn}")],
+            cancellationToken);
+        // A refresh that fails, as it does in another cluster, may have dropped resources.
+        var state = refresh.Succeeded
+            ? settled.MarkAgain(await _stack.ReadAsync(mayCreate: false, [], CancellationToken.None)) : settled.State;
+        await ImportAsync(state, CancellationToken.None);
+        refresh.Required("refresh");
+    }
+
+    public void Dispose()
+    {
+        _turn?.Dispose();
+        _copies.Delete(recursive: true);
+    }
+
+    private async Task ImportAsync(JsonNode state, CancellationToken cancellationToken)
+    {
+        var file = Path.Combine(_copies.FullName, "state.json");
+        await File.WriteAllTextAsync(file, state.ToJsonString(), cancellationToken);
+        var import = await UnlockedAsync(
+            () => _stack.Cli.ReadAsync(["stack", "import", "--file", file, .. _stack.Option], cancellationToken),
+            cancellationToken);
+        import.Required("stack import");
+        Console.Error.Write(import.Errors);
+    }
+
+    /// <summary>Runs a command again if only dead processes had locked the stack.</summary>
+    private async Task<PulumiResult> UnlockedAsync(Func<Task<PulumiResult>> run, CancellationToken cancellationToken)
+    {
+        var result = await run();
+        var holders = LockHolder.In(result.Errors);
+        if (result.Succeeded || _turn is null || holders.Count == 0 || !holders.All(holder => holder.IsDead))
+            return result;
+        (await _stack.Cli.ReadAsync(["cancel", "--yes", .. _stack.Option], cancellationToken)).Required("cancel");
+        Console.Error.WriteLine($"Removed the lock of {holders[0]}, which no longer exists.");
+        return await run();
+    }
+
+    /// <summary>
+    /// Only one run on this machine may clean up: a second one could remove the new lock of the first. Null if another
+    /// has the turn.
+    /// </summary>
+    private static FileStream? TakeTurn(Stack stack)
+    {
+        string?[] parts =
+        [
+            stack.Cli.Variables.GetValueOrDefault(PulumiEnvironment.Backend), stack.Project.File.Text("name"),
+            stack.Name.Split('/')[^1],
+        ];
+        var key = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));
+        try
+        {
+            return new FileStream(
+                Path.Combine(Path.GetTempPath(), $"redisinfra-turn-{key[..16]}"), FileMode.OpenOrCreate,
+                FileAccess.Write, FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
+        }
+        catch (Exception taken) when (taken is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,48 @@
+using RedisInfra.Model.Diagnostics;
+using YamlDotNet.Core;
+using YamlDotNet.RepresentationModel;
+
+namespace RedisInfra.Cli.Engine;
+
+/// <summary>Pulumi.yaml or a stack file. A file that doesn't exist is empty.</summary>
+internal sealed record YamlFile(string Path, YamlMappingNode Root)
+{
+    /// <exception cref="DiagnosticException">RI1003: it isn't valid YAML.</exception>
+    public static YamlFile Read(string path)
+    {
+        var stream = new YamlStream();
+        try
+        {
+            stream.Load(new StringReader(File.Exists(path) ? File.ReadAllText(path) : ""));
+        }
+        catch (Exception invalid) when (invalid is YamlException or InvalidOperationException)
+        {
+            // The parser's message may quote a password.
+            throw new DiagnosticException(new Diagnostic(
+                "RI1003", invalid is YamlException { Start: var at } ? $"{path}, line {at.Line}" : path, "it is read",
+                "it isn't valid YAML, or has a key twice", "Correct that line or one before it"));
+        }
+
+        return new(path, stream.Documents is [{ RootNode: YamlMappingNode root }, ..] ? root : []);
+    }
+
+    /// <summary>A value in nested maps; null if there is none.</summary>
+    public YamlNode? At(params string[] keys) => keys.Aggregate(
+        (YamlNode?)Root,
+        (node, key) => node is YamlMappingNode map && map.Children.TryGetValue(key, out var value) ? value : null);
+
+    /// <summary>A text in nested maps; null if there is none.</summary>
+    public string? Text(params string[] keys) => At(keys) is YamlScalarNode { Value: { Length: > 0 } text } ? text : null;
+
+    /// <summary>Writes a copy with other values into a folder, and returns its path.</summary>
+    public string CopyTo(string folder, params (string Key, YamlNode Value)[] changes)
+    {
+        var copy = new YamlMappingNode(Root.Children);
+        foreach (var (key, value) in changes)
+            copy.Children[key] = value;
+        var path = System.IO.Path.Combine(folder, System.IO.Path.GetFileName(Path));
+        using var writer = File.CreateText(path);
+        new YamlStream(new YamlDocument(copy)).Save(writer, assignAnchors: false);
+        return path;
+    }
+}

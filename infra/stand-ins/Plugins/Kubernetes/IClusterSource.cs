@@ -1,0 +1,20 @@
+namespace RedisInfra.StandIns.Plugins.Kubernetes;
+
+/// <summary>Opens clusters.</summary>
+internal interface IClusterSource
+{
+    /// <summary>
+    /// The namespace of objects that name none: the configured one, else the context's, else "default". Doesn't ask the
+    /// cluster, so that a preview without it gets the same result.
+    /// </summary>
+    Task<string> NamespaceAsync(KubernetesSettings settings, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// The URL of the cluster's API server; null when the configuration doesn't determine it. Doesn't ask the cluster.
+    /// </summary>
+    Task<string?> ServerAsync(KubernetesSettings settings, CancellationToken cancellationToken);
+
+    /// <exception cref="Model.Diagnostics.DiagnosticException">No cluster answers, or it refuses the
+    /// credentials.</exception>
+    Task<ICluster> OpenAsync(KubernetesSettings settings, CancellationToken cancellationToken);
+}

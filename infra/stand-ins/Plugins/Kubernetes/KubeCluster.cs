@@ -1,0 +1,86 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+
+namespace RedisInfra.StandIns.Plugins.Kubernetes;
+
+/// <summary>A real cluster.</summary>
+internal sealed class KubeCluster(KubeClient client, TimeProvider time) : ICluster
+{
+    public async Task<ObjectRef?> LocateAsync(ObjectRef target, CancellationToken cancellationToken) =>
+        await AskAsync(() => client.FindResourceAsync(target.ApiVersion, target.Kind, cancellationToken)) is { } kind
+            ? target with { Namespace = kind.IsNamespaced ? target.Namespace ?? "default" : null } : null;
+
+    public Task<JsonObject?> GetAsync(ObjectRef target, CancellationToken cancellationToken) => AskAsync(() =>
+        client.GetAsync(target.ApiVersion, target.Kind, target.Namespace, target.Name, cancellationToken));
+
+    public Task<JsonObject> ApplyAsync(
+        ApplyRequest request, Action<string> warned, CancellationToken cancellationToken) => AskAsync(async () =>
+    {
+        try
+        {
+            return await ApplyOnceAsync(request, warned, cancellationToken);
+        }
+        catch (KubeException e) when (!request.Force && ServerDefaults.Explain(e.Conflicts))
+        {
+            return await ApplyOnceAsync(request with { Force = true }, warned, cancellationToken);
+        }
+    });
+
+    public Task MergePatchAsync(ObjectRef target, JsonObject patch, CancellationToken cancellationToken) =>
+        AskAsync(() => client.PatchAsync(
+            target.ApiVersion, target.Kind, target.Namespace, target.Name, patch, null, cancellationToken));
+
+    public Task<bool> DeleteAsync(ObjectRef target, string propagation, CancellationToken cancellationToken) =>
+        AskAsync(() => client.DeleteAsync(
+            target.ApiVersion, target.Kind, target.Namespace, target.Name,
+            new DeleteOptions { PropagationPolicy = propagation }, cancellationToken));
+
+    public async Task<WaitResult> WaitUntilLiveAsync(
+        JsonObject applied, TimeSpan? timeout, Action<string> progress, CancellationToken cancellationToken)
+    {
+        var waiter = new ReadinessWaiter(client, new ReadinessOptions { Timeout = timeout }, time);
+        try
+        {
+            var live = await waiter.WaitAsync(applied, new Forward(progress), cancellationToken);
+            return new(live, []);
+        }
+        catch (ReadinessException e)
+        {
+            return new(e.Last, [e.Message]);
+        }
+    }
+
+    public ValueTask DisposeAsync() => client.DisposeAsync();
+
+    private static async Task<T> AskAsync<T>(Func<Task<T>> request)
+    {
+        try
+        {
+            return await request();
+        }
+        catch (KubeException e)
+        {
+            throw new ClusterException((int)e.Status, e.Reason, e.Message, e.Conflicts.Count > 0);
+        }
+    }
+
+    private Task<JsonObject> ApplyOnceAsync(
+        ApplyRequest request, Action<string> warned, CancellationToken cancellationToken)
+    {
+        var options = new ApplyOptions
+        {
+            FieldManager = request.FieldManager,
+            Force = request.Force,
+            DryRun = request.DryRun,
+            Warned = warned,
+        };
+        return client.ApplyAsync(request.Object, options, cancellationToken);
+    }
+
+    /// <summary>Reports in the order of the calls, unlike <see cref="Progress{T}"/>.</summary>
+    private sealed class Forward(Action<string> report) : IProgress<string>
+    {
+        public void Report(string value) => report(value);
+    }
+}

@@ -1,0 +1,21 @@
+using RedisInfra.Cli.Common;
+
+namespace RedisInfra.Cli.Tests;
+
+/// <summary>Runs programs as users do: as processes of their own.</summary>
+internal static class CommandLine
+{
+    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(10);
+
+    /// <summary>The beginning of a command that runs <c>redisinfra</c>.</summary>
+    public static string[] RedisInfra { get; } = [Path.Combine(Repository.Root, "redisinfra")];
+
+    /// <summary>Runs a command in a folder. Variables may come before it, as NAME=VALUE.</summary>
+    public static async Task<(int Exit, string Said)> RunAsync(string folder, params string[] command)
+    {
+        using var deadline = new CancellationTokenSource(s_limit);
+        var lines = new List<string>();
+        var exit = await Child.RunAsync("env", ["-C", folder, .. command], lines.Add, deadline.Token);
+        return (exit, string.Join('\n', lines));
+    }
+}
