@@ -24,8 +24,6 @@ internal static class ClusterChecks
     /// <returns>The check, for which all other resources wait.</returns>
     public static Resource First(ComponentScope scope, PreflightArgs needs)
     {
-        if (scope.Declared == scope.Parent)
-            Vulnerabilities.Warn(scope.Parent, needs);
         var preflight = new Preflight(scope.ChildName("preflight"), needs, scope.Child());
         var name = scope.ChildName("mark");
         var mark = new ConfigMap(

@@ -1,4 +1,5 @@
 using System.IO.Enumeration;
+using Pulumi;
 
 namespace RedisInfra.Components;
 
@@ -22,8 +23,14 @@ internal static class SecurityWarnings
     {
         OfConfig("", args, found);
         OfIssuer(args.Tls, found);
+        // The shards of a twemproxy pool have the pool's image, and the pool warns about it once.
+        if (args is not RedisSentinelArgs { First: not null })
+            OfImage("Image", args.Image, found);
         return found;
     }
+
+    public static void OfImage(string field, Input<string>? image, Violations found) =>
+        found.Check(image, name => Vulnerabilities.Check(field, name, found));
 
     public static void OfConfig(string prefix, IRedisServer server, Violations found) => found.Check(
         server.Config, config =>
@@ -48,7 +55,7 @@ internal static class SecurityWarnings
         return Of(args, found);
     }
 
-    public static Violations OfSentinelSet(RedisServerArgs args, Violations found)
+    public static Violations OfSentinelSet(RedisSentinelArgs args, Violations found)
     {
         foreach (var user in args.Users)
         {
@@ -63,13 +70,14 @@ internal static class SecurityWarnings
             });
         }
 
+        OfImage("Proxy.Image", args.Proxy?.Image, found);
         return Of(args, found);
     }
 
     /// <summary>Warns that other pods reach the ports that a ZooKeeper server keeps open for plain text.</summary>
-    public static Violations OfEnsemble(ComponentArgs args, RedisTlsArgs? tls, Violations found)
+    public static Violations OfEnsemble(ZookeeperEnsembleArgs args, Violations found)
     {
-        if (!args.NetworkPolicy && tls is { PlainText: false })
+        if (args is { NetworkPolicy: false, Tls.PlainText: false })
         {
             found.Add(
                 "RI2394", "NetworkPolicy = false and Tls is set",
@@ -78,7 +86,8 @@ internal static class SecurityWarnings
         }
 
         OfProbes(args, found);
-        OfIssuer(tls, found);
+        OfIssuer(args.Tls, found);
+        OfImage("Image", args.Image, found);
         return found;
     }
 

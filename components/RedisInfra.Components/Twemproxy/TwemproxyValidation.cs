@@ -55,6 +55,8 @@ internal static class TwemproxyValidation
         }
 
         SecurityWarnings.OfProbes(args, found);
+        SecurityWarnings.OfImage("Image", args.Image, found);
+        SecurityWarnings.OfImage("Proxy.Image", args.Proxy.Image, found);
         if (args.Tls is not null)
         {
             found.Add(

@@ -21,7 +21,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
     {
         var (accepted, access) = this.Accept(ZookeeperValidation.Check(name, args), args, options);
         var spec = ZookeeperSpec.From(name, args);
-        this.Warn(SecurityWarnings.OfEnsemble(args, args.Tls, ZookeeperValidation.Warn(spec)));
+        this.Warn(SecurityWarnings.OfEnsemble(args, ZookeeperValidation.Warn(spec)));
 
         var scope = new ZookeeperScope(this, args, spec, accepted, access);
         scope = scope with { First = ZookeeperPreflight.Of(scope, options) };

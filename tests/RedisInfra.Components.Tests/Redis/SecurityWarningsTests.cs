@@ -41,6 +41,24 @@ public sealed class SecurityWarningsTests
         Assert.Equal(!policy, warnings.Any(warning => warning.Code == "RI2395"));
     }
 
+    [Fact]
+    public async Task Warnings_VulnerableImages_NameEachArgumentOnce()
+    {
+        const string Old = "redis:7.4.2";
+        Violations[] topologies =
+        [
+            SecurityWarnings.OfCluster(new RedisClusterArgs { Image = Old }, new("cluster")),
+            SecurityWarnings.OfSentinelSet(new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
+            SecurityWarnings.Of(new RedisStandaloneArgs { Image = Old }, new("standalone")),
+            TwemproxyValidation.Warn("cache", new() { Image = Old, Proxy = new() { Image = Old } }),
+            SecurityWarnings.OfEnsemble(new() { Image = "zookeeper:3.9.3" }, new("zookeeper")),
+        ];
+
+        var warnings = await Task.WhenAll(topologies.Select(found => found.AllAsync()));
+
+        Assert.Equal([1, 2, 1, 2, 1], warnings.Select(found => found.Count(warning => warning.Code == "RI2070")));
+    }
+
     [Theory]
     [InlineData("primaryauth")]
     [InlineData("primaryuser")]
@@ -50,8 +68,8 @@ public sealed class SecurityWarningsTests
     {
         var found = new Violations("cache");
         SecurityWarnings.OfCluster(args, found);
-        SecurityWarnings.OfSentinelSet(args, found);
-        SecurityWarnings.OfEnsemble(args, args.Tls, found);
+        SecurityWarnings.OfSentinelSet(new() { Users = args.Users }, found);
+        SecurityWarnings.OfEnsemble(new() { NetworkPolicy = args.NetworkPolicy, Tls = args.Tls }, found);
         return [.. (await found.AllAsync()).Select(warning => warning.Code).Distinct()];
     }
 }

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Pulumi;
-using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
 
@@ -21,17 +19,6 @@ internal static partial class Vulnerabilities
         ["zookeeper"] = new(
             "ZooKeeper", "CVE-2026-24281", "a host can pass the check of another one's certificate", "3.8.6", "3.9.5"),
     };
-
-    /// <summary>Warns about each image of a component as soon as its name is known.</summary>
-    public static void Warn(ComponentResource component, PreflightArgs needs) => needs.Images.Apply(images => images
-        .Select(image => Output.Tuple(needs.Subject, image.Argument, image.Name).Apply(known =>
-        {
-            var found = new Violations(known.Item1, Severity.Warning);
-            Check(known.Item2, known.Item3, found);
-            component.Warn(found);
-            return true;
-        }))
-        .ToList());
 
     /// <summary>Checks an image by its tag. A tag such as 8.8 counts as the newest patch of that version.</summary>
     /// <param name="field">The name of the argument.</param>
