@@ -1,5 +1,6 @@
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Topology;
 
@@ -21,7 +22,7 @@ internal static class DamagedServers
             await using var client = await place.ConnectAsync(cancellationToken);
             var pods = await client.ListAsync(
                 "v1", "Pod", place.Namespace, new KubeSelector(Labels: selector), cancellationToken);
-            foreach (var pod in pods.Items.Where(pod => !PodFacts.IsReady(pod)))
+            foreach (var pod in pods.Items.Where(pod => !PodDiagnosis.IsServing(pod)))
             {
                 var name = PodFacts.Name(pod);
                 try

@@ -11,9 +11,4 @@ internal static class PodFacts
     /// <summary>The container that runs the pod's server; "" if it has none.</summary>
     public static string Server(JsonObject pod) =>
         ServerContainers.Among((pod["spec"]?["containers"] as JsonArray ?? []).Select(one => (string?)one?["name"]));
-
-    /// <summary>Whether Services send clients to the pod.</summary>
-    public static bool IsReady(JsonObject pod) => pod["metadata"]?["deletionTimestamp"] is null
-        && (pod["status"]?["conditions"] as JsonArray)?.Any(condition =>
-            (string?)condition?["type"] == "Ready" && (string?)condition["status"] == "True") is true;
 }

@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Observation;
 using RedisInfra.Model.Topology;
 
@@ -48,7 +49,8 @@ internal sealed record ServerAnswers(InfoText? Info, PersistenceWords Persistenc
         KubeClient client, string place, string selector, CancellationToken cancellationToken)
     {
         var pods = await client.ListAsync("v1", "Pod", place, new KubeSelector(Labels: selector), cancellationToken);
-        return ([.. pods.Items.Select(PodFacts.Name)], [.. pods.Items.Where(PodFacts.IsReady).Select(PodFacts.Name)]);
+        var serving = pods.Items.Where(PodDiagnosis.IsServing);
+        return ([.. pods.Items.Select(PodFacts.Name)], [.. serving.Select(PodFacts.Name)]);
     }
 
     private static ServerAnswers Silent(string why) => new(null, new(false, ""), null, why);

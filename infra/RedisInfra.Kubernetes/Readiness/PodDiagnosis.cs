@@ -12,10 +12,13 @@ public static class PodDiagnosis
     // A new pod gets the condition "not ready" within this time.
     private static readonly TimeSpan s_atOnce = TimeSpan.FromSeconds(2);
 
+    /// <summary>Whether Services send clients to the pod.</summary>
+    public static bool IsServing(JsonObject pod) =>
+        pod.At("metadata", "deletionTimestamp") is null && pod.IsTrue("Ready");
+
     /// <summary>Whether the pod is ready, or has completed.</summary>
-    public static bool IsReady(JsonObject pod) =>
-        pod.At("metadata", "deletionTimestamp") is null
-        && (pod.IsTrue("Ready") || pod.At("status", "phase").Text() == "Succeeded");
+    public static bool IsReady(JsonObject pod) => IsServing(pod)
+        || (pod.At("metadata", "deletionTimestamp") is null && pod.At("status", "phase").Text() == "Succeeded");
 
     /// <summary>Whether the pod is ready, or has ever been.</summary>
     public static bool WasReady(JsonObject pod) => pod.IsTrue("Ready")
