@@ -23,12 +23,6 @@ internal sealed record ProviderEnvironment(
     /// <summary>The fingerprints of what previews saw.</summary>
     public PlanMemory Plans { get; init; } = new(Time);
 
-    /// <summary>
-    /// Whether the engine applies an object in a beta version of its kind if the cluster has no other. The embedded
-    /// engine does, the official Kubernetes provider doesn't.
-    /// </summary>
-    public bool AppliesBetaKinds { get; init; }
-
     /// <summary>The folder to which previews write their plans; null for none.</summary>
     public string? PlanFolder { get; init; }
 
