@@ -112,7 +112,7 @@ internal sealed class LanguageHost(string engine)
         }
         catch (Win32Exception e)
         {
-            throw CantStart(start.FileName, e.Message);
+            throw CantStart(start.FileName, $"that failed: {new Win32Exception(e.NativeErrorCode).Message}");
         }
     }
 
