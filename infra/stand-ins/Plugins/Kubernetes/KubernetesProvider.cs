@@ -15,6 +15,15 @@ internal sealed class KubernetesProvider(
     : Provider, IAsyncDisposable
 {
     private const string ClusterIdentifier = "clusterIdentifier";
+
+    /// <summary>The kinds in the schema. It leaves out their data, so that an import prints no Secret.</summary>
+    private static readonly string[] s_kinds =
+    [
+        "apps/v1:Deployment", "apps/v1:StatefulSet", "core/v1:ConfigMap", "core/v1:Namespace",
+        "core/v1:PersistentVolume", "core/v1:PersistentVolumeClaim", "core/v1:Secret", "core/v1:Service",
+        "core/v1:ServiceAccount", "networking.k8s.io/v1:NetworkPolicy", "policy/v1:PodDisruptionBudget",
+    ];
+
     private readonly ConcurrentDictionary<(string Urn, string Text), bool> _warnings = new();
 
     /// <summary>The ids of the state's objects, by URN. A preview creates these only as replacements.</summary>
@@ -24,6 +33,10 @@ internal sealed class KubernetesProvider(
     private string _namespace = "default";
     private ClusterAccess? _access;
     private int _warned;
+
+    public override Task<GetSchemaResponse> GetSchema(GetSchemaRequest request, CancellationToken cancellationToken) =>
+        Task.FromResult(ImportSchema.Of(
+            "kubernetes", s_kinds.Select(kind => $"kubernetes:{kind}"), ["metadata", "spec", "type"]));
 
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken) =>
         Task.FromResult(new CheckResponse

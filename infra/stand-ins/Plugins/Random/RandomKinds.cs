@@ -10,8 +10,8 @@ namespace RedisInfra.StandIns.Plugins.Random;
 /// </summary>
 internal static class RandomKinds
 {
-    private const string PasswordType = "random:index/randomPassword:RandomPassword";
-    private const string IdType = "random:index/randomId:RandomId";
+    public const string PasswordType = "random:index/randomPassword:RandomPassword";
+    public const string IdType = "random:index/randomId:RandomId";
 
     /// <summary>The id of a password: an id can't be a secret.</summary>
     private const string NoId = "none";
@@ -20,7 +20,7 @@ internal static class RandomKinds
     {
         PasswordType => Password(inputs, RandomText.Create(TextRulesOf(inputs))),
         IdType => Id(inputs, RandomNumberGenerator.GetBytes(inputs.Integer("byteLength") ?? 0)),
-        _ => throw new InvalidOperationException($"the embedded host has no random kind {type}"),
+        _ => throw new InvalidOperationException($"the stand-in has no random kind {type}"),
     };
 
     public static IEnumerable<(string Property, string Reason)> Check(string type, Bag inputs)

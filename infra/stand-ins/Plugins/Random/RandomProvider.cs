@@ -8,6 +8,10 @@ namespace RedisInfra.StandIns.Plugins.Random;
 /// </summary>
 internal sealed class RandomProvider : Provider
 {
+    public override Task<GetSchemaResponse> GetSchema(GetSchemaRequest request, CancellationToken cancellationToken) =>
+        Task.FromResult(ImportSchema.Of(
+            "random", [RandomKinds.PasswordType, RandomKinds.IdType], ["length", "byteLength", "prefix"]));
+
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken) =>
         Task.FromResult(new CheckResponse { Inputs = request.NewInputs });
 
