@@ -21,6 +21,9 @@ internal sealed class RpcServer(Answer answer, CancellationToken stop) : IHttpAp
     /// <summary>The time that cancelled calls get to reach a consistent point.</summary>
     private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(10);
 
+    /// <summary>With an infinite timeout, Kestrel closes a silent HTTP/2 connection after a second.</summary>
+    private static readonly TimeSpan s_never = TimeSpan.FromDays(365);
+
     /// <summary>The engine gives its address to a plugin as the last argument.</summary>
     public static string EngineIn(string[] args) => args is [.., var address] ? address
         : throw new ArgumentException("This program is a plugin: the Pulumi CLI starts it.");
@@ -49,8 +52,8 @@ internal sealed class RpcServer(Answer answer, CancellationToken stop) : IHttpAp
         {
             Limits =
             {
-                KeepAliveTimeout = Timeout.InfiniteTimeSpan,
-                RequestHeadersTimeout = Timeout.InfiniteTimeSpan,
+                KeepAliveTimeout = s_never,
+                RequestHeadersTimeout = s_never,
                 MinRequestBodyDataRate = null,
                 MinResponseDataRate = null,
                 MaxRequestBodySize = null,
