@@ -10,7 +10,7 @@ internal static class ClearPasswords
         Paths("", file.At("config")).ToList() is [var first, ..] all
             ? new(
                 "RI1015", file.Path, $"{all.Count} of its passwords aren't encrypted",
-                "everyone who can read it, or the stack's history in the backend, knows them",
+                "Pulumi also writes them to the stack's history, and to the output of --json",
                 $"Encrypt them: redisinfra config set --secret --path '{first.TrimStart('.')}'", Severity.Warning)
             : null;
 

@@ -28,6 +28,7 @@ public sealed class SecretTests : IDisposable
 
     /// <summary>Runs that fail half way, because the API server refuses Secrets, and then workloads.</summary>
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task Run_PasswordsInTheStackFile_AreNowhereElse()
     {
         var deployments = MarkedKeys.Deployments(path => _marks.New(path));
@@ -36,11 +37,11 @@ public sealed class SecretTests : IDisposable
         deployments["generated"] = new JsonObject { ["topology"] = "standalone" };
         Write(deployments);
 
-        await RunAsync(ExitCodes.Done, "preview", "--json", "--markdown", Path.Combine(_folder, "effects.md"));
+        await RunAsync(ExitCodes.Done, "preview", "--diff", "--markdown", Path.Combine(_folder, "effects.md"));
         _server.Refused = ["Secret"];
         await RunAsync(ExitCodes.Failed, "up", "--yes", "--skip-preview", "--continue-on-error");
         _server.Refused = ["StatefulSet", "Deployment"];
-        await RunAsync(ExitCodes.Failed, "up", "--yes", "--skip-preview", "--continue-on-error", "--json");
+        await RunAsync(ExitCodes.Failed, "up", "--yes", "--skip-preview", "--continue-on-error", "--diff");
         foreach (var secret in _server.Secrets)
         {
             _marks.AddSecret(secret);
@@ -97,7 +98,7 @@ public sealed class SecretTests : IDisposable
         }
 
         Write(deployments);
-        var said = await RunAsync(ExitCodes.Refused, "preview", "--json");
+        var said = await RunAsync(ExitCodes.Refused, "preview");
 
         Assert.All(["RI1102", "RI1110", "RI2011", "RI2012", "RI2015", "RI2315"], code => Assert.Contains(code, said));
         _marks.AssertHidden();
