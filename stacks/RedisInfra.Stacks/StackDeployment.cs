@@ -11,6 +11,9 @@ namespace RedisInfra.Stacks;
 internal sealed record StackDeployment(
     string Name, Topology Topology, ResourceArgs Args, (string Name, string Key)? PasswordSecret, string? Namespace)
 {
+    /// <summary>The option Protect of the component.</summary>
+    public bool? Protect { get; init; }
+
     /// <summary>An argument that all components have.</summary>
     public static object? Get(ResourceArgs args, string argument) =>
         args.GetType().GetProperty(argument)!.GetValue(args);
@@ -24,6 +27,6 @@ internal sealed record StackDeployment(
     {
         if (Passwords.Of(this) is { } password)
             Set(Args, "Password", password);
-        return Topology.Declare(Name, Args);
+        return Topology.Declare(Name, Args, new ComponentResourceOptions { Protect = Protect });
     }
 }

@@ -76,7 +76,10 @@ internal sealed class StackFile
         var broken = (await topology.Check(name, args).AllAsync()).Select(deployment.InFile);
         // A value that couldn't be read was reported already.
         _findings.AddRange([.. broken.Where(rule => !_findings.Has(rule.Where))]);
-        return new StackDeployment(name, topology, args, secret, reader.Text("namespace") ?? _site.Namespace);
+        return new StackDeployment(name, topology, args, secret, reader.Text("namespace") ?? _site.Namespace)
+        {
+            Protect = reader.Flag("protect"),
+        };
     }
 
     /// <summary>

@@ -10,16 +10,16 @@ namespace RedisInfra.Stacks;
 /// <param name="Declare">Declares the component; returns its endpoints.</param>
 internal sealed record Topology(
     string Word, Func<ResourceArgs> Args, Func<string, ResourceArgs, Violations> Check,
-    Func<string, ResourceArgs, IEnumerable<Way>> Declare)
+    Func<string, ResourceArgs, ComponentResourceOptions, IEnumerable<Way>> Declare)
 {
     /// <summary>All topologies; the first is the default.</summary>
     public static IReadOnlyList<Topology> All { get; } =
     [
         Of<RedisClusterArgs>(
             "cluster", RedisClusterValidation.Check,
-            (name, args) =>
+            (name, args, options) =>
             {
-                var cluster = new RedisCluster(name, args);
+                var cluster = new RedisCluster(name, args, options);
                 return
                 [
                     new Way(name, cluster.Endpoint, cluster.ConnectionString, Own(args.Tls, cluster.CaCertificate)),
@@ -30,9 +30,9 @@ internal sealed record Topology(
             }),
         Of<TwemproxyPoolArgs>(
             "twemproxy", TwemproxyValidation.Check,
-            (name, args) =>
+            (name, args, options) =>
             {
-                var proxies = new TwemproxyPool(name, args);
+                var proxies = new TwemproxyPool(name, args, options);
                 return args.Pools.Select(pool => new Way(
                     $"{name}/{pool.Name}", proxies.Endpoints.Apply(all => all[pool.Name]),
                     proxies.ConnectionStrings.Apply(all => all[pool.Name]),
@@ -40,16 +40,16 @@ internal sealed record Topology(
             }),
         Of<RedisStandaloneArgs>(
             "standalone", RedisStandaloneValidation.Check,
-            (name, args) =>
+            (name, args, options) =>
             {
-                var server = new RedisStandalone(name, args);
+                var server = new RedisStandalone(name, args, options);
                 return [new Way(name, server.Endpoint, server.ConnectionString, Own(args.Tls, server.CaCertificate))];
             }),
         Of<RedisSentinelArgs>(
             "sentinel", RedisSentinelValidation.Check,
-            (name, args) =>
+            (name, args, options) =>
             {
-                var set = new RedisSentinel(name, args);
+                var set = new RedisSentinel(name, args, options);
                 return
                 [
                     new Way(name, set.Endpoint, set.ConnectionString, Own(args.Tls, set.CaCertificate)),
@@ -60,9 +60,9 @@ internal sealed record Topology(
             }),
         Of<ZookeeperEnsembleArgs>(
             "zookeeper", ZookeeperValidation.Check,
-            (name, args) =>
+            (name, args, options) =>
             {
-                var ensemble = new ZookeeperEnsemble(name, args);
+                var ensemble = new ZookeeperEnsemble(name, args, options);
                 return
                 [
                     new Way(
@@ -79,9 +79,12 @@ internal sealed record Topology(
         tls is { Secret: null } ? caCertificate : null;
 
     private static Topology Of<T>(
-        string word, Func<string, T, Violations> check, Func<string, T, IEnumerable<Way>> declare)
+        string word, Func<string, T, Violations> check,
+        Func<string, T, ComponentResourceOptions, IEnumerable<Way>> declare)
         where T : ResourceArgs, new() =>
-        new(word, () => new T(), (name, args) => check(name, (T)args), (name, args) => declare(name, (T)args));
+        new(
+            word, () => new T(), (name, args) => check(name, (T)args),
+            (name, args, options) => declare(name, (T)args, options));
 }
 
 /// <summary>An endpoint of a deployment, for the stack's outputs.</summary>

@@ -30,6 +30,14 @@ public sealed class RedisProgramTests
         Assert.True(await Output.IsSecretAsync(connections["orders"]));
     }
 
+    [Fact]
+    public async Task Read_Protect_IsAnOptionOfThatDeploymentOnly()
+    {
+        var deployments = await Stack.ReadAsync("""{ "carts": {}, "orders": { "protect": true } }""");
+
+        Assert.Equal([null, true], deployments.Select(deployment => deployment.Protect));
+    }
+
     /// <summary>As kubectl does.</summary>
     [Theory]
     [InlineData(null, "shop")]

@@ -28,18 +28,36 @@ internal abstract record ComponentScope(
     /// <summary>The children that are declared so far. Copies of a scope share them.</summary>
     public List<Resource> Children { get; } = [];
 
+    /// <summary>
+    /// The option Protect of children; null to inherit it. Ordinary changes replace or delete almost every kind of
+    /// child, so only a <see cref="Guard"/> inherits it.
+    /// </summary>
+    public virtual bool? ProtectsChildren => false;
+
     /// <summary>The options of a child. Its parent is this component; the caller's options aren't merged in.</summary>
     public CustomResourceOptions Child(params Resource[] dependsOn)
     {
         var options = new CustomResourceOptions
         {
             Parent = Parent,
+            Protect = ProtectsChildren,
             ResourceTransformations = { DeclaredObjects.LookFor(this), Note },
         };
         if (First is not null)
             options.DependsOn.Add(First);
         foreach (var resource in dependsOn)
             options.DependsOn.Add(resource);
+        return options;
+    }
+
+    /// <summary>
+    /// The options of a child that is protected if the component is. It must depend on all resources with the data that
+    /// it guards: Pulumi then deletes it first, and stops there.
+    /// </summary>
+    public CustomResourceOptions Guard(params Resource[] dependsOn)
+    {
+        var options = Child(dependsOn);
+        options.Protect = null;
         return options;
     }
 

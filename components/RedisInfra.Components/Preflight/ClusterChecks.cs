@@ -37,13 +37,14 @@ internal static class ClusterChecks
 
     /// <summary>
     /// Declares a check that depends on all other resources, and so is deleted before them. The Kubernetes provider
-    /// deletes objects by name in whichever cluster is selected: in another one, it doesn't get that far.
+    /// deletes objects by name in whichever cluster is selected: in another one, it doesn't get that far. Nor
+    /// does it if the component is protected.
     /// </summary>
     public static void Last(ComponentScope scope)
     {
         // A component inside of another one is covered by the check of that one.
         if (scope.Declared == scope.Parent)
-            _ = new SameCluster(scope.ChildName("last-check"), Args(scope), scope.Child([.. scope.Children]));
+            _ = new SameCluster(scope.ChildName("last-check"), Args(scope), scope.Guard([.. scope.Children]));
     }
 
     private static SameClusterArgs Args(ComponentScope scope) =>

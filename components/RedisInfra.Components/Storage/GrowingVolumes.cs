@@ -31,7 +31,7 @@ internal static class GrowingVolumes
             Pods = pods.ToArray(),
             Claims = claims,
         };
-        var own = new CustomResourceOptions { Parent = options.Parent };
+        var own = new CustomResourceOptions { Parent = scope.Parent, Protect = scope.ProtectsChildren };
         own.DependsOn.AddRange(options.DependsOn);
         if (drain is not null)
             own.DependsOn.Add(drain);

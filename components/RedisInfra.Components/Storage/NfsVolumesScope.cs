@@ -9,4 +9,8 @@ namespace RedisInfra.Components;
 /// <param name="Access">Access to the Kubernetes cluster; null if only a provider or a parent has it.</param>
 internal sealed record NfsVolumesScope(
     string Name, NfsVolumes Component, Output<string> Namespace, KubernetesAccessArgs? Access)
-    : ComponentScope(Name, Component, Namespace, Access);
+    : ComponentScope(Name, Component, Namespace, Access)
+{
+    /// <summary>All children are volumes and claims, which no ordinary change replaces.</summary>
+    public override bool? ProtectsChildren => null;
+}

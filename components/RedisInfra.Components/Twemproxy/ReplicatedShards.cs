@@ -14,7 +14,8 @@ internal static class ReplicatedShards
         TwemproxyScope scope, RingLayout ring, RedisAuth auth, RingDrain drain)
     {
         List<Resource> shards = [.. ring.Shards.Select(shard => new RedisSentinel(
-            shard.Pod, Args(scope, ring, auth, drain), new ComponentResourceOptions { Parent = scope.Component }))];
+            shard.Pod, Args(scope, ring, auth, drain),
+            new ComponentResourceOptions { Parent = scope.Component, Protect = scope.ProtectsChildren }))];
         scope.Children.AddRange(shards);
         return shards;
     }

@@ -135,6 +135,7 @@ public sealed class TwemproxyPool : ComponentResource
             shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", [set], servers)];
         }
 
-        return new RingTopology(scope.ChildName($"{ring.Spec.Name}-topology"), args, scope.Child([.. shards]));
+        // A pool can be removed while its component stays.
+        return new RingTopology(scope.ChildName($"{ring.Spec.Name}-topology"), args, scope.Guard([.. shards]));
     }
 }

@@ -7,18 +7,23 @@ public static class MonitoredTopologies
 {
     public static TheoryData<string> Names => ["cluster", "sentinel", "standalone", "twemproxy", "zookeeper"];
 
-    public static void Declare(string topology, MonitoringArgs? monitoring, RedisTlsArgs? tls = null) =>
+    public static void Declare(
+        string topology, MonitoringArgs? monitoring, RedisTlsArgs? tls = null,
+        ComponentResourceOptions? options = null) =>
         _ = topology switch
         {
-            "cluster" => new RedisCluster("cache", new() { Monitoring = monitoring, Tls = tls }),
-            "sentinel" => new RedisSentinel("cache", new() { Monitoring = monitoring, Tls = tls }),
-            "standalone" => new RedisStandalone("cache", new() { Monitoring = monitoring, Tls = tls }),
-            "zookeeper" => new ZookeeperEnsemble("cache", new() { Monitoring = monitoring }),
-            _ => (ComponentResource)new TwemproxyPool("cache", new()
-            {
-                Monitoring = monitoring,
-                Pools = [new() { Name = "a", Port = 20001 }, new() { Name = "b", Shards = 1, Replicas = 1 }],
-                Proxy = new() { Image = "registry.example/twemproxy:0.5.0" },
-            }),
+            "cluster" => new RedisCluster("cache", new() { Monitoring = monitoring, Tls = tls }, options),
+            "sentinel" => new RedisSentinel("cache", new() { Monitoring = monitoring, Tls = tls }, options),
+            "standalone" => new RedisStandalone("cache", new() { Monitoring = monitoring, Tls = tls }, options),
+            "zookeeper" => new ZookeeperEnsemble("cache", new() { Monitoring = monitoring }, options),
+            _ => (ComponentResource)new TwemproxyPool(
+                "cache",
+                new()
+                {
+                    Monitoring = monitoring,
+                    Pools = [new() { Name = "a", Port = 20001 }, new() { Name = "b", Shards = 1, Replicas = 1 }],
+                    Proxy = new() { Image = "registry.example/twemproxy:0.5.0" },
+                },
+                options),
         };
 }
