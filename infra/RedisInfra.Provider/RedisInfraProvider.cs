@@ -66,6 +66,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new ZookeeperDrainResource(environment, log),
             new ZookeeperTopologyResource(environment, log),
             new RolloutResource(environment, log),
+            new ServerClaimResource(environment, log),
             new VolumeExpansionResource(environment, log, (at, token) => openVolumes(pins.Pinned(at), token)),
         ];
         _drift = new DriftCheck(environment, log);

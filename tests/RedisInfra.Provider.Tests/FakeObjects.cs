@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests;
@@ -16,6 +17,15 @@ internal sealed class FakeObjects : IKubernetesObjects
 
     /// <summary>Its answer to every change; null when it accepts them.</summary>
     public KubeException? Refusal { get; set; }
+
+    /// <summary>A provider for one run in this cluster.</summary>
+    public RedisInfraProvider Provider(FakeEngine engine) => new(
+        engine,
+        new ProviderEnvironment(TimeProvider.System, (_, _) => throw new NotSupportedException(), default)
+        {
+            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(this),
+        },
+        (_, _, _) => Task.FromResult(new PreflightFacts()));
 
     public Task<bool> IsServedAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         IsThere ? Task.FromResult(Served.Contains($"{apiVersion}/{kind}"))

@@ -23,13 +23,7 @@ internal static class RedisStandalonePreflight
             needs.Rules.Add(PreflightParts.Made("apps", "deployments"));
         PreflightParts.AddCertificate(needs, scope, args.Tls, "cluster.local", scope.Spec.ServiceName);
         if (scope.Spec.Storage is RedisStorage.Claims)
-        {
             needs.Rules.Add(PreflightParts.Awaited("", "persistentvolumeclaims"));
-            // An event shows that a claim is only bound when its pod exists. Then the deployment doesn't wait for the
-            // claim.
-            needs.Rules.Add(PreflightParts.Seen("events"));
-        }
-
         if (scope.Spec.Storage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
         return ClusterChecks.First(scope, needs);

@@ -1,12 +1,11 @@
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
 namespace RedisInfra.Components;
 
 /// <summary>
 /// Declares the storage: a claim, an NFS export with its claim, or a folder of the pod. The claim is a separate object
-/// and not the template of a StatefulSet, so that it can grow, and be deleted with the deployment.
+/// and not the template of a StatefulSet, because a Deployment has no templates.
 /// </summary>
 internal static class RedisStandaloneVolumes
 {
@@ -37,22 +36,21 @@ internal static class RedisStandaloneVolumes
         return mount;
     }
 
-    private static PersistentVolumeClaim Claim(
+    private static ServerClaim Claim(
         RedisStandaloneScope scope, RedisStorage.Claims claims, Dictionary<string, string> labels)
     {
         var options = scope.Child();
-        options.RetainOnDelete = claims.OnDelete == ClaimDeletion.Keep;
-        // The class of a claim can't change; the preflight refuses that. Without this, a different notation of the same
-        // class would replace the claim.
-        options.IgnoreChanges.Add("spec.storageClassName");
         options.GrowBefore(
             scope, "claim", scope.Name, pods: [], drain: null, (scope.Spec.ClaimName, claims));
-        return new PersistentVolumeClaim(
+        return new ServerClaim(
             scope.ChildName("claim"),
-            new PersistentVolumeClaimArgs
+            new ServerClaimArgs
             {
-                Metadata = scope.Meta(scope.Spec.ClaimName, labels),
-                Spec = VolumeParts.ClaimSpec("ReadWriteOnce", claims.Size, claims.StorageClass),
+                Name = scope.Spec.ClaimName,
+                Kubernetes = VolumeParts.Access(scope, labels, claims),
+                Labels = Inputs.Map(labels),
+                Size = Inputs.Text(claims.Size)!,
+                StorageClass = claims.StorageClass,
             },
             options);
     }

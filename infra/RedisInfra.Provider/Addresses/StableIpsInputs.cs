@@ -84,16 +84,6 @@ internal sealed record StableIpsInputs(
         return reader.IsComplete ? new StableIpsInputs(name!, kubernetes!, pods, ports!, labels) : null;
     }
 
-    private JsonObject Declared(string kind, string name, string field, JsonNode content) => new()
-    {
-        ["apiVersion"] = "v1",
-        ["kind"] = kind,
-        ["metadata"] = new JsonObject
-        {
-            ["name"] = name,
-            ["namespace"] = Kubernetes.Namespace,
-            ["labels"] = JsonSerializer.SerializeToNode(Labels.SetItem(Label, Name)),
-        },
-        [field] = content,
-    };
+    private JsonObject Declared(string kind, string name, string field, JsonNode content) =>
+        Place(kind, name).With(JsonSerializer.SerializeToNode(Labels.SetItem(Label, Name))!, field, content);
 }

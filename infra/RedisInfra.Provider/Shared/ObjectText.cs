@@ -41,6 +41,15 @@ internal sealed record ObjectText(string ApiVersion, string Kind, string Namespa
         }
     }
 
+    /// <summary>An object in this place that has these labels and one more field, such as its spec.</summary>
+    public JsonObject With(JsonNode labels, string field, JsonNode content) => new()
+    {
+        ["apiVersion"] = ApiVersion,
+        ["kind"] = Kind,
+        ["metadata"] = new JsonObject { ["name"] = Name, ["namespace"] = Namespace, ["labels"] = labels },
+        [field] = content,
+    };
+
     /// <summary>The object to apply: with the annotation that names its owner.</summary>
     public JsonObject Marked(string owner)
     {

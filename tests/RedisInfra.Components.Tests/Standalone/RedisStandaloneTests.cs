@@ -83,26 +83,13 @@ public sealed class RedisStandaloneTests
     }
 
     [Theory]
-    [InlineData(ClaimDeletion.Keep, true)]
-    [InlineData(ClaimDeletion.Delete, false)]
-    public async Task Claim_OnDelete_IsKeptOrGoes(ClaimDeletion onDelete, bool kept)
+    [InlineData(ClaimDeletion.Keep, "retain")]
+    [InlineData(ClaimDeletion.Delete, "delete")]
+    public async Task Claim_OnDelete_IsKeptOrGoes(ClaimDeletion onDelete, string policy)
     {
-        bool? isKept = null;
-        await ClusterRun.OfAsync(() => _ = new RedisStandalone(
-            "cache", new RedisStandaloneArgs { Storage = new RedisStorage.Claims { OnDelete = onDelete } }, new()
-            {
-                ResourceTransformations =
-                {
-                    seen =>
-                    {
-                        if (seen.Resource.GetResourceName() == "cache-claim")
-                            isKept = seen.Options.RetainOnDelete;
-                        return null;
-                    },
-                },
-            }));
+        var run = await ServerRun.OfAsync(new() { Storage = new RedisStorage.Claims { OnDelete = onDelete } });
 
-        Assert.Equal(kept, isKept);
+        Assert.Equal(policy, ServerRun.Map(run.Mocks.InputsOf("cache-claim")["kubernetes"])["claimPolicy"]);
     }
 
     [Fact]

@@ -21,15 +21,6 @@ spec:
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   policyTypes: [Ingress, Egress]
 ---
-# PersistentVolumeClaim cache-claim
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: cache-data
-  namespace: default
-  labels: {app.kubernetes.io/component: volume, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
----
 # PodFiles cache-config
 name: cache-config-(digest)
 files:
@@ -105,7 +96,6 @@ rules:
 - {resources: [pods], verbs: [patch]}
 - {resources: [pods/exec], verbs: [get, create]}
 - {resources: [persistentvolumeclaims], verbs: [get, create, patch, list, watch]}
-- {resources: [events], verbs: [list, watch]}
 service: cache
 subject: RedisStandalone "cache"
 ---
@@ -130,6 +120,12 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
+---
+# ServerClaim cache-claim
+name: cache-data
+kubernetes: {namespace: default, claimPolicy: retain, claimSelector: 'app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra'}
+labels: {app.kubernetes.io/component: volume, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+size: 8Gi
 ---
 # Service cache-nodes
 apiVersion: v1
