@@ -23,6 +23,14 @@ internal static class Bags
         ("namespace", new PropertyValue(@namespace)), ("claimPolicy", new PropertyValue(policy)),
         ("claimSelector", new PropertyValue("app.kubernetes.io/instance=cache")));
 
+    /// <summary>The input "kubernetes" of a resource that belongs to a deployment.</summary>
+    public static PropertyValue Deployment(string name = "cache") =>
+        Map(("namespace", new PropertyValue("prod")), ("deployment", new PropertyValue(name)));
+
+    public static ImmutableDictionary<string, PropertyValue> Preflight(string name = "cache") => Of(
+        ("subject", new PropertyValue($"RedisCluster \"{name}\"")), ("kubernetes", Deployment(name)),
+        ("service", new PropertyValue(name)), ("pods", new PropertyValue($"app.kubernetes.io/instance={name}")));
+
     public static PropertyValue List(params PropertyValue[] items) => new([.. items]);
 
     public static PropertyValue Map(params (string Name, PropertyValue Value)[] entries) => new(Of(entries));

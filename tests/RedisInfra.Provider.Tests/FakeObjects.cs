@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Preflight;
@@ -18,12 +19,32 @@ internal sealed class FakeObjects : IKubernetesObjects
     /// <summary>Its answer to every change; null when it accepts them.</summary>
     public KubeException? Refusal { get; set; }
 
+    /// <summary>The objects of other namespaces.</summary>
+    public Dictionary<string, FakeObjects> Others { get; } = [];
+
+    /// <summary>A kind that may not be listed.</summary>
+    public string? Unlisted { get; set; }
+
+    /// <summary>Adds an object to the namespace "prod", for a deployment that may be in another one.</summary>
+    public JsonObject Add(string kind, string name, string deployment = "cache", string home = "prod")
+    {
+        var place = new ObjectText("v1", kind, "prod", name, "");
+        var labels = new JsonObject
+        {
+            ["app.kubernetes.io/instance"] = deployment,
+            ["app.kubernetes.io/managed-by"] = "redisinfra",
+        };
+        return Standing[place.Words] = DeploymentLabels.On(
+            place.With(labels, "spec", new JsonObject()),
+            new(home, null, null, null, true) { Deployment = deployment });
+    }
+
     /// <summary>A provider for one run in this cluster.</summary>
     public RedisInfraProvider Provider(FakeEngine engine) => new(
         engine,
         new ProviderEnvironment(TimeProvider.System, (_, _) => throw new NotSupportedException(), default)
         {
-            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(this),
+            OpenObjects = (at, _) => Task.FromResult<IKubernetesObjects>(Others.GetValueOrDefault(at.Namespace, this)),
         },
         (_, _, _) => Task.FromResult(new PreflightFacts()));
 
@@ -38,8 +59,10 @@ internal sealed class FakeObjects : IKubernetesObjects
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken)
     {
         Assert.Contains($"{apiVersion}/{kind}", Served);
+        if (kind == Unlisted)
+            throw new KubeException(HttpStatusCode.Forbidden, "Forbidden", "listing is forbidden");
         return Task.FromResult<IReadOnlyList<JsonObject>>([.. Standing.Values.Where(value =>
-            value.Kind() == kind && (labels is null || labels.Split('=') is [var key, var wanted]
+            value.Kind() == kind && (labels?.Split(',') ?? []).All(label => label.Split('=') is [var key, var wanted]
             && (string?)value["metadata"]?["labels"]?[key] == wanted))]);
     }
 

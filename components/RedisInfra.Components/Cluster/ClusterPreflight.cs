@@ -37,6 +37,7 @@ internal static class ClusterPreflight
             }
         }
 
+        needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
     }
 }

@@ -14,7 +14,13 @@ internal abstract record ComponentScope(
     string Name, ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs? Access)
 {
     /// <summary>The Kubernetes cluster and namespace, as the redisinfra provider takes them.</summary>
-    public KubernetesTargetArgs Kubernetes => (Access ?? new()).In(Namespace);
+    public KubernetesTargetArgs Kubernetes => new()
+    {
+        Namespace = Namespace,
+        Deployment = Declared.GetResourceName(),
+        Context = Access?.Context,
+        Kubeconfig = Access?.Kubeconfig,
+    };
 
     /// <summary>
     /// A resource that all of the component's objects depend on once it is declared: the check of its cluster, or the

@@ -15,8 +15,4 @@ public sealed class KubernetesAccessArgs : ResourceArgs
     /// <summary>The kubeconfig.</summary>
     /// <value>A path or the text, which is stored as a secret; KUBECONFIG or ~/.kube/config unless set.</value>
     public Input<string>? Kubeconfig { get; set; }
-
-    /// <summary>The same, with the namespace, as the provider's resources take it.</summary>
-    internal KubernetesTargetArgs In(Output<string> ns) =>
-        new() { Namespace = ns, Context = Context, Kubeconfig = Kubeconfig };
 }

@@ -9,6 +9,13 @@ public sealed class KubernetesTargetArgs : ResourceArgs
     [Input("namespace", required: true)]
     public Input<string> Namespace { get; set; } = null!;
 
+    /// <summary>
+    /// The name of the component that the program declares. Objects that the provider creates get it as a label.
+    /// </summary>
+    /// <value>No label unless set.</value>
+    [Input("deployment")]
+    public Input<string>? Deployment { get; set; }
+
     /// <summary>The context of the kubeconfig.</summary>
     /// <value>The current one unless set.</value>
     [Input("context")]

@@ -29,6 +29,11 @@ public sealed class PreflightArgs : ResourceArgs
     [Input("pods")]
     public Input<string>? Pods { get; set; }
 
+    /// <summary>The namespace of the objects for monitoring. Leftovers are also deleted there.</summary>
+    /// <value>That of the component unless set.</value>
+    [Input("monitoringNamespace")]
+    public Input<string>? MonitoringNamespace { get; set; }
+
     /// <summary>Whether the same program creates the namespace, so that it doesn't have to exist yet.</summary>
     /// <value>false unless set.</value>
     [Input("namespaceDeclared")]

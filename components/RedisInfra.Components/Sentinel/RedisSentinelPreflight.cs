@@ -46,6 +46,7 @@ internal static class RedisSentinelPreflight
             $"{scope.Layout.SentinelPods[0]}.{scope.Layout.SentinelNodesName}");
         if (spec.Storage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
+        needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
 
         void AddPlaces(string pods, int count, Dictionary<string, string> selector) =>

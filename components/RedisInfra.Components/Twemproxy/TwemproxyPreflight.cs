@@ -26,6 +26,7 @@ internal static class TwemproxyPreflight
             AddPlaces($"shards of pool \"{ring.Name}\"", ring.Shards, Labels.Selector(scope.Name, pool: ring.Name));
         PreflightParts.AddCertificate(needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName);
         AddRules(needs, scope.Spec);
+        needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
 
         void AddPlaces(string pods, int count, Dictionary<string, string> selector) =>

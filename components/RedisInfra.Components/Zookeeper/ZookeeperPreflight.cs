@@ -27,6 +27,7 @@ internal static class ZookeeperPreflight
         needs.Rules.Add(PreflightParts.Streams("portforward"));
         if (spec.Storage is RedisStorage.Nfs || spec.LogStorage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
+        needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
     }
 }

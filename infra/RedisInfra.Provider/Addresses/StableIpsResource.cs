@@ -32,21 +32,9 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         {
             var ips = await ListedAsync(objects, inputs, cancellationToken);
             var services = await ServicesAsync(objects, inputs, cancellationToken);
-            try
-            {
-                foreach (var pod in inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Pods)
-                    ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
-                await objects.ApplyAsync(inputs.MapWith(ips), cancellationToken);
-            }
-            catch (Exception) when (change.Old is null && services.Count == 0)
-            {
-                // A resource whose creation failed isn't in the state, so destroy wouldn't find its Services.
-                // The operation's own token may be the reason of the failure.
-                await environment.TryAsync(
-                    Timeouts.Undo, token => DeleteServicesAsync(objects, inputs, token),
-                    why => WarnLeftAsync(change.Urn, inputs, why), CancellationToken.None);
-                throw;
-            }
+            foreach (var pod in inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Pods)
+                ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
+            await objects.ApplyAsync(inputs.MapWith(ips), cancellationToken);
         });
     }
 
@@ -55,7 +43,8 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             inputs.Kubernetes,
             objects => ActAsync(inputs, "deleted", async () =>
             {
-                await DeleteServicesAsync(objects, inputs, cancellationToken);
+                foreach (var service in await ServicesAsync(objects, inputs, cancellationToken))
+                    await objects.DeleteAsync(inputs.Place("Service", service.Name()), cancellationToken);
                 await objects.DeleteAsync(inputs.Map, cancellationToken);
             }),
             why => WarnLeftAsync(urn, inputs, why), cancellationToken);
@@ -92,13 +81,6 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
         IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken) =>
         objects.ListAsync("v1", "Service", inputs.Selector, cancellationToken);
-
-    private static async Task DeleteServicesAsync(
-        IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken)
-    {
-        foreach (var service in await ServicesAsync(objects, inputs, cancellationToken))
-            await objects.DeleteAsync(inputs.Place("Service", service.Name()), cancellationToken);
-    }
 
     private static async Task<Dictionary<string, string>> ListedAsync(
         IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken) =>

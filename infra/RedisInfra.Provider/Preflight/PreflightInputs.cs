@@ -34,6 +34,7 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
             ("certificates", List(CertificateNeed.Schema, "Existing Secrets with certificates for servers.")),
             ("rules", List(AccessRule.Schema, "The rights that are needed.")),
             ("pods", Text("The label selector of the component's pods.")),
+            ("monitoringNamespace", Text("The namespace of the objects for monitoring, if it is another one.")),
             (UnreadyName, Texts("Set by the check: the pods that aren't ready.")),
         ],
     };
@@ -51,6 +52,9 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
 
     /// <summary>The label selector of the component's pods.</summary>
     public string? Pods { get; init; }
+
+    /// <summary>The namespace of the objects for monitoring; null for that of the component.</summary>
+    public string? MonitoringNamespace { get; init; }
 
     /// <summary>The pods that weren't ready before the update.</summary>
     public ImmutableArray<string> Unready { get; init; } = [];
@@ -86,6 +90,10 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
     public bool AsksCluster => ClusterDomain is not null || Claims.Length > 0 || Places.Length > 0
         || NodePorts.Length > 0 || Certificates.Length > 0 || Rules.Length > 0;
 
+    /// <summary>The place of the deployment's object with this role, which is the last part of its name.</summary>
+    public ObjectText Own(string kind, string role) =>
+        new("v1", kind, Kubernetes!.Namespace, $"{Kubernetes.Deployment}-{role}", "");
+
     /// <summary>Never null: when some inputs aren't known yet, the others are checked all the same.</summary>
     public static PreflightInputs Read(InputReader reader) => new()
     {
@@ -93,6 +101,7 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
         Kubernetes = KubernetesSettings.Read(reader),
         Service = reader.Text("service"),
         Pods = reader.Text("pods"),
+        MonitoringNamespace = reader.Text("monitoringNamespace"),
         Unready = reader.Texts(UnreadyName),
         IsNamespaceDeclared = reader.Flag("namespaceDeclared") ?? false,
         CreatesNamespace = reader.Flag("createNamespace") ?? false,

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
@@ -10,7 +11,7 @@ namespace RedisInfra.Provider.Preflight;
 /// redisinfra:index:Preflight: comes before all other objects of a component. Its check makes sure that the cluster has
 /// what they need; its state has what was checked already. It creates the namespace when that is asked for, but never
 /// deletes it, because that would delete claims and everything else in it. Pods that aren't ready could block an
-/// update: see <see cref="UnreadyPods"/>.
+/// update: see <see cref="UnreadyPods"/>. It is deleted last, together with all <see cref="Leftovers"/>.
 /// </summary>
 internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
     : Resource<PreflightInputs>(PreflightInputs.Schema)
@@ -55,6 +56,9 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         if (needs is { Pods: { } selector, Unready.Length: > 0 })
             _ = _unready.WatchAsync(change.Urn, settings, selector, needs.Unready);
     }
+
+    protected override Task RemoveAsync(Urn urn, PreflightInputs inputs, CancellationToken cancellationToken) =>
+        new Leftovers(environment, log).DeleteAsync(urn, inputs, cancellationToken);
 
     private async Task MakeNamespaceAsync(
         string subject, KubernetesSettings settings, CancellationToken cancellationToken)

@@ -15,7 +15,7 @@ internal interface IKubernetesObjects : IAsyncDisposable
     Task<IReadOnlyList<JsonObject>> ListAsync(
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken);
 
-    /// <summary>Creates the object, or changes it to the declared one.</summary>
+    /// <summary>Creates the object, or changes it to the declared one. It gets the labels of its deployment.</summary>
     Task ApplyAsync(JsonObject value, CancellationToken cancellationToken);
 
     /// <summary>Waits until the object is ready.</summary>

@@ -8,12 +8,14 @@ namespace RedisInfra.Provider.Shared;
 internal sealed class KubernetesObjects : IKubernetesObjects
 {
     private readonly KubeClient _client;
+    private readonly KubernetesSettings _settings;
 
-    private KubernetesObjects(KubeClient client) => _client = client;
+    private KubernetesObjects(KubeClient client, KubernetesSettings settings) =>
+        (_client, _settings) = (client, settings);
 
     public static async Task<IKubernetesObjects> OpenAsync(
         KubernetesSettings settings, CancellationToken cancellationToken) => new KubernetesObjects(
-        await KubeClient.ConnectAsync(settings.Target, null, cancellationToken));
+        await KubeClient.ConnectAsync(settings.Target, null, cancellationToken), settings);
 
     public async Task<bool> IsServedAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         await _client.FindResourceAsync(apiVersion, kind, cancellationToken) is not null;
@@ -27,7 +29,7 @@ internal sealed class KubernetesObjects : IKubernetesObjects
 
     // All these objects are ours, so a field that somebody has changed by hand is set back.
     public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken) =>
-        _client.ApplyAsync(value, new ApplyOptions { Force = true }, cancellationToken);
+        _client.ApplyAsync(DeploymentLabels.On(value, _settings), new ApplyOptions { Force = true }, cancellationToken);
 
     public Task WaitAsync(
         JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken) =>

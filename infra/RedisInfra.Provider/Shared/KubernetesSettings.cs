@@ -15,6 +15,9 @@ internal sealed record KubernetesSettings(
     string Namespace, string? Context, string? Kubeconfig, string? ClaimSelector, bool KeepsClaims,
     string? FilesAt = null)
 {
+    /// <summary>The name of the deployment; null for a resource that a program declares by itself.</summary>
+    public string? Deployment { get; init; }
+
     /// <summary>The Secret with the members' certificate authority; null without TLS.</summary>
     public string? CaSecret { get; init; }
 
@@ -30,6 +33,7 @@ internal sealed record KubernetesSettings(
         Required = [("namespace", Text("The members' namespace."))],
         Optional =
         [
+            ("deployment", Text("The name of the deployment. Objects that the provider creates get it as a label.")),
             ("context", Text("The context of the kubeconfig.")),
             ("kubeconfig", Text("The kubeconfig's path or text.")),
             ("caSecret", Text("The Secret with the members' CA, in the key ca.crt: connections then use TLS.")),
@@ -58,6 +62,7 @@ internal sealed record KubernetesSettings(
         return new KubernetesSettings(reader.Text("namespace") ?? "", reader.Text("context"), reader.Text("kubeconfig"),
             reader.Text("claimSelector"), policy != "delete", reader.Text("filesAt"))
         {
+            Deployment = reader.Text("deployment"),
             CaSecret = reader.Text("caSecret"),
         };
     }

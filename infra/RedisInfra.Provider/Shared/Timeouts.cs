@@ -16,5 +16,5 @@ internal static class Timeouts
     public static readonly TimeSpan Plan = TimeSpan.FromSeconds(30);
 
     /// <summary>For removing what a failed or interrupted creation has made.</summary>
-    public static readonly TimeSpan Undo = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan Leftovers = TimeSpan.FromMinutes(2);
 }

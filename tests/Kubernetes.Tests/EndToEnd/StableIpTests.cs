@@ -70,7 +70,6 @@ public sealed class StableIpTests(LabCluster lab)
         await project.KubectlAsync("create", "service", "clusterip", Service, "--tcp=80");
 
         (await project.UpAsync()).Failed("RI4653", Service);
-        Assert.DoesNotContain("orders-0-0-ip", await project.KubectlAsync("get", "services", "-o", "name"));
 
         await project.KubectlAsync("delete", "service", Service);
         (await project.UpAsync()).Succeeded();

@@ -1,6 +1,10 @@
 # ClusterDrain cache-drain
 clusterName: cache
-kubernetes: {namespace: default, claimPolicy: retain, claimSelector: 'app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra'}
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
 members:
 - {name: cache-0-0, host: cache-0-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 0}
 - {name: cache-0-1, host: cache-0-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 0}
@@ -13,7 +17,11 @@ username: redisinfra-admin
 ---
 # ClusterTopology cache-topology
 clusterName: cache
-kubernetes: {namespace: default, claimPolicy: retain, claimSelector: 'app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra'}
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
 members:
 - {name: cache-0-0, host: cache-0-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 0}
 - {name: cache-0-1, host: cache-0-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 0}
@@ -167,7 +175,7 @@ files:
   stop.sh: Cluster/scripts/stop.sh
   tls.sh: Redis/scripts/tls.sh
   yield.sh: Cluster/scripts/yield.sh
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 workload: cache
 ---
@@ -185,7 +193,7 @@ files:
     maxmemory-policy noeviction
   tls.crt: ""
   tls.key: ""
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
 users:
@@ -199,7 +207,7 @@ certificates: []
 claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}]
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
 nodePorts: []
@@ -228,15 +236,15 @@ subject: RedisCluster "cache"
 ---
 # Rollout cache-rollout
 deployment: cache
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 pods: app.kubernetes.io/instance=cache
 workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
 ---
 # SameCluster cache-first-check
-{kubernetes: {namespace: default}, mark: cache-mark, markUid: "", subject: RedisCluster "cache"}
+{kubernetes: {namespace: default, deployment: cache}, mark: cache-mark, markUid: "", subject: RedisCluster "cache"}
 ---
 # SameCluster cache-last-check
-{kubernetes: {namespace: default}, subject: RedisCluster "cache"}
+{kubernetes: {namespace: default, deployment: cache}, subject: RedisCluster "cache"}
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -284,7 +292,7 @@ automountServiceAccountToken: false
 ---
 # StableIps cache-ips
 name: cache-ips
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: ips, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 pods: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
 ports: '[{"name":"tcp-6379","port":6379,"targetPort":6379,"protocol":"TCP"},{"name":"tcp-6380","port":6380,"targetPort":6380,"protocol":"TCP"},{"name":"tcp-16379","port":16379,"targetPort":16379,"protocol":"TCP"},{"name":"tcp-16380","port":16380,"targetPort":16379,"protocol":"TCP"}]'
@@ -581,10 +589,10 @@ spec:
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
 ---
 # VolumeExpansion cache-shard-0-volumes
-{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default}, pods: [cache-0-0, cache-0-1], workload: cache-0}
+{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [cache-0-0, cache-0-1], workload: cache-0}
 ---
 # VolumeExpansion cache-shard-1-volumes
-{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default}, pods: [cache-1-0, cache-1-1], workload: cache-1}
+{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [cache-1-0, cache-1-1], workload: cache-1}
 ---
 # VolumeExpansion cache-shard-2-volumes
-{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default}, pods: [cache-2-0, cache-2-1], workload: cache-2}
+{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [cache-2-0, cache-2-1], workload: cache-2}

@@ -207,7 +207,7 @@ files:
   stop.sh: Sentinel/scripts/member/stop.sh
   tls.sh: Redis/scripts/tls.sh
   watch.sh: Sentinel/scripts/member/watch.sh
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 workload: cache
 ---
@@ -329,7 +329,7 @@ files:
   start.sh: Sentinel/scripts/proxy/start.sh
   stop.sh: Sentinel/scripts/proxy/stop.sh
   tls.sh: Redis/scripts/tls.sh
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 workload: cache-proxy
 ---
@@ -360,7 +360,7 @@ files:
   set.sh: Sentinel/scripts/set.sh
   start.sh: Sentinel/scripts/sentinel/start.sh
   tls.sh: Redis/scripts/tls.sh
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 workload: cache-sentinel
 ---
@@ -379,7 +379,7 @@ files:
     maxmemory-policy noeviction
   tls.crt: ""
   tls.key: ""
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy)
 users:
@@ -400,7 +400,7 @@ certificates: []
 claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}]
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
 nodePorts: []
@@ -429,15 +429,15 @@ subject: RedisSentinel "cache"
 ---
 # Rollout cache-rollout
 deployment: cache
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 pods: app.kubernetes.io/instance=cache
 workloads: [cache@(digest), cache-sentinel@(digest)]
 ---
 # SameCluster cache-first-check
-{kubernetes: {namespace: default}, mark: cache-mark, markUid: "", subject: RedisSentinel "cache"}
+{kubernetes: {namespace: default, deployment: cache}, mark: cache-mark, markUid: "", subject: RedisSentinel "cache"}
 ---
 # SameCluster cache-last-check
-{kubernetes: {namespace: default}, subject: RedisSentinel "cache"}
+{kubernetes: {namespace: default, deployment: cache}, subject: RedisSentinel "cache"}
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -452,7 +452,11 @@ type: Opaque
 # SentinelDrain cache-drain
 downAfterMs: 5000
 failoverTimeoutMs: 60000
-kubernetes: {namespace: default, claimPolicy: retain, claimSelector: 'app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra'}
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
 masterName: cache
 members:
 - {name: cache-0, host: cache-0.cache-nodes.default.svc.cluster.local, port: 6379}
@@ -477,7 +481,11 @@ workloads: []
 # SentinelTopology cache-topology
 downAfterMs: 5000
 failoverTimeoutMs: 60000
-kubernetes: {namespace: default, claimPolicy: retain, claimSelector: 'app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra'}
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
 masterName: cache
 members:
 - {name: cache-0, host: cache-0.cache-nodes.default.svc.cluster.local, port: 6379}
@@ -717,4 +725,4 @@ spec:
   updateStrategy: {type: OnDelete}
 ---
 # VolumeExpansion cache-member-volumes
-{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default}, pods: [cache-0, cache-1, cache-2], workload: cache}
+{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [cache-0, cache-1, cache-2], workload: cache}

@@ -51,7 +51,7 @@ files:
   server.sh: Redis/scripts/server.sh
   start.sh: Redis/scripts/alone/start.sh
   tls.sh: Redis/scripts/tls.sh
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 workload: cache
 ---
@@ -67,7 +67,7 @@ files:
     maxmemory-policy noeviction
   tls.crt: ""
   tls.key: ""
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
 users:
@@ -79,7 +79,7 @@ users:
 certificates: []
 claims: [{argument: Storage.StorageClass}]
 images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}]
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 lasting: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
 namespaceDeclared: false
 nodePorts: []
@@ -106,10 +106,10 @@ subject: RedisStandalone "cache"
 {length: 32, special: false}
 ---
 # SameCluster cache-first-check
-{kubernetes: {namespace: default}, mark: cache-mark, markUid: "", subject: RedisStandalone "cache"}
+{kubernetes: {namespace: default, deployment: cache}, mark: cache-mark, markUid: "", subject: RedisStandalone "cache"}
 ---
 # SameCluster cache-last-check
-{kubernetes: {namespace: default}, subject: RedisStandalone "cache"}
+{kubernetes: {namespace: default, deployment: cache}, subject: RedisStandalone "cache"}
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -123,7 +123,11 @@ type: Opaque
 ---
 # ServerClaim cache-claim
 name: cache-data
-kubernetes: {namespace: default, claimPolicy: retain, claimSelector: 'app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra'}
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
 labels: {app.kubernetes.io/component: volume, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 size: 8Gi
 ---
@@ -232,4 +236,4 @@ spec:
   updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
 ---
 # VolumeExpansion cache-claim-volumes
-{claims: [{name: cache-data, size: 8Gi}], kubernetes: {namespace: default}, pods: [], workload: cache}
+{claims: [{name: cache-data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [], workload: cache}

@@ -174,7 +174,7 @@ files:
   server.sh: Redis/scripts/server.sh
   start.sh: Redis/scripts/alone/start.sh
   tls.sh: Redis/scripts/tls.sh
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels:
   app.kubernetes.io/component: config
   app.kubernetes.io/instance: cache
@@ -215,7 +215,7 @@ files:
   render.sh: Twemproxy/scripts/render.sh
   settings.sh: Twemproxy/scripts/settings.sh
   start.sh: Twemproxy/scripts/start.sh
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 workload: cache-proxy
 ---
@@ -237,7 +237,7 @@ files:
   proxy-tls.key: ""
   tls.crt: ""
   tls.key: ""
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy)
 users:
@@ -251,7 +251,7 @@ certificates: []
 claims: [{argument: 'Pools["main"].Storage.StorageClass'}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}]
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: cache}
 lasting: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
 namespaceDeclared: false
 nodePorts: []
@@ -286,6 +286,7 @@ kubernetes:
   namespace: default
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
 members: {}
 onChange: move
 password: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
@@ -305,6 +306,7 @@ kubernetes:
   namespace: default
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
 members: {}
 onChange: move
 password: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
@@ -318,13 +320,13 @@ username: redisinfra-admin
 workloads: [cache-main@(digest)]
 ---
 # Rollout cache-main-rollout
-{deployment: cache, kubernetes: {namespace: default}, pods: app.kubernetes.io/instance=cache, workloads: [cache-main@(digest)]}
+{deployment: cache, kubernetes: {namespace: default, deployment: cache}, pods: app.kubernetes.io/instance=cache, workloads: [cache-main@(digest)]}
 ---
 # SameCluster cache-first-check
-{kubernetes: {namespace: default}, mark: cache-mark, markUid: "", subject: TwemproxyPool "cache"}
+{kubernetes: {namespace: default, deployment: cache}, mark: cache-mark, markUid: "", subject: TwemproxyPool "cache"}
 ---
 # SameCluster cache-last-check
-{kubernetes: {namespace: default}, subject: TwemproxyPool "cache"}
+{kubernetes: {namespace: default, deployment: cache}, subject: TwemproxyPool "cache"}
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -469,4 +471,7 @@ spec:
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
 ---
 # VolumeExpansion cache-main-volumes
-{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default}, pods: [cache-main-0, cache-main-1, cache-main-2], workload: cache-main}
+claims: [{name: data, size: 8Gi}]
+kubernetes: {namespace: default, deployment: cache}
+pods: [cache-main-0, cache-main-1, cache-main-2]
+workload: cache-main

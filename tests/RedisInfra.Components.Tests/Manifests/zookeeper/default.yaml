@@ -91,7 +91,7 @@ files:
     db.autocreate=false
     4lw.commands.whitelist=srvr,mntr,ruok,conf
     admin.enableServer=false
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: zk}
 labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 workload: zk
 ---
@@ -100,7 +100,7 @@ certificates: []
 claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/zookeeper:3.9.5', argument: Image}]
-kubernetes: {namespace: default}
+kubernetes: {namespace: default, deployment: zk}
 lasting: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
 namespaceDeclared: false
 nodePorts: []
@@ -123,13 +123,13 @@ subject: ZookeeperEnsemble "zk"
 {length: 32, special: false}
 ---
 # Rollout zk-rollout
-{deployment: zk, kubernetes: {namespace: default}, pods: app.kubernetes.io/instance=zk, workloads: [zk@(digest)]}
+{deployment: zk, kubernetes: {namespace: default, deployment: zk}, pods: app.kubernetes.io/instance=zk, workloads: [zk@(digest)]}
 ---
 # SameCluster zk-first-check
-{kubernetes: {namespace: default}, mark: zk-mark, markUid: "", subject: ZookeeperEnsemble "zk"}
+{kubernetes: {namespace: default, deployment: zk}, mark: zk-mark, markUid: "", subject: ZookeeperEnsemble "zk"}
 ---
 # SameCluster zk-last-check
-{kubernetes: {namespace: default}, subject: ZookeeperEnsemble "zk"}
+{kubernetes: {namespace: default, deployment: zk}, subject: ZookeeperEnsemble "zk"}
 ---
 # Secret zk-auth
 apiVersion: v1
@@ -251,17 +251,25 @@ spec:
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
 ---
 # VolumeExpansion zk-server-volumes
-{claims: [{name: data, size: 8Gi}, {name: log, size: 8Gi}], kubernetes: {namespace: default}, pods: [zk-0, zk-1, zk-2], workload: zk}
+{claims: [{name: data, size: 8Gi}, {name: log, size: 8Gi}], kubernetes: {namespace: default, deployment: zk}, pods: [zk-0, zk-1, zk-2], workload: zk}
 ---
 # ZookeeperDrain zk-drain
 ensemble: zk
-kubernetes: {namespace: default, claimPolicy: retain, claimSelector: 'app.kubernetes.io/name=zookeeper,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra'}
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=zookeeper,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra
+  deployment: zk
 password: (the password)
 servers: [zk-0.zk-servers.default.svc.cluster.local, zk-1.zk-servers.default.svc.cluster.local, zk-2.zk-servers.default.svc.cluster.local]
 ---
 # ZookeeperTopology zk-topology
 ensemble: zk
-kubernetes: {namespace: default, claimPolicy: retain, claimSelector: 'app.kubernetes.io/name=zookeeper,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra'}
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=zookeeper,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra
+  deployment: zk
 password: (the password)
 servers: [zk-0.zk-servers.default.svc.cluster.local, zk-1.zk-servers.default.svc.cluster.local, zk-2.zk-servers.default.svc.cluster.local]
 workloads: [zk@(digest)]

@@ -1,0 +1,99 @@
+using Pulumi;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Preflight;
+
+/// <summary>
+/// Deletes what the provider has created for a deployment, when all its other resources are deleted. A resource whose
+/// creation failed or was interrupted isn't in the state, so nothing else deletes its objects.
+/// </summary>
+internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
+{
+    private const string Certificate = "Certificate";
+
+    private static readonly (string ApiVersion, string Kind)[] s_monitoring =
+        [("monitoring.coreos.com/v1", "PrometheusRule"), ("monitoring.coreos.com/v1", "ServiceMonitor")];
+
+    /// <summary>All other kinds that the provider creates, except claims: they may have data.</summary>
+    private static readonly (string ApiVersion, string Kind)[] s_others =
+        [("cert-manager.io/v1", Certificate), ("v1", "Service"), ("v1", "ConfigMap"), ("v1", "Secret")];
+
+    /// <summary>What can't be deleted is a warning, so that a missing right doesn't keep a stack for ever.</summary>
+    public async Task DeleteAsync(Urn urn, PreflightInputs inputs, CancellationToken cancellationToken)
+    {
+        if (inputs.Kubernetes is not { Deployment: { } name } settings)
+            return;
+        var selector = DeploymentLabels.Selector(settings);
+        await environment.TryAsync(
+            Timeouts.Leftovers,
+            async token =>
+            {
+                await using var objects = await environment.OpenObjects(settings, token);
+                if (await UserAsync(objects, inputs, token) is { } user)
+                {
+                    await WarnAsync("objects", $"they may be in use: {user} still exists");
+                    return;
+                }
+
+                await DeleteKindsAsync(objects, s_others, token);
+                await using var monitoring = await environment.OpenObjects(
+                    settings with { Namespace = inputs.MonitoringNamespace ?? settings.Namespace }, token);
+                await DeleteKindsAsync(monitoring, s_monitoring, token);
+            },
+            why => WarnAsync("objects", $"that failed: {why}"), cancellationToken);
+
+        async Task DeleteKindsAsync(IKubernetesObjects objects, (string, string)[] kinds, CancellationToken token)
+        {
+            foreach (var (apiVersion, kind) in kinds)
+            {
+                try
+                {
+                    await DeleteAsync(objects, apiVersion, kind, selector, token);
+                }
+                catch (KubeException exception)
+                {
+                    await WarnAsync($"{kind}s", $"that failed: {exception.Message}");
+                }
+            }
+        }
+
+        Task WarnAsync(string what, string why) => log.WarnAsync(urn, new Diagnostic(
+            "RI4702", inputs.Subject, $"{what} with the labels {selector} should be deleted", why.TrimEnd('.'),
+            $"If no deployment \"{name}\" runs in namespace \"{settings.Namespace}\" any more, delete them, but not "
+            + "the claims", Severity.Warning).ToString());
+    }
+
+    /// <summary>
+    /// An object that shows that the deployment isn't gone; null if there is none. Then only the preflight is deleted
+    /// or replaced, or another state has deployed the same name.
+    /// </summary>
+    private static async Task<string?> UserAsync(
+        IKubernetesObjects objects, PreflightInputs inputs, CancellationToken cancellationToken)
+    {
+        var mark = inputs.Own("ConfigMap", "mark");
+        if (await objects.GetAsync(mark, cancellationToken) is not null)
+            return mark.Words;
+        var pods = inputs.Pods is null ? [] : await objects.ListAsync(
+            "v1", "Pod", $"{inputs.Pods},app.kubernetes.io/managed-by=redisinfra", cancellationToken);
+        return pods.Where(pod => pod["metadata"]?["deletionTimestamp"] is null)
+            .Select(pod => $"Pod {pod.Namespace()}/{pod.Name()}").FirstOrDefault();
+    }
+
+    private static async Task DeleteAsync(
+        IKubernetesObjects objects, string apiVersion, string kind, string selector,
+        CancellationToken cancellationToken)
+    {
+        if (!await objects.IsServedAsync(apiVersion, kind, cancellationToken))
+            return;
+        foreach (var found in await objects.ListAsync(apiVersion, kind, selector, cancellationToken))
+        {
+            var place = new ObjectText(apiVersion, kind, found.Namespace()!, found.Name(), "");
+            await objects.DeleteAsync(place, cancellationToken);
+            // cert-manager leaves the Secret, which has a private key.
+            if (kind == Certificate && (string?)found["spec"]?["secretName"] is { } secret)
+                await objects.DeleteAsync(new("v1", "Secret", place.Namespace, secret, ""), cancellationToken);
+        }
+    }
+}

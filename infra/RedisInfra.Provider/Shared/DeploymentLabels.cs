@@ -1,0 +1,27 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>
+/// The labels of all objects that the provider creates for a deployment. They name its namespace, too, because objects
+/// for monitoring may be in another one.
+/// </summary>
+internal static class DeploymentLabels
+{
+    private const string Name = "redisinfra.io/deployment", Namespace = "redisinfra.io/deployment-namespace";
+
+    public static string Selector(KubernetesSettings settings) =>
+        $"{Name}={settings.Deployment},{Namespace}={settings.Namespace}";
+
+    /// <summary>The object with the labels. A namespace gets none, because deployments share it.</summary>
+    public static JsonObject On(JsonObject value, KubernetesSettings settings)
+    {
+        if (settings.Deployment is null || value.Namespace() is null)
+            return value;
+        var labelled = value.DeepClone().AsObject();
+        var labels = labelled["metadata"]!["labels"] ??= new JsonObject();
+        (labels[Name], labels[Namespace]) = (settings.Deployment, settings.Namespace);
+        return labelled;
+    }
+}

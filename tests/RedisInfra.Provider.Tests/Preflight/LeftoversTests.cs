@@ -1,0 +1,93 @@
+using Pulumi;
+using Pulumi.Experimental.Provider;
+
+namespace RedisInfra.Provider.Tests.Preflight;
+
+/// <summary>The preflight is deleted after a first update that failed.</summary>
+public sealed class LeftoversTests
+{
+    private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
+    private readonly FakeEngine _engine = new();
+
+    private readonly FakeObjects _cluster = new()
+    {
+        Served =
+        {
+            "v1/Pod", "v1/Service", "v1/ConfigMap", "v1/Secret", "cert-manager.io/v1/Certificate",
+            "monitoring.coreos.com/v1/ServiceMonitor",
+        },
+    };
+
+    public LeftoversTests()
+    {
+        _cluster.Add("Service", "cache-0-0-ip");
+        _cluster.Add("ConfigMap", "cache-config-1");
+        _cluster.Add("Secret", "cache-access");
+        _cluster.Add("ServiceMonitor", "cache");
+        _cluster.Add("Certificate", "cache-certificate")["spec"]!["secretName"] = "cache-certificate";
+        _cluster.Add("Secret", "cache-certificate")["metadata"]!.AsObject().Remove("labels");
+    }
+
+    [Fact]
+    public async Task Delete_NothingRuns_LeavesOnlyClaimsAndObjectsOfOthers()
+    {
+        _cluster.Add("PersistentVolumeClaim", "cache-data");
+        _cluster.Add("Secret", "cache-2-access", "cache-2");
+        _cluster.Add("ServiceMonitor", "test-cache", home: "test");
+        _cluster.Add("Pod", "cache-0")["metadata"]!["deletionTimestamp"] = "2030-01-01T00:00:00Z";
+
+        await DeleteAsync();
+
+        Assert.Equal(
+            [
+                "PersistentVolumeClaim prod/cache-data", "Pod prod/cache-0", "Secret prod/cache-2-access",
+                "ServiceMonitor prod/test-cache",
+            ],
+            _cluster.Standing.Keys.Order(StringComparer.Ordinal));
+        Assert.Empty(_engine.Lines);
+    }
+
+    [Theory]
+    [InlineData("ConfigMap", "cache-mark")]
+    [InlineData("Pod", "cache-0")]
+    public async Task Delete_TheDeploymentStillExists_DeletesNothing(string kind, string name)
+    {
+        _cluster.Add(kind, name);
+        var before = _cluster.Standing.Count;
+
+        await DeleteAsync();
+
+        Assert.Equal(before, _cluster.Standing.Count);
+        Assert.Matches(
+            $"^RI4702 .* redisinfra.io/deployment=cache,.* but they may be in use: {kind} prod/{name} still exists",
+            Assert.Single(_engine.Lines).Message);
+    }
+
+    [Theory]
+    [InlineData("Service", 1)]
+    [InlineData("Pod", 6)]
+    public async Task Delete_AKindCantBeListed_WarnsAndDeletesWhatIsSafe(string kind, int left)
+    {
+        _cluster.Unlisted = kind;
+
+        await DeleteAsync();
+
+        Assert.Equal(left, _cluster.Standing.Count);
+        Assert.Matches("^RI4702 .* listing is forbidden", Assert.Single(_engine.Lines).Message);
+    }
+
+    [Fact]
+    public async Task Delete_MonitoringInAnotherNamespace_DeletesThereToo()
+    {
+        var other = _cluster.Others["watch"] = new() { Served = { "monitoring.coreos.com/v1/ServiceMonitor" } };
+        other.Add("ServiceMonitor", "prod-cache");
+        var inputs = Bags.Preflight().Add("monitoringNamespace", new("watch"));
+
+        await _cluster.Provider(_engine).Delete(new DeleteRequest(s_urn, "id", inputs, TimeSpan.Zero, inputs), default);
+
+        Assert.Empty(other.Standing);
+    }
+
+    private Task DeleteAsync() => _cluster.Provider(_engine).Delete(
+        new DeleteRequest(s_urn, "id", Bags.Preflight(), TimeSpan.Zero, Bags.Preflight()), default);
+}
