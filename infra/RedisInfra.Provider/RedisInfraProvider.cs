@@ -4,6 +4,7 @@ using RedisInfra.Provider.Addresses;
 using RedisInfra.Provider.Certificates;
 using RedisInfra.Provider.Cluster;
 using RedisInfra.Provider.Files;
+using RedisInfra.Provider.Generated;
 using RedisInfra.Provider.Identity;
 using RedisInfra.Provider.Monitoring;
 using RedisInfra.Provider.Preflight;
@@ -46,13 +47,15 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         environment = pins.Pinned(environment);
         readFacts ??= PreflightReader.ReadAsync;
         openVolumes ??= VolumeClaims.OpenAsync;
+        var copies = new GeneratedValues(environment);
         IResource[] resources =
         [
             new PreflightResource(environment, log, readFacts),
             new SameClusterResource(environment),
             new PodFilesResource(environment, log),
             new PodSecretResource(environment, log),
-            new ServerCertificateResource(environment, log),
+            new GeneratedPasswordResource(copies, log),
+            new ServerCertificateResource(environment, log, copies),
             new IssuedCertificateResource(environment, log),
             new ServiceAddressesResource(environment, log),
             new StableIpsResource(environment, log),

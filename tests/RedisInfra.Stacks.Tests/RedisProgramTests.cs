@@ -198,7 +198,7 @@ public sealed class RedisProgramTests
     {
         public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)
         {
-            var isPassword = args.Type == "random:index/randomPassword:RandomPassword";
+            var isPassword = args.Type == "redisinfra:index:GeneratedPassword";
             if (args.Id == "data/shop")
             {
                 var data = ImmutableDictionary<string, object>.Empty.Add(

@@ -71,12 +71,25 @@ internal abstract record ComponentScope(
     public string ChildName(string role) => $"{Name}-{role}";
 
     /// <summary>The metadata of one of the component's objects.</summary>
-    public ObjectMetaArgs Meta(Input<string> name, IEnumerable<KeyValuePair<string, string>> labels) => new()
+    public ObjectMetaArgs Meta(Input<string> name, IEnumerable<KeyValuePair<string, string>> labels) =>
+        Meta(name, Namespace, Inputs.Map(labels));
+
+    /// <summary>
+    /// The metadata of an object in any namespace, or in none. The Kubernetes provider would give each state another
+    /// field manager: a state that has taken the object over couldn't change or remove the fields of the lost one.
+    /// </summary>
+    public static ObjectMetaArgs Meta(Input<string> name, Output<string>? ns, InputMap<string> labels)
     {
-        Name = name,
-        Namespace = Namespace,
-        Labels = Inputs.Map(labels),
-    };
+        var metadata = new ObjectMetaArgs
+        {
+            Name = name,
+            Labels = labels,
+            Annotations = { ["pulumi.com/patchManager"] = "pulumi-redisinfra" },
+        };
+        if (ns is not null)
+            metadata.Namespace = ns;
+        return metadata;
+    }
 
     private ResourceTransformationResult? Note(ResourceTransformationArgs seen)
     {

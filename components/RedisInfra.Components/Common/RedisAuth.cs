@@ -1,7 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using Pulumi.Random;
 
 namespace RedisInfra.Components;
 
@@ -14,6 +13,8 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
 {
     /// <summary>The key of the password in the Secret.</summary>
     public const string Key = "password";
+
+    private const int RevisionLength = 8;
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="given">The declared password; null to generate one.</param>
@@ -43,28 +44,12 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
         .Apply(pair => $"{pair.Item1}{options},{(User is null ? "" : $"user={User},")}password={pair.Item2}");
 
     /// <summary>Generates a password, which never changes afterwards.</summary>
-    public static Output<string> Generated(ComponentScope scope, string role) => new RandomPassword(
-        scope.ChildName($"{role}-password"),
-        new RandomPasswordArgs
-        {
-            // Waits for the namespace, and therefore until all inputs are accepted.
-            Length = scope.Namespace.Apply(_ => ServerDefaults.PasswordLength),
-            // Letters and digits need no quoting in redis.conf, connection strings and shells; 32 of them are 190 bits.
-            Special = false,
-        },
+    public static Output<string> Generated(ComponentScope scope, string role) => new GeneratedPassword(
+        scope.ChildName($"{role}-password"), new GeneratedPasswordArgs { Key = role, Kubernetes = scope.Kubernetes },
         scope.Child()).Result;
 
-    /// <summary>
-    /// Generates a random number, and a new one when the password changes. Pods can show it without showing the
-    /// password.
-    /// </summary>
+    /// <summary>A text that changes with the password. Pods can show it: it has a secret salt.</summary>
     public static Output<string> RevisionOf(ComponentScope scope, string role, Output<string> password) =>
-        new RandomId(
-        scope.ChildName($"{role}-revision"),
-        new RandomIdArgs
-        {
-            ByteLength = scope.Namespace.Apply(_ => 4),
-            Keepers = { ["password"] = password },
-        },
-        scope.Child()).Hex;
+        Output.Unsecret(Output.Tuple(Generated(scope, $"{role}-salt"), password)
+            .Apply(pair => Naming.Digest($"{pair.Item1}\n{pair.Item2}", RevisionLength)));
 }

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 
 namespace RedisInfra.Components;
 
@@ -82,14 +81,9 @@ internal static class MonitoringWatch
             scope.ChildName("dashboard"),
             new ConfigMapArgs
             {
-                Metadata = new ObjectMetaArgs
-                {
-                    Name = places.Apply(pair =>
-                        MonitoringManifests.NameIn(pair.Item2, pair.Item1, scope.Name) + "-dashboard"),
-                    Namespace = place,
-                    Labels = InputMap<string>.Merge(
-                        args.DashboardLabels, Inputs.Map(watched.LabelsOf("dashboard"))),
-                },
+                Metadata = ComponentScope.Meta(
+                    places.Apply(pair => MonitoringManifests.NameIn(pair.Item2, pair.Item1, scope.Name) + "-dashboard"),
+                    place, InputMap<string>.Merge(args.DashboardLabels, Inputs.Map(watched.LabelsOf("dashboard")))),
                 // The file name is unique, because Grafana's sidecar puts the files of all ConfigMaps into one folder.
                 Data = scope.Namespace.Apply(ns => new Dictionary<string, string>
                 {

@@ -59,7 +59,7 @@ internal static class ServiceParts
         params IEnumerable<ServicePortArgs> ports)
     {
         if (LoadBalancerParts.Annotations(args) is { } annotations)
-            metadata.Annotations = annotations;
+            metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, annotations);
         var spec = new ServiceSpecArgs { Type = args.Type.ToString(), Selector = Inputs.Map(selector) };
         if (args.IpFamilyPolicy is { } families)
             spec.IpFamilyPolicy = families.ToString();

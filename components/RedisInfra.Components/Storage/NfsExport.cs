@@ -1,7 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 
 namespace RedisInfra.Components;
 
@@ -19,7 +18,7 @@ internal static class NfsExport
             scope.ChildName(pair.VolumeRole),
             new PersistentVolumeArgs
             {
-                Metadata = new ObjectMetaArgs { Name = name, Labels = Inputs.Map(pair.VolumeLabels) },
+                Metadata = ComponentScope.Meta(name, ns: null, Inputs.Map(pair.VolumeLabels)),
                 Spec = VolumeSpec(nfs, scope.Namespace, pair),
             },
             scope.Child());

@@ -8,7 +8,9 @@ namespace RedisInfra.Provider.Certificates;
 /// <param name="Name">The name of its authority.</param>
 /// <param name="Names">The DNS names and addresses of the servers.</param>
 /// <param name="ValidityDays">The time until it expires.</param>
-internal sealed record ServerCertificateInputs(string Name, ImmutableArray<string> Names, int ValidityDays)
+/// <param name="Kubernetes">The deployment that has a copy; null if only the state has it.</param>
+internal sealed record ServerCertificateInputs(
+    string Name, ImmutableArray<string> Names, int ValidityDays, KubernetesSettings? Kubernetes)
     : IInputs<ServerCertificateInputs>
 {
     private const int MostDays = 36_500;
@@ -22,7 +24,11 @@ internal sealed record ServerCertificateInputs(string Name, ImmutableArray<strin
             ("names", Texts("The DNS names and addresses of the servers.")),
             ("validityDays", Whole("The time until it expires, in days.")),
         ],
-        Optional = [("revision", Text("Any text: another one makes a new authority and a new certificate."))],
+        Optional =
+        [
+            ("revision", Text("Any text: another one makes a new authority and a new certificate.")),
+            ("kubernetes", KubernetesSettings.Schema.Reference),
+        ],
         Outputs =
         [
             ("certificate", Text("The certificate as PEM.")),
@@ -39,6 +45,7 @@ internal sealed record ServerCertificateInputs(string Name, ImmutableArray<strin
         var (name, names) = (reader.Text("name"), reader.Texts("names"));
         var days = reader.Number("validityDays", 1, MostDays);
         reader.Text("revision");
-        return reader.IsComplete ? new ServerCertificateInputs(name!, names, days!.Value) : null;
+        var kubernetes = KubernetesSettings.Read(reader);
+        return reader.IsComplete ? new ServerCertificateInputs(name!, names, days!.Value, kubernetes) : null;
     }
 }

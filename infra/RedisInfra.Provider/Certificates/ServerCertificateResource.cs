@@ -1,17 +1,21 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography.X509Certificates;
+using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Generated;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Certificates;
 
 /// <summary>
-/// redisinfra:index:ServerCertificate: a certificate for servers, signed by an authority that only this resource has.
-/// Both are in the state. An update renews the certificate when less than a third of its time is left. Applications
-/// trust the authority, so only another revision replaces it.
+/// redisinfra:index:ServerCertificate: a certificate for servers, signed by an authority of its own. Both are in the
+/// state, and the deployment has a copy. An update renews the certificate when less than a third of its time is left.
+/// Applications trust the authority, so only another revision replaces it.
 /// </summary>
-internal sealed class ServerCertificateResource(ProviderEnvironment environment, EngineLog log)
+internal sealed class ServerCertificateResource(ProviderEnvironment environment, EngineLog log, GeneratedValues copies)
     : Resource<ServerCertificateInputs>(ServerCertificateInputs.Schema)
 {
     private const int PartLeft = 3;
@@ -31,8 +35,14 @@ internal sealed class ServerCertificateResource(ProviderEnvironment environment,
         return diff;
     }
 
-    public override IAsyncEnumerable<Drift> WatchAsync(DiffRequest request, CancellationToken cancellationToken) =>
-        new[] { Drift.Stuck(Ending(Require(request.NewInputs), request.OldOutputs)) }.ToAsyncEnumerable();
+    public override async IAsyncEnumerable<Drift> WatchAsync(
+        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var inputs = Require(request.NewInputs);
+        var lacksCopy = inputs.Kubernetes is not null
+            && await FindCopyAsync(inputs, cancellationToken) != CertificateCopy.Of(inputs, request.OldOutputs);
+        yield return Drift.Stuck(Ending(inputs, request.OldOutputs)) with { HasWork = lacksCopy };
+    }
 
     /// <summary>Reports an authority that stays, and ends too early.</summary>
     protected override async Task PreviewAsync(
@@ -50,6 +60,8 @@ internal sealed class ServerCertificateResource(ProviderEnvironment environment,
 
     protected override async Task RunAsync(Change<ServerCertificateInputs> change, CancellationToken cancellationToken)
     {
+        if (change.IsNew && await FindCopyAsync(change.Inputs, cancellationToken) is { } copy)
+            change = change with { OldOutputs = CertificateCopy.Read(copy) };
         await PreviewAsync(change, cancellationToken);
         var (inputs, old, now) = (change.Inputs, change.OldOutputs, environment.Time.GetUtcNow());
         var authority = KeepsAuthority(change)
@@ -57,12 +69,27 @@ internal sealed class ServerCertificateResource(ProviderEnvironment environment,
             : CertificateMaker.Authority(
                 $"{inputs.Name} CA", now,
                 TimeSpan.FromDays(Math.Max(AuthorityDays, CertificatesOfAuthority * inputs.ValidityDays)));
-        var server = CertificateMaker.Server(authority, inputs.Names, now, TimeSpan.FromDays(inputs.ValidityDays));
+        var server = KeepsAuthority(change) && CertificateCopy.Fits(inputs, old)
+            ? new KeyPair(Text(old, "certificate"), Text(old, "privateKey"))
+            : CertificateMaker.Server(authority, inputs.Names, now, TimeSpan.FromDays(inputs.ValidityDays));
         change.Outputs["certificate"] = new PropertyValue(server.Certificate);
         change.Outputs["privateKey"] = new PropertyValue(server.PrivateKey).WithSecret(true);
         change.Outputs["caCertificate"] = new PropertyValue(authority.Certificate);
         change.Outputs["caPrivateKey"] = new PropertyValue(authority.PrivateKey).WithSecret(true);
+        if (inputs.Kubernetes is { } settings)
+        {
+            var text = CertificateCopy.Of(inputs, change.Outputs.ToImmutableDictionary());
+            await copies.KeepAsync(settings, CertificateCopy.Key, text, cancellationToken);
+        }
     }
+
+    protected override Task RemoveAsync(Urn urn, ServerCertificateInputs inputs, CancellationToken cancellationToken) =>
+        inputs.Kubernetes is { } settings
+            ? copies.ForgetAsync(settings, CertificateCopy.Key, cancellationToken) : Task.CompletedTask;
+
+    private async Task<string?> FindCopyAsync(ServerCertificateInputs inputs, CancellationToken cancellationToken) =>
+        inputs.Kubernetes is { } settings
+            ? await copies.FindAsync(settings, CertificateCopy.Key, cancellationToken) : null;
 
     private static bool KeepsAuthority(Change<ServerCertificateInputs> change) => !change.IsNew
         && PropertyValues.Same(change.OldOutputs.Find("revision"), change.Outputs.GetValueOrDefault("revision"));
@@ -98,6 +125,5 @@ internal sealed class ServerCertificateResource(ProviderEnvironment environment,
         return (certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
     }
 
-    private static string Text(PropertyBag outputs, string name) =>
-        outputs.Find(name) is { } value && value.TryGetString(out var text) ? text : "";
+    private static string Text(PropertyBag outputs, string name) => outputs.Text(name) ?? "";
 }

@@ -1,3 +1,5 @@
+using static RedisInfra.Provider.Shared.Variables;
+
 namespace RedisInfra.Provider.Identity;
 
 /// <summary>
@@ -16,7 +18,4 @@ internal static class ClusterFate
 
     /// <summary>Whether the Kubernetes provider forgets the objects of clusters that don't answer.</summary>
     public static bool ForgetsUnreachable => Entries("PULUMI_K8S_DELETE_UNREACHABLE") is ["true" or "1"];
-
-    private static string[] Entries(string variable) => (Environment.GetEnvironmentVariable(variable) ?? "")
-        .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 }

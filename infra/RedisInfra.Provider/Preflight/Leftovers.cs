@@ -72,7 +72,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
     private static async Task<string?> UserAsync(
         IKubernetesObjects objects, PreflightInputs inputs, CancellationToken cancellationToken)
     {
-        var mark = inputs.Own("ConfigMap", "mark");
+        var mark = inputs.Kubernetes!.Own("ConfigMap", "mark");
         if (await objects.GetAsync(mark, cancellationToken) is not null)
             return mark.Words;
         var pods = inputs.Pods is null ? [] : await objects.ListAsync(

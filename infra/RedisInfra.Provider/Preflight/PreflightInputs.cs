@@ -90,10 +90,6 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
     public bool AsksCluster => ClusterDomain is not null || Claims.Length > 0 || Places.Length > 0
         || NodePorts.Length > 0 || Certificates.Length > 0 || Rules.Length > 0;
 
-    /// <summary>The place of the deployment's object with this role, which is the last part of its name.</summary>
-    public ObjectText Own(string kind, string role) =>
-        new("v1", kind, Kubernetes!.Namespace, $"{Kubernetes.Deployment}-{role}", "");
-
     /// <summary>Never null: when some inputs aren't known yet, the others are checked all the same.</summary>
     public static PreflightInputs Read(InputReader reader) => new()
     {

@@ -23,6 +23,17 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     {
         failures.AddRange(await new PreflightCheck(environment, log, readFacts).RunAsync(
             request.Urn, request.OldInputs, request.NewInputs, cancellationToken));
+        if (KubernetesSettings.In(request.NewInputs) is { } declared
+            && LostState.IsPossible(KubernetesSettings.In(request.OldInputs), declared))
+        {
+            // The check has reported a cluster that can't be asked. The update insists on an answer.
+            var lost = await environment.AskAsync(
+                Timeouts.Preview, token => LostState.FindAsync(environment, inputs!, token), _ => Task.CompletedTask,
+                cancellationToken);
+            if (lost is not null)
+                failures.Add(new CheckFailure("", lost.ToString()));
+        }
+
         var bag = request.NewInputs.Remove(PreflightInputs.UnreadyName);
         // Without an earlier update there are no pods.
         if (failures.Count > 0 || request.OldInputs.IsEmpty
@@ -53,6 +64,12 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             return;
         if (needs.CreatesNamespace)
             await MakeNamespaceAsync(needs.Subject, settings, cancellationToken);
+        if (LostState.IsPossible(change.Old?.Kubernetes, settings)
+            && await LostState.FindAsync(environment, needs, cancellationToken) is { } lost)
+        {
+            throw new DiagnosticException(lost);
+        }
+
         if (needs is { Pods: { } selector, Unready.Length: > 0 })
             _ = _unready.WatchAsync(change.Urn, settings, selector, needs.Unready);
     }

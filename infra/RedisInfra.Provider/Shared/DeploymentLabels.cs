@@ -14,6 +14,17 @@ internal static class DeploymentLabels
     public static string Selector(KubernetesSettings settings) =>
         $"{Name}={settings.Deployment},{Namespace}={settings.Namespace}";
 
+    /// <summary>The labels that the objects of the Kubernetes provider have, too.</summary>
+    public static JsonObject Common(KubernetesSettings settings) => new()
+    {
+        ["app.kubernetes.io/instance"] = settings.Deployment,
+        ["app.kubernetes.io/managed-by"] = "redisinfra",
+    };
+
+    /// <summary>Whether an object has the <see cref="Common"/> labels.</summary>
+    public static bool IsOf(JsonObject found, KubernetesSettings settings) =>
+        Common(settings).All(label => JsonNode.DeepEquals(label.Value, found["metadata"]?["labels"]?[label.Key]));
+
     /// <summary>The object with the labels. A namespace gets none, because deployments share it.</summary>
     public static JsonObject On(JsonObject value, KubernetesSettings settings)
     {

@@ -43,6 +43,9 @@ internal sealed record KubernetesSettings(
         ],
     };
 
+    /// <summary>The place of the deployment's object with this role, which is the last part of its name.</summary>
+    public ObjectText Own(string kind, string role) => new("v1", kind, Namespace, $"{Deployment}-{role}", "");
+
     /// <summary>The settings in the inputs or outputs of a resource; null if it has none, or they aren't known yet.
     /// </summary>
     public static KubernetesSettings? In(PropertyBag bag) =>

@@ -69,6 +69,10 @@ internal static class PropertyValues
     public static PropertyValue? Find(this PropertyBag bag, string name) =>
         bag.TryGetValue(name, out var value) && !value.IsNull ? value : null;
 
+    /// <summary>The property's text, or null when it has none.</summary>
+    public static string? Text(this PropertyBag bag, string name) =>
+        bag.Find(name) is { } value && value.TryGetString(out var text) ? text : null;
+
     public static PropertyValue List(IEnumerable<PropertyValue> items) => new([.. items]);
 
     public static PropertyValue Texts(IEnumerable<string> items) => List(items.Select(item => new PropertyValue(item)));

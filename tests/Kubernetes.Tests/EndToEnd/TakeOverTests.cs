@@ -1,39 +1,41 @@
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>A checkout without the state, on what another one deployed: nothing is taken over.</summary>
+/// <summary>The state of running deployments is lost. The steps of docs/lost-state.md, with plain pulumi.</summary>
 [Collection(LightLabCollection.Name)]
 public sealed class TakeOverTests(LabCluster lab)
 {
+    private const string Upsert = "PULUMI_K8S_UPSERT_EXISTING_OBJECTS", Adopt = "REDISINFRA_ADOPT";
+
     [LabFact]
-    public async Task Up_WithoutTheStateThatMadeTheObjects_NamesThemAllAndTouchesNothing()
+    public async Task Up_StateIsLost_ChangesNothingUntilItMayTakeOver()
     {
         await using var project = await CliProject.CreateAsync(lab);
-        project.Write(replicas: 0);
+        project.WriteAll();
+        await project.UsePlainPulumiAsync();
         (await project.UpAsync()).Succeeded();
-        var deployed = await ObjectsAsync(project);
-        var state = await File.ReadAllTextAsync(project.StateFile);
-        File.Delete(project.StateFile);
+        await project.WriteKeysAsync();
+        var deployed = await SnapshotAsync(project);
+        var connection = await project.OutputAsync("connectionStrings", "shards");
+        (await project.RunAsync("stack", "rm", "--force", "--yes", "--preserve-config")).Succeeded();
+        (await project.RunAsync("stack", "init")).Succeeded();
 
-        var refused = await project.RunAsync("up", "--yes");
-        var unseen = await project.UpAsync();
+        (await project.RunAsync("up", "--yes")).Failed("RI4703 ", $"{Adopt}={project.Namespace}/");
+        project.Environment[Upsert] = "true";
+        (await project.UpAsync()).Failed("RI4703 ");
+        Assert.Equal(deployed, await SnapshotAsync(project));
 
-        refused.Failed([.. deployed.Select(o => o.Key).Where(IsDeclared).Select(name => name.Split('/'))
-            .Select(o => $"RI4502 {o[0]} \"{project.Namespace}/{o[1]}\": it should be created, but it exists")]);
-        unseen.Failed("RI4502 ");
-        Assert.Equal(deployed, await ObjectsAsync(project));
+        project.Environment[Adopt] = string.Join(',', AllTopologies.Names.Select(one => $"{project.Namespace}/{one}"));
+        (await project.RunAsync("up", "--yes")).Succeeded();
+        (project.Environment[Upsert], project.Environment[Adopt]) = (null, null);
 
-        await File.WriteAllTextAsync(project.StateFile, state);
-        (await project.RunAsync("up", "--yes", "--expect-no-changes")).Succeeded();
+        Assert.Equal(deployed, await SnapshotAsync(project));
+        Assert.Equal(connection, await project.OutputAsync("connectionStrings", "shards"));
+        await project.HasKeysAsync();
+        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
     }
 
-    private static async Task<KeyValuePair<string, (string, string)>[]> ObjectsAsync(CliProject project) =>
-        [.. (await project.ObjectsAsync()).OrderBy(o => o.Key, StringComparer.Ordinal)];
-
-    /// <summary>Objects of the provider aren't in a preview.</summary>
-    private static bool IsDeclared(string name) =>
-        !name.StartsWith("ConfigMap/orders-config-", StringComparison.Ordinal)
-        && name.Split('-')[^1] is not ("access" or "ip" or "ips")
-        && !name.StartsWith("Pod/", StringComparison.Ordinal)
-        && !name.StartsWith("PersistentVolumeClaim/", StringComparison.Ordinal)
-        && !name.Contains("-token-", StringComparison.Ordinal);
+    /// <summary>The same text as long as no object is replaced, no Secret changes, and no container restarts.</summary>
+    private static async Task<string> SnapshotAsync(CliProject project) => string.Join(
+        '\n', string.Join(' ', await project.UidsAsync()), await project.SecretsAsync(),
+        await project.PodStartsAsync());
 }

@@ -19,8 +19,7 @@ internal sealed class RecordingMocks : IMocks
         var state = args.Inputs;
         state = args.Type switch
         {
-            "random:index/randomPassword:RandomPassword" => state.SetItem("result", GeneratedPassword),
-            "random:index/randomId:RandomId" => state.SetItem("hex", "0a1b2c3d"),
+            "redisinfra:index:GeneratedPassword" => state.SetItem("result", GeneratedPassword),
             // What isn't known yet is left out of inputs here.
             "redisinfra:index:ClusterDrain" when state.ContainsKey("members") => state
                 .SetItem("safeMembers", Names(state))

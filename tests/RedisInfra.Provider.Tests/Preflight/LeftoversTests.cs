@@ -68,12 +68,12 @@ public sealed class LeftoversTests
     [InlineData("Pod", 6)]
     public async Task Delete_AKindCantBeListed_WarnsAndDeletesWhatIsSafe(string kind, int left)
     {
-        _cluster.Unlisted = kind;
+        _cluster.Forbidden = kind;
 
         await DeleteAsync();
 
         Assert.Equal(left, _cluster.Standing.Count);
-        Assert.Matches("^RI4702 .* listing is forbidden", Assert.Single(_engine.Lines).Message);
+        Assert.Matches("^RI4702 .* it is forbidden", Assert.Single(_engine.Lines).Message);
     }
 
     [Fact]

@@ -1,0 +1,33 @@
+using RedisInfra.Provider.Shared;
+using static RedisInfra.Provider.Shared.SchemaParts;
+
+namespace RedisInfra.Provider.Generated;
+
+/// <summary>The inputs of a GeneratedPassword.</summary>
+/// <param name="Key">The key of its copy among the <see cref="GeneratedValues"/>.</param>
+/// <param name="Kubernetes">The cluster, the namespace and the deployment.</param>
+internal sealed record GeneratedPasswordInputs(string Key, KubernetesSettings Kubernetes)
+    : IInputs<GeneratedPasswordInputs>
+{
+    public const string ResultName = "result";
+
+    public static readonly ObjectSchema Schema = new(
+        "GeneratedPassword", "A random password that never changes. A Secret of its deployment has a copy.")
+    {
+        Identity = "key",
+        Required =
+        [
+            ("key", Text("The key of the copy in that Secret.")),
+            ("kubernetes", KubernetesSettings.Schema.Reference),
+        ],
+        Outputs = [(ResultName, Secret("The password."))],
+    };
+
+    public string Id => $"{Kubernetes.Namespace}/{Kubernetes.Deployment}/{Key}";
+
+    public static GeneratedPasswordInputs? Read(InputReader reader)
+    {
+        var (key, kubernetes) = (reader.Text("key"), KubernetesSettings.Read(reader));
+        return reader.IsComplete ? new GeneratedPasswordInputs(key!, kubernetes!) : null;
+    }
+}

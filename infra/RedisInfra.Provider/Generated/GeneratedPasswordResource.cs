@@ -1,0 +1,50 @@
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Provider.Shared;
+using static RedisInfra.Provider.Generated.GeneratedPasswordInputs;
+
+namespace RedisInfra.Provider.Generated;
+
+/// <summary>
+/// redisinfra:index:GeneratedPassword: a random password, unless the deployment has a copy of an earlier one. From then
+/// on the state decides, and an update restores the copy.
+/// </summary>
+internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLog log)
+    : Resource<GeneratedPasswordInputs>(GeneratedPasswordInputs.Schema)
+{
+    /// <summary>They need no quoting in redis.conf, connection strings and shells. 32 of them are 190 bits.</summary>
+    private const string Characters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+    private const int Length = 32;
+
+    public override async IAsyncEnumerable<Drift> WatchAsync(
+        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var inputs = Require(request.NewInputs);
+        var copy = await copies.FindAsync(inputs.Kubernetes, inputs.Key, cancellationToken);
+        yield return copy == request.OldOutputs.Text(ResultName) ? Drift.None : Drift.Work;
+    }
+
+    protected override Task PreviewAsync(Change<GeneratedPasswordInputs> change, CancellationToken cancellationToken)
+    {
+        if (change.OldOutputs.Find(ResultName) is { } password)
+            change.Outputs[ResultName] = password;
+        return Task.CompletedTask;
+    }
+
+    protected override async Task RunAsync(Change<GeneratedPasswordInputs> change, CancellationToken cancellationToken)
+    {
+        var (key, settings) = change.Inputs;
+        var password = change.OldOutputs.Text(ResultName) ?? await copies.FindAsync(settings, key, cancellationToken);
+        if (change.IsNew && password is not null)
+            await log.InfoAsync(change.Urn, "keeps the password that the deployment has already");
+        password ??= RandomNumberGenerator.GetString(Characters, Length);
+        await copies.KeepAsync(settings, key, password, cancellationToken);
+        change.Outputs[ResultName] = new PropertyValue(password).WithSecret(true);
+    }
+
+    protected override Task RemoveAsync(Urn urn, GeneratedPasswordInputs inputs, CancellationToken cancellationToken) =>
+        copies.ForgetAsync(inputs.Kubernetes, inputs.Key, cancellationToken);
+}

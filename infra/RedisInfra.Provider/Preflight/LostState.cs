@@ -1,0 +1,70 @@
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Generated;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Preflight;
+
+/// <summary>
+/// Finds a deployment that exists although its preflight is new. All of its objects are created after the preflight is
+/// in the state, so an update that failed or was killed never looks like this.
+/// </summary>
+internal static class LostState
+{
+    /// <summary>Lists the deployments that a new state may take over: "namespace/name,namespace/name".</summary>
+    private const string Variable = "REDISINFRA_ADOPT";
+
+    /// <summary>Whether the state knows nothing of a deployment with this name in this namespace.</summary>
+    public static bool IsPossible(KubernetesSettings? recorded, KubernetesSettings declared) =>
+        declared.Deployment is not null
+        && (recorded?.Namespace, recorded?.Deployment) != (declared.Namespace, declared.Deployment);
+
+    /// <summary>The reason to refuse the deployment; null if it doesn't exist, or may be taken over.</summary>
+    public static async Task<Diagnostic?> FindAsync(
+        ProviderEnvironment environment, PreflightInputs needs, CancellationToken cancellationToken)
+    {
+        var settings = needs.Kubernetes!;
+        var (copies, mark) = (settings.Own("Secret", GeneratedValues.Role), settings.Own("ConfigMap", "mark"));
+        ObjectText[] signs =
+        [
+            mark, settings.Own("Secret", "auth"), settings.Own("Secret", "access"),
+            mark with { Kind = "Service", Name = needs.Service ?? settings.Deployment! },
+        ];
+        var found = new List<ObjectText>();
+        try
+        {
+            await using var objects = await environment.OpenObjects(settings, cancellationToken);
+            foreach (var place in signs.Append(copies))
+            {
+                if (await objects.GetAsync(place, cancellationToken) is { } one && DeploymentLabels.IsOf(one, settings))
+                    found.Add(place);
+            }
+        }
+        catch (KubeException exception)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI4705", needs.Subject, "it must not exist yet",
+                $"that couldn't be checked: {exception.Message.TrimEnd('.')}",
+                "Correct the cause, and run up again. Nothing was changed"));
+        }
+
+        var id = $"{settings.Namespace}/{settings.Deployment}";
+        var hasCopies = found.Remove(copies);
+        if (found.Count == 0)
+            return null;
+        if (!Variables.Entries(Variable).Contains(id))
+        {
+            return new Diagnostic(
+                "RI4703", needs.Subject, "it isn't in the state of this stack",
+                $"it exists in the cluster: {string.Join(", ", found.Select(place => place.Words))}",
+                "Use the stack and the backend that deployed it, or choose another name. If its state is lost, follow "
+                + $"docs/lost-state.md: run up once with {Variable}={id} and "
+                + "PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed");
+        }
+
+        // The mark is created before anything is generated.
+        return hasCopies || found.All(place => place == mark) ? null : new Diagnostic(
+            "RI4704", needs.Subject, "it should be taken over with its passwords", $"{copies.Words} doesn't exist",
+            "Restore that Secret or the state from a backup, or see docs/lost-state.md. Nothing was changed");
+    }
+}
