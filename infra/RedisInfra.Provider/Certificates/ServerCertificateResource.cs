@@ -5,7 +5,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Provider.Generated;
+using RedisInfra.Provider.Copies;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Certificates;

@@ -1,6 +1,6 @@
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Provider.Generated;
+using RedisInfra.Provider.Copies;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;

@@ -1,7 +1,7 @@
 using RedisInfra.Provider.Shared;
 using static RedisInfra.Provider.Shared.SchemaParts;
 
-namespace RedisInfra.Provider.Generated;
+namespace RedisInfra.Provider.Copies;
 
 /// <summary>The inputs of a GeneratedPassword.</summary>
 /// <param name="Key">The key of its copy among the <see cref="GeneratedValues"/>.</param>

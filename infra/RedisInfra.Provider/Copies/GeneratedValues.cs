@@ -4,7 +4,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
-namespace RedisInfra.Provider.Generated;
+namespace RedisInfra.Provider.Copies;
 
 /// <summary>
 /// The Secret NAME-generated, with a copy of each password and certificate that was generated for a deployment. A new

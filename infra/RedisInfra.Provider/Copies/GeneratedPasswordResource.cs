@@ -4,9 +4,9 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Generated.GeneratedPasswordInputs;
+using static RedisInfra.Provider.Copies.GeneratedPasswordInputs;
 
-namespace RedisInfra.Provider.Generated;
+namespace RedisInfra.Provider.Copies;
 
 /// <summary>
 /// redisinfra:index:GeneratedPassword: a random password, unless the deployment has a copy of an earlier one. From then

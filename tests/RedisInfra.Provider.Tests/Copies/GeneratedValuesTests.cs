@@ -7,7 +7,7 @@ using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 using Bag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
-namespace RedisInfra.Provider.Tests.Generated;
+namespace RedisInfra.Provider.Tests.Copies;
 
 /// <summary>Each call is a run of its own, unless it names a provider.</summary>
 public sealed class GeneratedValuesTests
