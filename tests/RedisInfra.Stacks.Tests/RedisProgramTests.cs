@@ -198,7 +198,7 @@ public sealed class RedisProgramTests
     {
         public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)
         {
-            var isPassword = args.Type == "redisinfra:index:GeneratedPassword";
+            var isPassword = args.Type!.EndsWith("Password", StringComparison.Ordinal);
             if (args.Id == "data/shop")
             {
                 var data = ImmutableDictionary<string, object>.Empty.Add(

@@ -9,7 +9,7 @@ namespace RedisInfra.Components;
 internal sealed class GeneratedPassword(string name, GeneratedPasswordArgs args, CustomResourceOptions options)
     : CustomResource("redisinfra:index:GeneratedPassword", name, args, options)
 {
-    /// <summary>The password: 32 letters and digits.</summary>
+    /// <summary>The password of the copy, or else the initial one.</summary>
     [Output("result")]
     public Output<string> Result { get; private set; } = null!;
 }

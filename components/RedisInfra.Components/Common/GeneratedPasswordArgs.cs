@@ -9,6 +9,10 @@ internal sealed class GeneratedPasswordArgs : ResourceArgs
     [Input("key", required: true)]
     public Input<string> Key { get; set; } = null!;
 
+    /// <summary>The password if the deployment has none yet. A later change has no effect.</summary>
+    [Input("initial", required: true)]
+    public Input<string> Initial { get; set; } = null!;
+
     /// <summary>The Kubernetes cluster, the namespace and the deployment.</summary>
     [Input("kubernetes", required: true)]
     public Input<KubernetesTargetArgs> Kubernetes { get; set; } = null!;

@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using Pulumi.Random;
 
 namespace RedisInfra.Components;
 
@@ -14,7 +15,7 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     /// <summary>The key of the password in the Secret.</summary>
     public const string Key = "password";
 
-    private const int RevisionLength = 8;
+    private const int PasswordLength = 32, RevisionLength = 8;
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="given">The declared password; null to generate one.</param>
@@ -44,9 +45,23 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
         .Apply(pair => $"{pair.Item1}{options},{(User is null ? "" : $"user={User},")}password={pair.Item2}");
 
     /// <summary>Generates a password, which never changes afterwards.</summary>
-    public static Output<string> Generated(ComponentScope scope, string role) => new GeneratedPassword(
-        scope.ChildName($"{role}-password"), new GeneratedPasswordArgs { Key = role, Kubernetes = scope.Kubernetes },
-        scope.Child()).Result;
+    public static Output<string> Generated(ComponentScope scope, string role)
+    {
+        var random = new RandomPassword(
+            scope.ChildName($"{role}-random"),
+            new RandomPasswordArgs
+            {
+                // Waits for the namespace, and therefore until all inputs are accepted.
+                Length = scope.Namespace.Apply(_ => PasswordLength),
+                // Letters and digits need no quoting in redis.conf, connection strings and shells.
+                Special = false,
+            },
+            scope.Child());
+        return new GeneratedPassword(
+            scope.ChildName($"{role}-password"),
+            new GeneratedPasswordArgs { Key = role, Initial = random.Result, Kubernetes = scope.Kubernetes },
+            scope.Child()).Result;
+    }
 
     /// <summary>A text that changes with the password. Pods can show it: it has a secret salt.</summary>
     public static Output<string> RevisionOf(ComponentScope scope, string role, Output<string> password) =>

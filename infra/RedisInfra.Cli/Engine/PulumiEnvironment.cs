@@ -13,7 +13,7 @@ internal static class PulumiEnvironment
     /// <summary>Links to ./redisinfra, which starts the provider or the program by the name of the link.</summary>
     private static readonly string s_commands = Path.Combine(Repository.Root, "infra", "commands");
 
-    /// <summary>The home of the CLI with the stand-ins. In the user's own, they would serve other projects too.</summary>
+    /// <summary>The CLI's home with the stand-ins. In the user's own, they would serve other projects too.</summary>
     private static readonly string s_standInHome = Path.Combine(Repository.Root, "infra", "stand-ins", "obj", "home");
 
     /// <summary>The kind, name and version of each plugin.</summary>

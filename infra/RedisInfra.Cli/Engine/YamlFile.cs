@@ -32,7 +32,8 @@ internal sealed record YamlFile(string Path, YamlMappingNode Root)
         (node, key) => node is YamlMappingNode map && map.Children.TryGetValue(key, out var value) ? value : null);
 
     /// <summary>A text in nested maps; null if there is none.</summary>
-    public string? Text(params string[] keys) => At(keys) is YamlScalarNode { Value: { Length: > 0 } text } ? text : null;
+    public string? Text(params string[] keys) =>
+        At(keys) is YamlScalarNode { Value: { Length: > 0 } text } ? text : null;
 
     /// <summary>Writes a copy with other values into a folder, and returns its path.</summary>
     public string CopyTo(string folder, params (string Key, YamlNode Value)[] changes)

@@ -19,6 +19,7 @@ internal sealed class PreviewSummary(JsonNode json)
     private static string Block(IGrouping<string, JsonNode?> messages) =>
         (messages.Key == "" ? "" : $"  {PlannedStep.TypeIn(messages.Key)} ({PlannedStep.NameIn(messages.Key)}):\n")
         + string.Concat(
-            messages.SelectMany(message => $"{message!["message"]}".TrimEnd().Split('\n')).Select(line => $"    {line}\n"))
+            messages.SelectMany(message => $"{message!["message"]}".TrimEnd().Split('\n'))
+                .Select(line => $"    {line}\n"))
         + "\n";
 }

@@ -5,8 +5,9 @@ namespace RedisInfra.Provider.Copies;
 
 /// <summary>The inputs of a GeneratedPassword.</summary>
 /// <param name="Key">The key of its copy among the <see cref="GeneratedValues"/>.</param>
+/// <param name="Initial">The password if there is no copy.</param>
 /// <param name="Kubernetes">The cluster, the namespace and the deployment.</param>
-internal sealed record GeneratedPasswordInputs(string Key, KubernetesSettings Kubernetes)
+internal sealed record GeneratedPasswordInputs(string Key, string Initial, KubernetesSettings Kubernetes)
     : IInputs<GeneratedPasswordInputs>
 {
     public const string ResultName = "result";
@@ -18,6 +19,7 @@ internal sealed record GeneratedPasswordInputs(string Key, KubernetesSettings Ku
         Required =
         [
             ("key", Text("The key of the copy in that Secret.")),
+            ("initial", Secret("The password if there is no copy. A later change has no effect.")),
             ("kubernetes", KubernetesSettings.Schema.Reference),
         ],
         Outputs = [(ResultName, Secret("The password."))],
@@ -25,9 +27,12 @@ internal sealed record GeneratedPasswordInputs(string Key, KubernetesSettings Ku
 
     public string Id => $"{Kubernetes.Namespace}/{Kubernetes.Deployment}/{Key}";
 
+    /// <summary>Hides the password.</summary>
+    public override string ToString() => Id;
+
     public static GeneratedPasswordInputs? Read(InputReader reader)
     {
-        var (key, kubernetes) = (reader.Text("key"), KubernetesSettings.Read(reader));
-        return reader.IsComplete ? new GeneratedPasswordInputs(key!, kubernetes!) : null;
+        var (key, initial, kubernetes) = (reader.Text("key"), reader.Text("initial"), KubernetesSettings.Read(reader));
+        return reader.IsComplete ? new GeneratedPasswordInputs(key!, initial!, kubernetes!) : null;
     }
 }

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Security.Cryptography;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -9,16 +8,12 @@ using static RedisInfra.Provider.Copies.GeneratedPasswordInputs;
 namespace RedisInfra.Provider.Copies;
 
 /// <summary>
-/// redisinfra:index:GeneratedPassword: a random password, unless the deployment has a copy of an earlier one. From then
-/// on the state decides, and an update restores the copy.
+/// redisinfra:index:GeneratedPassword: the initial password, unless the deployment has a copy of an earlier one. From
+/// then on the state decides, and an update restores the copy.
 /// </summary>
 internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLog log)
     : Resource<GeneratedPasswordInputs>(GeneratedPasswordInputs.Schema)
 {
-    /// <summary>They need no quoting in redis.conf, connection strings and shells. 32 of them are 190 bits.</summary>
-    private const string Characters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
-    private const int Length = 32;
-
     public override async IAsyncEnumerable<Drift> WatchAsync(
         DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -36,11 +31,11 @@ internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLo
 
     protected override async Task RunAsync(Change<GeneratedPasswordInputs> change, CancellationToken cancellationToken)
     {
-        var (key, settings) = change.Inputs;
+        var (key, initial, settings) = change.Inputs;
         var password = change.OldOutputs.Text(ResultName) ?? await copies.FindAsync(settings, key, cancellationToken);
         if (change.IsNew && password is not null)
             await log.InfoAsync(change.Urn, "keeps the password that the deployment has already");
-        password ??= RandomNumberGenerator.GetString(Characters, Length);
+        password ??= initial;
         await copies.KeepAsync(settings, key, password, cancellationToken);
         change.Outputs[ResultName] = new PropertyValue(password).WithSecret(true);
     }

@@ -15,7 +15,7 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     public const string Deployment = "orders";
 
     /// <summary>The number of resources of the stack that <see cref="Write"/> declares.</summary>
-    public const string Resources = "29";
+    public const string Resources = "31";
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-e2e-").FullName;
     private readonly LabNamespace _namespace = new(lab);
@@ -112,7 +112,8 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     {
         string[] words = [verb, "--cwd", _folder, "--stack", stack, .. more];
         return _isPlain
-            ? new("sh", ["-c", "eval \"$(\"$0\" setup)\" && exec pulumi \"$@\"", CliRun.Launcher, .. words], Environment)
+            ? new(
+                "sh", ["-c", "eval \"$(\"$0\" setup)\" && exec pulumi \"$@\"", CliRun.Launcher, .. words], Environment)
             : new(CliRun.Launcher, words, Environment);
     }
 

@@ -96,9 +96,9 @@ public sealed class EngineTests(LabCluster lab)
             pulumi destroy --yes --skip-preview
             """;
 
+        var example = Path.Combine(Repository.Root, "examples", "standalone");
         await using var run = new CliRun(
-            "sh", ["-ec", Script, CliRun.Launcher, Path.Combine(Repository.Root, "examples/standalone"), project.Namespace],
-            project.Environment);
+            "sh", ["-ec", Script, CliRun.Launcher, example, project.Namespace], project.Environment);
 
         (await run.EndAsync(2 * CliProject.Limit)).Succeeded().Says(" created", " unchanged", " deleted");
     }

@@ -95,7 +95,8 @@ public sealed class PendingOperationsTests
         _pending.Add(new JsonObject { ["type"] = type, ["resource"] = resource });
 
     private static IEnumerable<string> Lines(JsonNode state) => state["deployment"]!["resources"]!.AsArray().Select(
-        one => $"{one!["id"]}{(one["initErrors"] is null ? "" : " marked")}{(one["delete"] is null ? "" : " to delete")}");
+        one => $"{one!["id"]}{(one["initErrors"] is null ? "" : " marked")}"
+            + (one["delete"] is null ? "" : " to delete"));
 
     private static JsonObject Resource(string type, string name, string? id = null) => new()
     {

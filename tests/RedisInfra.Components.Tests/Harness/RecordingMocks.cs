@@ -19,7 +19,8 @@ internal sealed class RecordingMocks : IMocks
         var state = args.Inputs;
         state = args.Type switch
         {
-            "redisinfra:index:GeneratedPassword" => state.SetItem("result", GeneratedPassword),
+            "random:index/randomPassword:RandomPassword" or "redisinfra:index:GeneratedPassword" =>
+                state.SetItem("result", GeneratedPassword),
             // What isn't known yet is left out of inputs here.
             "redisinfra:index:ClusterDrain" when state.ContainsKey("members") => state
                 .SetItem("safeMembers", Names(state))

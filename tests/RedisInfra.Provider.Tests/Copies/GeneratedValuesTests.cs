@@ -72,7 +72,6 @@ public sealed class GeneratedValuesTests
         await DeleteAsync(Password, all[0]);
 
         Assert.Distinct(all.Select(one => one.Text("result")));
-        Assert.Matches("^[A-Za-z0-9]{32}$", all[0].Text("result"));
         Assert.Equal(keys[1..], _cluster.Standing["Secret prod/cache-generated"].SecretTexts().Select(one => one.Key));
     }
 
@@ -101,7 +100,7 @@ public sealed class GeneratedValuesTests
     private static Urn UrnOf(string type) => new($"urn:pulumi:dev::shop::redisinfra:index:{type}::cache");
 
     private static Bag Inputs(string type, string key = "auth") => (type == Password
-        ? Bags.Of(("key", new(key)))
+        ? Bags.Of(("key", new(key)), ("initial", new($"{Guid.NewGuid():N}")))
         : Bags.Of(
             ("name", new("prod/cache")), ("names", Bags.List(new PropertyValue("cache"))), ("validityDays", new(30))))
         .Add("kubernetes", Bags.Deployment());

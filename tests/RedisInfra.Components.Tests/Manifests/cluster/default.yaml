@@ -40,6 +40,7 @@ kind: ConfigMap
 metadata:
   name: cache-mark
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # ConfigMap cache-set
@@ -48,6 +49,7 @@ kind: ConfigMap
 metadata:
   name: cache-set
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 data:
   members: |
@@ -58,12 +60,19 @@ data:
     2 cache-2-0.cache-nodes.default.svc.cluster.local
     2 cache-2-1.cache-nodes.default.svc.cluster.local
 ---
+# GeneratedPassword cache-auth-password
+{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
+---
+# GeneratedPassword cache-own-password
+{initial: (the password), key: own, kubernetes: {namespace: default, deployment: cache}}
+---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -82,6 +91,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-0
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -98,6 +108,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-1
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -114,6 +125,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-2
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -228,10 +240,10 @@ rules:
 service: cache
 subject: RedisCluster "cache"
 ---
-# RandomPassword cache-auth-password
+# RandomPassword cache-auth-random
 {length: 32, special: false}
 ---
-# RandomPassword cache-own-password
+# RandomPassword cache-own-random
 {length: 32, special: false}
 ---
 # Rollout cache-rollout
@@ -252,6 +264,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -262,6 +275,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -275,6 +289,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -287,6 +302,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -303,7 +319,7 @@ kind: StatefulSet
 metadata:
   name: cache-0
   namespace: default
-  annotations: {redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -400,7 +416,7 @@ kind: StatefulSet
 metadata:
   name: cache-1
   namespace: default
-  annotations: {redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -497,7 +513,7 @@ kind: StatefulSet
 metadata:
   name: cache-2
   namespace: default
-  annotations: {redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

@@ -4,6 +4,7 @@ kind: ConfigMap
 metadata:
   name: cache-mark
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # ConfigMap cache-set
@@ -12,6 +13,7 @@ kind: ConfigMap
 metadata:
   name: cache-set
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 data:
   members: |
@@ -29,6 +31,7 @@ kind: Deployment
 metadata:
   name: cache-proxy
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   replicas: 2
@@ -77,12 +80,19 @@ spec:
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - {name: access, secret: {defaultMode: 288, items: [{key: proxy, path: proxy}, {key: revision, path: revision}], secretName: cache-access}}
 ---
+# GeneratedPassword cache-auth-password
+{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
+---
+# GeneratedPassword cache-own-password
+{initial: (the password), key: own, kubernetes: {namespace: default, deployment: cache}}
+---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -104,6 +114,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-proxy
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   egress:
@@ -121,6 +132,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-sentinel
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   egress:
@@ -141,6 +153,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: budget, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}
 ---
@@ -150,6 +163,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-proxy
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}}
 ---
@@ -159,6 +173,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-sentinel
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}}
 ---
@@ -421,10 +436,10 @@ rules:
 service: cache
 subject: RedisSentinel "cache"
 ---
-# RandomPassword cache-auth-password
+# RandomPassword cache-auth-random
 {length: 32, special: false}
 ---
-# RandomPassword cache-own-password
+# RandomPassword cache-own-random
 {length: 32, special: false}
 ---
 # Rollout cache-rollout
@@ -445,6 +460,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -513,6 +529,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -526,6 +543,7 @@ kind: Service
 metadata:
   name: cache-read
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6380}]
@@ -538,6 +556,7 @@ kind: Service
 metadata:
   name: cache-sentinels
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   clusterIP: None
@@ -551,6 +570,7 @@ kind: Service
 metadata:
   name: cache-sentinel
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   ports: [{name: sentinel, port: 26379, protocol: TCP, targetPort: 26379}]
@@ -563,6 +583,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -575,6 +596,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -584,7 +606,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
   labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   podManagementPolicy: Parallel
@@ -661,6 +683,7 @@ kind: StatefulSet
 metadata:
   name: cache-sentinel
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   podManagementPolicy: Parallel

@@ -4,7 +4,14 @@ kind: ConfigMap
 metadata:
   name: cache-mark
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
+# GeneratedPassword cache-auth-password
+{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
+---
+# GeneratedPassword cache-own-password
+{initial: (the password), key: own, kubernetes: {namespace: default, deployment: cache}}
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -12,6 +19,7 @@ kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -99,10 +107,10 @@ rules:
 service: cache
 subject: RedisStandalone "cache"
 ---
-# RandomPassword cache-auth-password
+# RandomPassword cache-auth-random
 {length: 32, special: false}
 ---
-# RandomPassword cache-own-password
+# RandomPassword cache-own-random
 {length: 32, special: false}
 ---
 # SameCluster cache-first-check
@@ -117,6 +125,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -137,6 +146,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -150,6 +160,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -162,6 +173,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -171,7 +183,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

@@ -4,6 +4,7 @@ kind: ConfigMap
 metadata:
   name: cache-mark
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # Deployment cache-proxy
@@ -12,6 +13,7 @@ kind: Deployment
 metadata:
   name: cache-proxy
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   replicas: 2
@@ -85,12 +87,19 @@ spec:
           - {key: proxy-ca.crt, path: ca.crt}
           secretName: cache-access
 ---
+# GeneratedPassword cache-auth-password
+{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
+---
+# GeneratedPassword cache-own-password
+{initial: (the password), key: own, kubernetes: {namespace: default, deployment: cache}}
+---
 # NetworkPolicy cache-proxy-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: cache-proxy
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   egress:
@@ -106,6 +115,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-shards
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -125,6 +135,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-main
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -141,6 +152,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-proxy
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}}
 ---
@@ -272,10 +284,10 @@ rules:
 service: cache
 subject: TwemproxyPool "cache"
 ---
-# RandomPassword cache-auth-password
+# RandomPassword cache-auth-random
 {length: 32, special: false}
 ---
-# RandomPassword cache-own-password
+# RandomPassword cache-own-random
 {length: 32, special: false}
 ---
 # RingDrain cache-main-drain
@@ -334,6 +346,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -344,6 +357,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   ports: [{name: main, port: 22121, protocol: TCP, targetPort: 22121}]
@@ -356,6 +370,7 @@ kind: Service
 metadata:
   name: cache-shards
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: shards, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -369,6 +384,7 @@ kind: Service
 metadata:
   name: cache-proxies
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   clusterIP: None
@@ -382,6 +398,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -391,7 +408,7 @@ kind: StatefulSet
 metadata:
   name: cache-main
   namespace: default
-  annotations: {redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

@@ -4,6 +4,7 @@ kind: ConfigMap
 metadata:
   name: zk-ensemble
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 data: {servers: "3"}
 ---
@@ -13,6 +14,7 @@ kind: ConfigMap
 metadata:
   name: zk-founded
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 data: {founded: yes}
 ---
@@ -22,7 +24,11 @@ kind: ConfigMap
 metadata:
   name: zk-mark
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
+# GeneratedPassword zk-auth-password
+{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: zk}}
 ---
 # NetworkPolicy zk-policy
 apiVersion: networking.k8s.io/v1
@@ -30,6 +36,7 @@ kind: NetworkPolicy
 metadata:
   name: zk
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   egress:
@@ -48,6 +55,7 @@ kind: PodDisruptionBudget
 metadata:
   name: zk
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: budget, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}}
 ---
@@ -119,7 +127,7 @@ rules:
 service: zk
 subject: ZookeeperEnsemble "zk"
 ---
-# RandomPassword zk-auth-password
+# RandomPassword zk-auth-random
 {length: 32, special: false}
 ---
 # Rollout zk-rollout
@@ -137,6 +145,7 @@ kind: Secret
 metadata:
   name: zk-auth
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 stringData: {password: (the password)}
 type: Opaque
@@ -147,6 +156,7 @@ kind: Service
 metadata:
   name: zk-servers
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: servers, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   clusterIP: None
@@ -163,6 +173,7 @@ kind: Service
 metadata:
   name: zk
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   ports: [{name: client, port: 2181, protocol: TCP, targetPort: 2181}]
@@ -175,6 +186,7 @@ kind: ServiceAccount
 metadata:
   name: zk
   namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 automountServiceAccountToken: false
 ---
@@ -184,7 +196,7 @@ kind: StatefulSet
 metadata:
   name: zk
   namespace: default
-  annotations: {redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
   labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   podManagementPolicy: Parallel
