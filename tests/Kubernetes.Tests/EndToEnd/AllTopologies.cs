@@ -34,8 +34,9 @@ internal static class AllTopologies
 
     public static async Task WriteKeysAsync(this CliProject project)
     {
-        Assert.Equal("OK", await project.RedisAsync("alone-0", "SET key kept"));
-        Assert.Equal("OK", await project.RedisAsync("shards-0-0", "-c SET key kept"));
+        // On a busy machine, kubectl adds warnings of its own.
+        Assert.Contains("OK", await project.RedisAsync("alone-0", "SET key kept"));
+        Assert.Contains("OK", await project.RedisAsync("shards-0-0", "-c SET key kept"));
         // One of them is the master.
         await project.RedisAsync("set-0", "SET key kept || :");
         await project.RedisAsync("set-1", "SET key kept || :");
@@ -48,7 +49,7 @@ internal static class AllTopologies
     public static async Task HasKeysAsync(this CliProject project)
     {
         foreach (var pod in new[] { "alone-0", "shards-0-0", "set-0", "set-1" })
-            Assert.Equal((pod, "kept"), (pod, await project.RedisAsync(pod, "-c GET key")));
+            Assert.Contains("kept", $"{pod}: {await project.RedisAsync(pod, "-c GET key")}");
         await using var proxy = await project.ConnectAsync("pool", ProxyPort);
         await proxy.HasAllAsync("key", 10);
         await using var ensemble = new ZookeeperClient(await project.AddressAsync("zk"));

@@ -1,0 +1,75 @@
+namespace Kubernetes.Tests.EndToEnd;
+
+/// <summary>What protect refuses, what destroy leaves, and what the next up finds, with plain pulumi.</summary>
+[Collection(LightLabCollection.Name)]
+public sealed class KeptDataTests(LabCluster lab)
+{
+    private const string Protected = "protect: true,";
+
+    [LabFact]
+    public async Task Up_AfterDestroy_FindsTheKeysWithNewPasswordsAndCertificates()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        await DeployAsync(project, "");
+        var password = await project.SecretAsync("alone-auth", "password");
+
+        (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
+        await LeavesOnlyAsync(project, name => name.StartsWith("PersistentVolumeClaim/", StringComparison.Ordinal));
+        (await project.RunAsync("up", "--yes")).Succeeded();
+
+        await project.HasKeysAsync();
+        Assert.NotEqual(password, await project.SecretAsync("alone-auth", "password"));
+    }
+
+    [LabFact]
+    public async Task Protect_AllTopologies_RefusesDeletionAndAllowsChanges()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        await DeployAsync(project, Protected);
+        var objects = await project.UidsAsync();
+
+        (await project.RunAsync("destroy", "--yes", "--skip-preview")).Failed("-last-check", "protect");
+        await File.WriteAllTextAsync(project.StackFile, $$"""
+            config: { "kubernetes:context": {{LabCluster.Context}}, "redis-infra:redis": {} }
+            """);
+        (await project.UpAsync()).Failed("-last-check", "protect");
+        Assert.Equal(objects, await project.UidsAsync());
+
+        project.WriteAll($"{Protected} password: a-password-of-some-length,", size: "200Mi");
+        (await project.RunAsync("up", "--yes")).Succeeded();
+        await project.HasKeysAsync();
+    }
+
+    [LabFact]
+    public async Task Destroy_FirstUpFailedHalfWayThroughAResource_LeavesOnlyObjectsOfOthers()
+    {
+        const string Other = "orders-2-0-ip";
+        await using var project = await CliProject.CreateAsync(lab);
+        project.Write(replicas: 0);
+        await project.UsePlainPulumiAsync();
+        await project.KubectlAsync("create", "service", "clusterip", Other, "--tcp=80");
+        (await project.UpAsync()).Failed("RI4653");
+        Assert.Contains("Service/orders-0-0-ip", await project.ObjectsAsync());
+
+        (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
+
+        await LeavesOnlyAsync(project, name => name == $"Service/{Other}");
+    }
+
+    private static async Task DeployAsync(CliProject project, string keys)
+    {
+        project.WriteAll(keys);
+        await project.UsePlainPulumiAsync();
+        (await project.UpAsync()).Succeeded();
+        await project.WriteKeysAsync();
+    }
+
+    private static async Task LeavesOnlyAsync(CliProject project, Predicate<string> stays)
+    {
+        List<string> left = [];
+        await Poll.UntilAsync(
+            async () => (left = [.. (await project.UidsAsync()).Keys]).TrueForAll(stays), Poll.Healing,
+            () => $"fewer objects than {string.Join(' ', left)}");
+        Assert.NotEmpty(left);
+    }
+}
