@@ -72,8 +72,13 @@ public sealed class LabCluster : IAsyncLifetime
         return output;
     }
 
-    public Task<(int Exit, string Output)> TryKubectlAsync(params string[] arguments) =>
-        RunAsync("kubectl", ["--kubeconfig", Kubeconfig, "--context", Context, .. arguments]);
+    /// <summary>With WebSockets, kubectl exec adds warnings to the output on a busy machine.</summary>
+    public Task<(int Exit, string Output)> TryKubectlAsync(params string[] arguments) => RunAsync(
+        "env",
+        [
+            "KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false", "kubectl", "--kubeconfig", Kubeconfig, "--context", Context,
+            .. arguments,
+        ]);
 
     /// <summary>
     /// Runs a command as a client outside of the cluster, which reaches node ports and load balancers, but no pods and

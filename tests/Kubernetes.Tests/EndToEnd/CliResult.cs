@@ -24,7 +24,7 @@ internal sealed record CliResult(int Exit, string Output)
 
     public CliResult Says(params string[] texts)
     {
-        Assert.All(texts, text => Assert.Contains(text, Output, StringComparison.Ordinal));
+        Assert.All(texts, text => Assert.True(Output.Contains(text), $"no \"{text}\" in:\n{Output}"));
         return this;
     }
 }

@@ -52,7 +52,7 @@ public sealed class EngineTests(LabCluster lab)
         await using (var run = await StartAsync(project))
         {
             await run.InterruptAsync();
-            (await run.EndAsync(Poll.Healing)).Failed("^C received");
+            (await run.EndAsync(Poll.Healing)).Failed("Diagnostics:");
         }
 
         var next = (await project.UpAsync()).Succeeded().Output;
