@@ -58,7 +58,7 @@ internal static class LostState
                 "RI4703", needs.Subject, "it isn't in the state of this stack",
                 $"it exists in the cluster: {string.Join(", ", found.Select(place => place.Words))}",
                 "Use the stack and the backend that deployed it, or choose another name. If its state is lost, follow "
-                + $"docs/lost-state.md: run up once with {Variable}={id} and "
+                + $"docs/lost-state.md: run up once with what was deployed last, and with {Variable}={id} and "
                 + "PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed");
         }
 

@@ -1,5 +1,4 @@
 using Pulumi;
-using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -15,7 +14,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
 
     /// <summary>The findings about everything in <paramref name="inputs"/> that is new since <paramref name="old"/>.
     /// </summary>
-    public async Task<IReadOnlyList<CheckFailure>> RunAsync(
+    public async Task<IReadOnlyList<Diagnostic>> RunAsync(
         Urn urn, PropertyBag old, PropertyBag inputs, CancellationToken cancellationToken)
     {
         if (inputs.Find("kubernetes") is not { } access)
@@ -33,9 +32,17 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             facts = await AskAsync(urn, subject, settings, needs, isKnown, cancellationToken);
         var found = PreflightRules.Evaluate(
             subject, settings?.Namespace ?? "", needs, facts with { Now = environment.Time.GetUtcNow() });
-        // Findings name the component's argument, which users know, and no property of this resource: the engine prints
-        // values of nested properties as nil.
-        return [.. changed.Concat(found).Select(finding => new CheckFailure("", finding.ToString()))];
+        List<Diagnostic> all = [.. changed, .. found];
+        // A cluster that can't be asked was reported above. The update insists on an answer.
+        if (KubernetesSettings.In(inputs) is { } declared && LostState.IsPossible(KubernetesSettings.In(old), declared)
+            && await environment.AskAsync(
+                Timeouts.Preview, token => LostState.FindAsync(environment, Read(inputs), token),
+                _ => Task.CompletedTask, cancellationToken) is { } lost)
+        {
+            all.Add(lost);
+        }
+
+        return all;
     }
 
     /// <summary>

@@ -17,30 +17,29 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     : Resource<PreflightInputs>(PreflightInputs.Schema)
 {
     private readonly UnreadyPods _unready = new(environment, log);
+    private readonly PreflightCheck _check = new(environment, log, readFacts);
+
+    /// <summary>
+    /// Checks a new deployment. The engine stops at the first check that fails, but it runs creations side by side: so
+    /// the findings of all new deployments are reported together.
+    /// </summary>
+    public override async Task<CreateResponse> CreateAsync(
+        CreateRequest request, CancellationToken cancellationToken) =>
+        await _check.RunAsync(request.Urn, PropertyBag.Empty, request.Inputs, cancellationToken) is [_, ..] findings
+            ? throw new DiagnosticException([.. findings]) : await base.CreateAsync(request, cancellationToken);
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, PreflightInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
     {
-        failures.AddRange(await new PreflightCheck(environment, log, readFacts).RunAsync(
-            request.Urn, request.OldInputs, request.NewInputs, cancellationToken));
-        if (KubernetesSettings.In(request.NewInputs) is { } declared
-            && LostState.IsPossible(KubernetesSettings.In(request.OldInputs), declared))
-        {
-            // The check has reported a cluster that can't be asked. The update insists on an answer.
-            var lost = await environment.AskAsync(
-                Timeouts.Preview, token => LostState.FindAsync(environment, inputs!, token), _ => Task.CompletedTask,
-                cancellationToken);
-            if (lost is not null)
-                failures.Add(new CheckFailure("", lost.ToString()));
-        }
-
         var bag = request.NewInputs.Remove(PreflightInputs.UnreadyName);
-        // Without an earlier update there are no pods.
-        if (failures.Count > 0 || request.OldInputs.IsEmpty
-            || inputs is not { Kubernetes: { Namespace.Length: > 0 } settings, Pods: { } selector })
-        {
+        if (request.OldInputs.IsEmpty)
             return bag;
-        }
+        // Findings name the component's argument, which users know, and no property of this resource: the engine prints
+        // values of nested properties as nil.
+        var findings = await _check.RunAsync(request.Urn, request.OldInputs, request.NewInputs, cancellationToken);
+        failures.AddRange(findings.Select(finding => new CheckFailure("", finding.ToString())));
+        if (failures.Count > 0 || inputs is not { Kubernetes: { Namespace.Length: > 0 } settings, Pods: { } selector })
+            return bag;
 
         var unready = await _unready.FindAsync(request.Urn, settings, selector, cancellationToken);
         return unready.Count == 0 ? bag : bag.SetItem(PreflightInputs.UnreadyName, PropertyValues.Texts(unready));

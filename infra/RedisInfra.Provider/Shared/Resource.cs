@@ -53,7 +53,7 @@ internal abstract class Resource<TInputs>(ObjectSchema schema) : IResource where
     public virtual DiffResponse Diff(DiffRequest request) =>
         PropertyValues.Difference(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs, schema.Identity);
 
-    public async Task<CreateResponse> CreateAsync(CreateRequest request, CancellationToken cancellationToken)
+    public virtual async Task<CreateResponse> CreateAsync(CreateRequest request, CancellationToken cancellationToken)
     {
         var (id, outputs) = await ApplyAsync(
             request.Urn, request.Inputs, PropertyBag.Empty, PropertyBag.Empty, request.Timeout, request.Preview,

@@ -29,8 +29,8 @@ public sealed class LostStateTests
         Assert.Equal(
             "RI4703 RedisCluster \"cache\": it isn't in the state of this stack, but it exists in the cluster: "
             + $"{kind} prod/{name}. Use the stack and the backend that deployed it, or choose another name. If its "
-            + "state is lost, follow docs/lost-state.md: run up once with REDISINFRA_ADOPT=prod/cache and "
-            + "PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed.",
+            + "state is lost, follow docs/lost-state.md: run up once with what was deployed last, and with "
+            + "REDISINFRA_ADOPT=prod/cache and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed.",
             failure);
         Assert.Equal(failure, refused.Message);
     }
@@ -76,8 +76,7 @@ public sealed class LostStateTests
 
     private async Task<IEnumerable<string>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs) =>
-        (await _cluster.Provider(new()).Check(new CheckRequest(s_urn, old, inputs, []), default))
-            .Failures!.Select(failure => failure.Reason);
+        (await _cluster.Provider(new()).PreviewAsync(s_urn, old, inputs)).Select(failure => failure.Reason);
 
     private Task<CreateResponse> CreateAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
         _cluster.Provider(new()).Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, false), default);

@@ -166,7 +166,7 @@ public sealed class PreflightCheckTests
         Assert.Equal(["images", "kubernetes"], diff.Diffs);
         Assert.Empty(diff.Replaces ?? []);
         Assert.Equal(other["images"], updated.Outputs!["images"]);
-        Assert.Empty(_asked);
+        Assert.Single(_asked);
     }
 
     [Fact]
@@ -265,9 +265,7 @@ public sealed class PreflightCheckTests
     private async Task<IList<CheckFailure>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> inputs, ImmutableDictionary<string, PropertyValue>? old = null)
     {
-        var response = await Provider().Check(new CheckRequest(
-            s_urn, old ?? ImmutableDictionary<string, PropertyValue>.Empty, inputs, []), default);
-        return response.Failures!;
+        return await Provider().PreviewAsync(s_urn, old ?? ImmutableDictionary<string, PropertyValue>.Empty, inputs);
     }
 
     private RedisInfraProvider Provider() => new(_engine, new ProviderEnvironment(
