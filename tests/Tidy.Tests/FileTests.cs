@@ -25,9 +25,9 @@ public class FileTests
     {
         // Written in two parts, so that this file isn't its own finding.
         string[] leftovers = ["TO" + "DO", "FIX" + "ME", "HA" + "CK", "NotImplemented" + "Exception"];
+        // Pulumi's SDK throws the last one for a method that a provider doesn't have.
         Findings.None(
             from file in Written
-            // Pulumi's SDK throws the last one for a method that a provider doesn't have.
             from word in file.Path.StartsWith("infra/stand-ins/Pulumi/") ? leftovers[..^1] : leftovers
             where System.Text.RegularExpressions.Regex.IsMatch(file.Text, $@"\b{word}\b")
             select $"{file.Path}: {word}");

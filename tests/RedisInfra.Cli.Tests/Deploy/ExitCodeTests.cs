@@ -61,6 +61,7 @@ public sealed class ExitCodeTests : IDisposable
 
     /// <summary>The stack files of this repository, which users copy.</summary>
     [Theory]
+    [Trait("Category", "Slow")]
     [InlineData("dev")]
     [InlineData("staging")]
     [InlineData("prod")]
