@@ -62,7 +62,7 @@ public sealed class EngineTests(LabCluster lab)
 
     /// <summary>The program stands still, so that the providers get no call. gRPC drops a connection after 30 minutes.
     /// </summary>
-    [LabFact]
+    [LabFact(Timeout = 45 * 60 * 1000)]
     [Trait("Category", "Soak")]
     public async Task Up_ProvidersIdleFor35Minutes_EndsWell()
     {
