@@ -21,7 +21,7 @@ internal static class Child
             RedirectStandardError = true,
             RedirectStandardInput = true,
         };
-        using var process = Start(start);
+        using var process = Process.Start(start)!;
         process.StandardInput.Close();
         var gate = new Lock();
         var readers = Task.WhenAll(Read(process.StandardOutput, output), Read(process.StandardError, error));
@@ -38,17 +38,6 @@ internal static class Child
             }
         }
     }
-
-    /// <summary>Runs a program that uses this process's terminal.</summary>
-    public static async Task<int> RunAttachedAsync(
-        string file, IEnumerable<string> arguments, string folder, CancellationToken cancellationToken)
-    {
-        using var process = Start(new ProcessStartInfo(file, arguments) { WorkingDirectory = folder });
-        return await WaitAsync(process, Task.CompletedTask, cancellationToken);
-    }
-
-    private static Process Start(ProcessStartInfo start) =>
-        Process.Start(start) ?? throw new InvalidOperationException($"{start.FileName} did not start");
 
     /// <summary>
     /// Waits for the rest of the output, but only briefly: child processes that still run may keep it open, and the

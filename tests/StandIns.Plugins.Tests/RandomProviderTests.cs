@@ -9,7 +9,6 @@ namespace StandIns.Plugins.Tests;
 public sealed class RandomProviderTests
 {
     private const string Password = "random:index/randomPassword:RandomPassword";
-    private const string Identifier = "random:index/randomId:RandomId";
 
     private readonly RandomProvider _provider = new();
 
@@ -54,17 +53,6 @@ public sealed class RandomProviderTests
     }
 
     [Fact]
-    public async Task Create_Identifier_GivesOneValueInAllForms()
-    {
-        var response = await CreateAsync(Identifier, ("byteLength", new(6)), ("prefix", new("p-")));
-
-        var bytes = Convert.FromHexString(TextOf(response, "hex")[2..]);
-        Assert.Equal(6, bytes.Length);
-        Assert.Equal("p-" + Convert.ToBase64String(bytes), TextOf(response, "b64Std"));
-        Assert.Equal("p-" + response.Id, TextOf(response, "b64Url"));
-    }
-
-    [Fact]
     public async Task Create_InPreview_ClaimsNoValue()
     {
         var response = await _provider.Create(
@@ -74,15 +62,9 @@ public sealed class RandomProviderTests
         Assert.True(string.IsNullOrEmpty(response.Id));
     }
 
-    [Theory]
-    [InlineData(Password, "length", 0, "length: 0 is too short: at least 1")]
-    [InlineData(Identifier, "byteLength", 0, "byteLength: needs at least 1 byte")]
-    public async Task Check_SizeBelowOne_IsRefused(string type, string property, int value, string expected)
-    {
-        var response = await CheckAsync(type, (property, new(value)));
-
-        Assert.Equal([expected], Failures(response));
-    }
+    [Fact]
+    public async Task Check_LengthBelowOne_IsRefused() =>
+        Assert.Equal(["length: 0 is too short: at least 1"], Failures(await CheckAsync(Password, ("length", new(0)))));
 
     [Fact]
     public async Task Check_MoreMinimumsThanPlaces_IsRefused()
@@ -127,17 +109,14 @@ public sealed class RandomProviderTests
         Assert.False(response.Changes);
     }
 
-    [Theory]
-    [InlineData(Password, "hunter2", "none", "result", "hunter2")]
-    [InlineData(Identifier, "p,3q2-7w", "3q2-7w", "hex", "pdeadbeef")]
-    public async Task Read_WithoutState_TakesTheValueOver(
-        string type, string id, string expectedId, string output, string expected)
+    [Fact]
+    public async Task Read_WithoutState_TakesTheValueOver()
     {
-        var response = await _provider.Read(new(UrnOf(type), id, Bag(), Bag()), default);
+        var response = await _provider.Read(new(UrnOf(Password), "hunter2", Bag(), Bag()), default);
 
-        Assert.Equal(expectedId, response.Id);
-        Assert.True(response.Outputs![output].TryGetString(out var value));
-        Assert.Equal(expected, value);
+        Assert.Equal("none", response.Id);
+        Assert.True(response.Outputs!["result"].TryGetString(out var value));
+        Assert.Equal("hunter2", value);
     }
 
     [Fact]

@@ -40,8 +40,7 @@ public sealed partial class KubeClient
     /// the client's.
     /// </summary>
     /// <returns>The object after the change.</returns>
-    /// <exception cref="KubeException">The server refused; <see cref="KubeException.Conflicts"/> has the fields that
-    /// others own.</exception>
+    /// <exception cref="KubeException">The server refused, for example because others own a field.</exception>
     public async Task<JsonObject> ApplyAsync(
         JsonObject desired, ApplyOptions? options, CancellationToken cancellationToken)
     {

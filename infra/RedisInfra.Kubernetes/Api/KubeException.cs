@@ -1,14 +1,13 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 
 namespace RedisInfra.Kubernetes;
 
 /// <summary>
 /// A request that the API server refused, as its Status object describes it. Never contains values of Secrets.
 /// </summary>
-public sealed partial class KubeException : Exception
+public sealed class KubeException : Exception
 {
     internal KubeException(
         HttpStatusCode status, string reason, string message, IReadOnlyList<KubeCause>? causes = null,
@@ -18,9 +17,6 @@ public sealed partial class KubeException : Exception
         Status = status;
         Reason = reason;
         Causes = causes ?? [];
-        Conflicts = [.. Causes.Where(c => c.Reason == "FieldManagerConflict").Select(c =>
-            new FieldConflict(c.Field ?? "", ManagerName().Match(c.Message) is { Success: true } m
-                ? m.Groups[1].Value : c.Message))];
     }
 
     /// <summary>The HTTP status; 0 when no answer came.</summary>
@@ -32,17 +28,11 @@ public sealed partial class KubeException : Exception
     /// <summary>The causes of the refusal.</summary>
     public IReadOnlyList<KubeCause> Causes { get; }
 
-    /// <summary>The fields that other managers own.</summary>
-    public IReadOnlyList<FieldConflict> Conflicts { get; }
-
     /// <summary>Whether the object doesn't exist.</summary>
     public bool IsNotFound => Status == HttpStatusCode.NotFound;
 
-    /// <summary>
-    /// Whether there is a conflict: the object exists already, has changed since it was read, or another manager owns a
-    /// field.
-    /// </summary>
-    public bool IsConflict => Status == HttpStatusCode.Conflict;
+    /// <summary>Whether another manager owns a field that was applied.</summary>
+    public bool IsFieldConflict => Causes.Any(cause => cause.Reason == "FieldManagerConflict");
 
     /// <summary>Whether a right is missing.</summary>
     public bool IsForbidden =>
@@ -82,7 +72,4 @@ public sealed partial class KubeException : Exception
             status, (string?)answer["reason"] ?? status.ToString(),
             string.IsNullOrEmpty(message) ? fallback : redact(message), causes);
     }
-
-    [GeneratedRegex("conflict with \"([^\"]*)\"")]
-    private static partial Regex ManagerName();
 }

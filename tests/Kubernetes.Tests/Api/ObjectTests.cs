@@ -25,8 +25,8 @@ public sealed class ObjectTests(LabCluster lab, LabNamespace ns) : IClassFixture
         var other = new ApplyOptions { FieldManager = "someone-else" };
         var refused = await Assert.ThrowsAsync<KubeException>(
             () => _client.ApplyAsync(Config("a", "2"), other, default));
-        Assert.True(refused.IsConflict);
-        Assert.Equal([new FieldConflict(".data.key", "redisinfra")], refused.Conflicts);
+        Assert.True(refused.IsFieldConflict);
+        Assert.Equal(".data.key", Assert.Single(refused.Causes).Field);
 
         var forced = await _client.ApplyAsync(Config("a", "2"), other with { Force = true }, default);
         Assert.Equal("2", (string?)forced["data"]?["key"]);
@@ -95,7 +95,7 @@ public sealed class ObjectTests(LabCluster lab, LabNamespace ns) : IClassFixture
         var made = await _client.ApplyAsync(Config("gone", "1"), null, default);
         var refused = await Assert.ThrowsAsync<KubeException>(() => _client.DeleteAsync(
             "v1", "ConfigMap", null, "gone", new DeleteOptions { Uid = Guid.NewGuid().ToString() }, default));
-        Assert.True(refused.IsConflict);
+        Assert.Equal(System.Net.HttpStatusCode.Conflict, refused.Status);
         Assert.True(await _client.DeleteAsync(
             "v1", "ConfigMap", null, "gone", new DeleteOptions { Uid = made.Uid() }, default));
         Assert.False(await _client.DeleteAsync("v1", "ConfigMap", null, "gone", null, default));

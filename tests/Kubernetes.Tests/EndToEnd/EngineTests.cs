@@ -60,7 +60,7 @@ public sealed class EngineTests(LabCluster lab)
         Assert.DoesNotContain("was killed", next);
     }
 
-    /// <summary>The program stands still, so that the providers get no call. gRPC drops a connection after 30 minutes.
+    /// <summary>The program waits, so that the providers get no call. gRPC drops a connection after 30 minutes.
     /// </summary>
     [LabFact(Timeout = 45 * 60 * 1000)]
     [Trait("Category", "Soak")]

@@ -5,15 +5,15 @@ namespace RedisInfra.Kubernetes.Tests.Api;
 public sealed class KubeExceptionTests
 {
     [Fact]
-    public void From_Conflicts_GivesFieldAndManager()
+    public void From_Conflicts_GivesTheField()
     {
         var e = From(HttpStatusCode.Conflict, """
             {"kind":"Status","reason":"Conflict","message":"Apply failed with 1 conflict","details":{"causes":[
              {"reason":"FieldManagerConflict","message":"conflict with \"kubectl-edit\" using apps/v1",
               "field":".spec.replicas"}]}}
             """);
-        Assert.True(e.IsConflict);
-        Assert.Equal([new FieldConflict(".spec.replicas", "kubectl-edit")], e.Conflicts);
+        Assert.True(e.IsFieldConflict);
+        Assert.Equal(".spec.replicas", Assert.Single(e.Causes).Field);
     }
 
     [Theory]

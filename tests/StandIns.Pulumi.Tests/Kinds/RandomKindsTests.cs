@@ -21,19 +21,11 @@ public sealed class RandomKindsTests
     }
 
     [Fact]
-    public async Task New_Id_HasTheOfficialToken()
-    {
-        var id = await new RecordingMonitor().RunAsync(() => _ = new RandomId("x", new() { ByteLength = 4 }));
-
-        Assert.Equal("random:index/randomId:RandomId", id.Type);
-    }
-
-    [Fact]
     public async Task New_RequiredArgumentMissing_IsRefused()
     {
         var error = await Assert.ThrowsAnyAsync<Exception>(
-            () => new RecordingMonitor().RunAsync(() => _ = new RandomId("x", new())));
+            () => new RecordingMonitor().RunAsync(() => _ = new RandomPassword("x", new())));
 
-        Assert.Contains("RandomIdArgs.ByteLength is required but was not given a value", error.Message);
+        Assert.Contains("RandomPasswordArgs.Length is required but was not given a value", error.Message);
     }
 }

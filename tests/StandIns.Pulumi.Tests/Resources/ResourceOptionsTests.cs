@@ -39,22 +39,6 @@ public sealed class ResourceOptionsTests
     public void Merge_Nothing_IsEmptyOptions()
     {
         Assert.Empty(CustomResourceOptions.Merge(null, null).IgnoreChanges);
-        Assert.Empty(ComponentResourceOptions.Merge(null, null).Providers);
-    }
-
-    [Fact]
-    public async Task Merge_Providers_KeepsTheLastOfEachPackage()
-    {
-        List<string>? names = null;
-        await TestRun.OfAsync(() =>
-        {
-            var merged = ComponentResourceOptions.Merge(
-                new() { Providers = { new Any("a", "a1"), new Any("b", "b1") } },
-                new() { Providers = { new Any("a", "a2") } });
-            names = [.. merged.Providers.Select(provider => provider.GetResourceName())];
-        });
-
-        Assert.Equal(["b1", "a2"], names);
     }
 
     [Fact]

@@ -47,13 +47,6 @@ public sealed class ResourceReferenceTests
     }
 
     [Fact]
-    public async Task Register_AssetAsInput_StaysAnAsset()
-    {
-        var monitor = await TestRun.OfAsync(() => _ = new Thing("t", new() { Anything = new StringAsset("text") }));
-        Assert.Equal(new PropertyValue(new StringAsset("text")), monitor.Request("t").Inputs["anything"]);
-    }
-
-    [Fact]
     public async Task GetDependenciesAsync_OutputOfAResource_IsThatResource()
     {
         Thing? thing = null;
@@ -61,7 +54,5 @@ public sealed class ResourceReferenceTests
 
         var joined = Output.Tuple(thing!.Text, Output.Create(1)).Apply(pair => pair.Item2);
         Assert.Equal([thing], await OutputUtilities.GetDependenciesAsync(joined));
-        var other = OutputUtilities.WithDependency(Output.Create(1), thing);
-        Assert.Equal([thing], await OutputUtilities.GetDependenciesAsync(other));
     }
 }

@@ -8,7 +8,7 @@ public sealed class ConfigTests
 {
     private static readonly (string, string)[] s_values =
     [
-        ("prog:text", "t"), ("prog:flag", "true"), ("prog:number", "-7"), ("prog:ratio", "1.5"),
+        ("prog:text", "t"), ("prog:flag", "true"), ("prog:number", "-7"),
         ("prog:object", "{\"size\":\"1Gi\"}"), ("other:text", "o"),
         ("prog:comma", "1,5"),
     ];
@@ -20,7 +20,6 @@ public sealed class ConfigTests
         Assert.Equal("t", config.Get("text"));
         Assert.True(config.GetBoolean("flag"));
         Assert.Equal(-7, config.GetInt32("number"));
-        Assert.Equal(1.5, config.GetDouble("ratio"));
         Assert.Equal("1Gi", config.GetObject<Dictionary<string, string>>("object")!["size"]);
         Assert.Equal("o", new Config("other").Require("text"));
         Assert.Null(config.Get("absent"));
@@ -30,13 +29,10 @@ public sealed class ConfigTests
     });
 
     [Fact]
-    public Task RequireSecret_EveryType_IsSecret() => InProgramAsync(() =>
+    public Task RequireSecret_Text_IsSecret() => InProgramAsync(() =>
     {
         var config = new Config();
         AssertSecret("t", config.RequireSecret("text"));
-        AssertSecret(true, config.RequireSecretBoolean("flag"));
-        AssertSecret(-7, config.RequireSecretInt32("number"));
-        AssertSecret(1.5, config.GetSecretDouble("ratio")!);
     });
 
     [Fact]
@@ -53,7 +49,7 @@ public sealed class ConfigTests
         var error = Assert.ThrowsAny<RunException>(() => new Config().GetInt32("text"));
         Assert.Equal("Configuration 'prog:text' value 't' is not a valid Int32", error.Message);
         Assert.ThrowsAny<RunException>(() => new Config().RequireObject<int[]>("object"));
-        Assert.ThrowsAny<RunException>(() => new Config().GetDouble("comma"));
+        Assert.ThrowsAny<RunException>(() => new Config().GetInt32("comma"));
     });
 
     [Fact]
@@ -62,7 +58,7 @@ public sealed class ConfigTests
         var monitor = new RecordingMonitor();
         HostContext.Current = new("organization", "prog", "dev", false, "/",
             ImmutableDictionary<string, string>.Empty.Add("prog:pin", "hunter2"), ["prog:pin"], monitor);
-        await Deployment.RunAsync(() => { _ = new Config().RequireSecretInt32("pin"); });
+        await Deployment.RunAsync(() => { _ = new Config().RequireInt32("pin"); });
 
         Assert.Equal("Configuration 'prog:pin' value '[secret]' is not a valid Int32", monitor.Errors());
     }

@@ -34,28 +34,13 @@ public sealed class PropertyValueTests
     }
 
     [Fact]
-    public void Equals_Assets_ComparesWhatTheyStandFor()
-    {
-        static PropertyValue Make(string path) => new(new AssetArchive(new Dictionary<string, AssetOrArchive>
-        {
-            ["text"] = new StringAsset("t"),
-            ["folder"] = new FileArchive(path),
-        }));
-
-        Assert.Equal(Make("./a"), Make("./a"));
-        Assert.NotEqual(Make("./a"), Make("./b"));
-        Assert.NotEqual(new PropertyValue(new FileAsset("x")), new PropertyValue(new FileArchive("x")));
-    }
-
-    [Fact]
     public void Match_EveryKind_CallsItsCase()
     {
         var reference = new ResourceReference(s_urn, null, "");
         PropertyValue[] values =
         [
             PropertyValue.Null, new(true), new(1), new("s"), new(ImmutableArray<PropertyValue>.Empty),
-            new(ImmutableDictionary<string, PropertyValue>.Empty), new(new StringAsset("a")),
-            new(new FileArchive("f")), new(reference), PropertyValue.Computed,
+            new(ImmutableDictionary<string, PropertyValue>.Empty), new(reference), PropertyValue.Computed,
         ];
 
         var kinds = values.Select(value => value.Match(
@@ -64,8 +49,8 @@ public sealed class PropertyValueTests
             _ => PropertyValueType.Asset, _ => PropertyValueType.Archive, _ => PropertyValueType.Resource,
             () => PropertyValueType.Computed));
         Assert.Equal(values.Select(value => value.Type), kinds);
-        Assert.True(values[8].TryGetResource(out var found) && found == reference);
-        Assert.False(values[8].TryGetString(out _));
+        Assert.True(values[6].TryGetResource(out var found) && found == reference);
+        Assert.False(values[6].TryGetString(out _));
     }
 
     [Fact]

@@ -15,17 +15,17 @@ internal sealed class KubeCluster(KubeClient client, TimeProvider time) : IClust
         client.GetAsync(target.ApiVersion, target.Kind, target.Namespace, target.Name, cancellationToken));
 
     public Task<JsonObject> ApplyAsync(
-        ApplyRequest request, Action<string> warned, CancellationToken cancellationToken) => AskAsync(async () =>
+        ApplyRequest request, Action<string> warned, CancellationToken cancellationToken)
     {
-        try
+        var options = new ApplyOptions
         {
-            return await ApplyOnceAsync(request, warned, cancellationToken);
-        }
-        catch (KubeException e) when (!request.Force && ServerDefaults.Explain(e.Conflicts))
-        {
-            return await ApplyOnceAsync(request with { Force = true }, warned, cancellationToken);
-        }
-    });
+            FieldManager = request.FieldManager,
+            Force = request.Force,
+            DryRun = request.DryRun,
+            Warned = warned,
+        };
+        return AskAsync(() => client.ApplyAsync(request.Object, options, cancellationToken));
+    }
 
     public Task MergePatchAsync(ObjectRef target, JsonObject patch, CancellationToken cancellationToken) =>
         AskAsync(() => client.PatchAsync(
@@ -61,21 +61,8 @@ internal sealed class KubeCluster(KubeClient client, TimeProvider time) : IClust
         }
         catch (KubeException e)
         {
-            throw new ClusterException((int)e.Status, e.Reason, e.Message, e.Conflicts.Count > 0);
+            throw new ClusterException((int)e.Status, e.Reason, e.Message, e.IsFieldConflict);
         }
-    }
-
-    private Task<JsonObject> ApplyOnceAsync(
-        ApplyRequest request, Action<string> warned, CancellationToken cancellationToken)
-    {
-        var options = new ApplyOptions
-        {
-            FieldManager = request.FieldManager,
-            Force = request.Force,
-            DryRun = request.DryRun,
-            Warned = warned,
-        };
-        return client.ApplyAsync(request.Object, options, cancellationToken);
     }
 
     /// <summary>Reports in the order of the calls, unlike <see cref="Progress{T}"/>.</summary>

@@ -9,8 +9,7 @@ namespace RedisInfra.StandIns.Plugins.Random;
 internal sealed class RandomProvider : Provider
 {
     public override Task<GetSchemaResponse> GetSchema(GetSchemaRequest request, CancellationToken cancellationToken) =>
-        Task.FromResult(ImportSchema.Of(
-            "random", [RandomKinds.PasswordType, RandomKinds.IdType], ["length", "byteLength", "prefix"]));
+        Task.FromResult(ImportSchema.Of("random", [Passwords.Type], ["length"]));
 
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken) =>
         Task.FromResult(new CheckResponse { Inputs = request.NewInputs });
@@ -25,8 +24,7 @@ internal sealed class RandomProvider : Provider
         Task.FromResult(new CheckResponse
         {
             Inputs = request.NewInputs,
-            Failures = [.. RandomKinds.Check(request.Type, request.NewInputs)
-                .Select(f => new CheckFailure(f.Property, f.Reason))],
+            Failures = [.. Passwords.Check(request.NewInputs).Select(f => new CheckFailure(f.Property, f.Reason))],
         });
 
     public override Task<DiffResponse> Diff(DiffRequest request, CancellationToken cancellationToken)
@@ -48,8 +46,7 @@ internal sealed class RandomProvider : Provider
             return Task.FromResult(new CreateResponse { Id = "", Outputs = request.Inputs });
         }
 
-        var (id, outputs) = RandomKinds.Create(request.Type, request.Inputs);
-        return Task.FromResult(new CreateResponse { Id = id, Outputs = outputs });
+        return Task.FromResult(new CreateResponse { Id = Passwords.Id, Outputs = Passwords.Create(request.Inputs) });
     }
 
     public override Task<UpdateResponse> Update(UpdateRequest request, CancellationToken cancellationToken) =>
@@ -67,8 +64,10 @@ internal sealed class RandomProvider : Provider
             });
         }
 
-        var (id, inputs, outputs) = RandomKinds.Import(request.Type, request.Id);
-        return Task.FromResult(new ReadResponse { Id = id, Inputs = inputs, Outputs = outputs });
+        // An import: the id that is given is the password itself, as in the official provider.
+        var inputs = request.Inputs.Clear().Add("length", new(request.Id.Length));
+        return Task.FromResult(
+            new ReadResponse { Id = Passwords.Id, Inputs = inputs, Outputs = Passwords.Outputs(inputs, request.Id) });
     }
 
     public override Task Delete(DeleteRequest request, CancellationToken cancellationToken) => Task.CompletedTask;

@@ -2,7 +2,7 @@ namespace Pulumi;
 
 public abstract class Archive : AssetOrArchive
 {
-    private protected Archive(string key, object value) : base(key, value)
+    private protected Archive()
     {
     }
 }

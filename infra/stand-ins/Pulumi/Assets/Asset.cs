@@ -2,7 +2,7 @@ namespace Pulumi;
 
 public abstract class Asset : AssetOrArchive
 {
-    private protected Asset(string key, object value) : base(key, value)
+    private protected Asset()
     {
     }
 }

@@ -11,23 +11,5 @@ public sealed class ComponentResourceOptions : ResourceOptions
         set => _providers = value;
     }
 
-    /// <summary>Merges two options: the second one's values take precedence, and lists are joined.</summary>
-    public static ComponentResourceOptions Merge(ComponentResourceOptions? options1, ComponentResourceOptions? options2)
-    {
-        var merged = Copy(options1);
-        if (options2 is null)
-            return merged;
-
-        merged.MergeFrom(options2);
-        // One provider for each package: the last one given.
-        var all = merged.Providers.Concat(options2.Providers);
-        merged.Providers = [.. all.Reverse().DistinctBy(provider => provider.Package).Reverse()];
-        return merged;
-    }
-
-    internal override ResourceOptions Clone() => Copy(this);
-
-    private static ComponentResourceOptions Copy(ComponentResourceOptions? options) =>
-        options?.CopyTo(new ComponentResourceOptions { Providers = [.. options.Providers] }) ??
-        new ComponentResourceOptions();
+    internal override ResourceOptions Clone() => CopyTo(new ComponentResourceOptions { Providers = [.. Providers] });
 }

@@ -27,11 +27,6 @@ public sealed class Config
     public int? GetInt32(string key) => Parse(key, value =>
         int.TryParse(value, CultureInfo.InvariantCulture, out var number) ? number : (int?)null);
 
-    public double? GetDouble(string key) => Parse(key, value =>
-        // Not the default style, which reads "1,5" as 15.
-        double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? number : (double?)null);
-
     [return: MaybeNull]
     public T GetObject<T>(string key) => GetObject<T>(key, JsonSerializerOptions.Default);
 
@@ -40,12 +35,6 @@ public sealed class Config
         Get(key) is { } value ? ParseObject<T>(key, value, options) : default;
 
     public Output<string>? GetSecret(string key) => Get(key) is { } value ? Output.CreateSecret(value) : null;
-
-    public Output<bool>? GetSecretBoolean(string key) => Secret(GetBoolean(key));
-
-    public Output<int>? GetSecretInt32(string key) => Secret(GetInt32(key));
-
-    public Output<double>? GetSecretDouble(string key) => Secret(GetDouble(key));
 
     public Output<T>? GetSecretObject<T>(string key) => GetSecretObject<T>(key, JsonSerializerOptions.Default);
 
@@ -58,8 +47,6 @@ public sealed class Config
 
     public int RequireInt32(string key) => GetInt32(key) ?? throw Missing(key);
 
-    public double RequireDouble(string key) => GetDouble(key) ?? throw Missing(key);
-
     public T RequireObject<T>(string key) => RequireObject<T>(key, JsonSerializerOptions.Default);
 
     public T RequireObject<T>(string key, JsonSerializerOptions options) =>
@@ -67,19 +54,10 @@ public sealed class Config
 
     public Output<string> RequireSecret(string key) => Output.CreateSecret(Require(key));
 
-    public Output<bool> RequireSecretBoolean(string key) => Output.CreateSecret(RequireBoolean(key));
-
-    public Output<int> RequireSecretInt32(string key) => Output.CreateSecret(RequireInt32(key));
-
-    public Output<double> RequireSecretDouble(string key) => Output.CreateSecret(RequireDouble(key));
-
     public Output<T> RequireSecretObject<T>(string key) => Output.CreateSecret(RequireObject<T>(key));
 
     public Output<T> RequireSecretObject<T>(string key, JsonSerializerOptions options) =>
         Output.CreateSecret(RequireObject<T>(key, options));
-
-    private static Output<T>? Secret<T>(T? value) where T : struct =>
-        value is { } known ? Output.CreateSecret(known) : null;
 
     private T? Parse<T>(string key, Func<string, T?> parse) where T : struct =>
         Get(key) is { } value ? parse(value) ?? throw Invalid(key, value, typeof(T).Name) : null;

@@ -25,8 +25,6 @@ internal sealed class InputWriter
             case int number: return new((double)number);
             case double number: return new(number);
             case string text: return new(text);
-            case Asset asset: return new(asset);
-            case Archive archive: return new(archive);
             case JsonElement json: return WriteJson(json);
             case Task:
                 throw new InvalidOperationException($"A Task is no input: wrap it in Output.Create.\n\t{context}");
@@ -171,7 +169,6 @@ internal sealed class InputWriter
             .OrderBy(member => member.Key, StringComparer.Ordinal)
             .Select(member => KeyValuePair.Create(member.Key, ToJson(member.Value)))),
         bool or double or string => JsonValue.Create(JsonSerializer.SerializeToElement(plain)),
-        CustomResource or AssetOrArchive or _ =>
-            throw new InvalidOperationException($"A {plain.GetType().Name} can't be written as JSON."),
+        _ => throw new InvalidOperationException($"A {plain.GetType().Name} can't be written as JSON."),
     };
 }

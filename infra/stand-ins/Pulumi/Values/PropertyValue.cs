@@ -36,14 +36,6 @@ public sealed class PropertyValue : IEquatable<PropertyValue>
     {
     }
 
-    public PropertyValue(Asset value) : this(PropertyValueType.Asset, value ?? throw Missing())
-    {
-    }
-
-    public PropertyValue(Archive value) : this(PropertyValueType.Archive, value ?? throw Missing())
-    {
-    }
-
     public PropertyValue(ResourceReference value) : this(PropertyValueType.Resource, value)
     {
     }
@@ -74,8 +66,6 @@ public sealed class PropertyValue : IEquatable<PropertyValue>
     public bool TryGetMap([NotNullWhen(true)] out ImmutableDictionary<string, PropertyValue>? value) =>
         TryGet(out value);
 
-    public bool TryGetAsset(out Asset? value) => TryGet(out value);
-    public bool TryGetArchive(out Archive? value) => TryGet(out value);
     public bool TryGetResource(out ResourceReference value) => TryGet(out value);
 
     public T Match<T>(
@@ -95,8 +85,6 @@ public sealed class PropertyValue : IEquatable<PropertyValue>
             string value => stringCase(value),
             ImmutableArray<PropertyValue> value => arrayCase(value),
             ImmutableDictionary<string, PropertyValue> value => mapCase(value),
-            Asset value => assetCase(value),
-            Archive value => archiveCase(value),
             ResourceReference value => resourceCase(value),
             _ => IsComputed ? computedCase() : nullCase(),
         };
@@ -112,7 +100,6 @@ public sealed class PropertyValue : IEquatable<PropertyValue>
     {
         ImmutableArray<PropertyValue> items => items.Length,
         ImmutableDictionary<string, PropertyValue> map => map.Count,
-        AssetOrArchive asset => asset.Key.GetHashCode(StringComparison.Ordinal),
         { } value => value.GetHashCode(),
         null => 0,
     });
@@ -139,7 +126,6 @@ public sealed class PropertyValue : IEquatable<PropertyValue>
         ImmutableArray<PropertyValue> items => items.SequenceEqual((ImmutableArray<PropertyValue>)other._value!),
         ImmutableDictionary<string, PropertyValue> map =>
             Same(map, (ImmutableDictionary<string, PropertyValue>)other._value!),
-        AssetOrArchive asset => AssetOrArchive.Same(asset, (AssetOrArchive)other._value!),
         _ => Equals(_value, other._value),
     };
 
