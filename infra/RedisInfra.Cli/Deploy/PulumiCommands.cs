@@ -7,7 +7,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Deploy;
 
-/// <summary>The commands of the Pulumi CLI. What isn't known here goes to it as it is.</summary>
+/// <summary>The commands of the Pulumi CLI. Options that aren't known here go to it as they are.</summary>
 internal static class PulumiCommands
 {
     private static readonly (string Verb, string Help)[] s_updates =
@@ -68,13 +68,14 @@ internal static class PulumiCommands
         var command = new Command(verb, help) { s_stack, asksHelp, s_rest };
         command.SetAction(async (parsed, token) =>
         {
-            var cli = await PulumiCli.OpenAsync(new Project(ProjectFolder.Of(parsed)), token);
-            var name = parsed.GetValue(s_stack);
+            var (folder, name) = (ProjectFolder.Of(parsed), parsed.GetValue(s_stack));
+            var stack = verb == "config" && !parsed.GetValue(asksHelp)
+                ? await Stack.FindAsync(folder, name, token) : null;
+            var cli = stack?.Cli ?? await PulumiCli.OpenAsync(new Project(folder), token);
             string[] options = parsed.GetValue(asksHelp) ? ["--help"] : name is null ? [] : [$"--stack={name}"];
             // A stack that has only a file can be configured before its first update.
-            if (verb == "config" && !parsed.GetValue(asksHelp))
+            if (stack is not null)
             {
-                var stack = await Stack.FindAsync(cli.Folder, name, token);
                 await stack.ReadAsync(mayCreate: true, [], token);
                 options = stack.Option;
             }

@@ -86,6 +86,9 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         (IsJson ? Console.Error : Console.Out).WriteLine(effects);
         if (refusal is not null)
             throw new RefusedException(refusal);
+        // The CLI would find out by its own preview, which an update that asks nothing skips.
+        if (summary.HasChanges && !OnlyLooks && Has("--expect-no-changes"))
+            throw new RefusedException("RI6051 --expect-no-changes: nothing was changed: the preview has changes.");
         if (!OnlyLooks || summary.HasChanges)
             return null;
         // A second preview would only say the same.

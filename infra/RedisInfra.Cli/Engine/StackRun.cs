@@ -14,6 +14,7 @@ internal sealed class StackRun : IDisposable
     private readonly DirectoryInfo _copies = Directory.CreateTempSubdirectory("redisinfra-run-");
     private readonly Stack _stack;
     private readonly JsonNode _state;
+    private readonly YamlFile _settings;
     private readonly string[] _options;
     private readonly FileStream? _turn;
 
@@ -23,7 +24,7 @@ internal sealed class StackRun : IDisposable
     /// <param name="editsSettings">Whether the command line sets values in that file.</param>
     public StackRun(Stack stack, JsonNode state, YamlFile settings, bool editsSettings)
     {
-        (_stack, _state, Settings) = (stack, state, settings);
+        (_stack, _state, _settings) = (stack, state, settings);
         var salt = (string?)state["deployment"]?["secrets_providers"]?["state"]?["salt"];
         var file = editsSettings || (settings.At("encryptionsalt") ?? settings.At("secretsprovider")) is not null
             ? settings.Path
@@ -38,13 +39,11 @@ internal sealed class StackRun : IDisposable
         _turn = TakeTurn(stack);
     }
 
-    public YamlFile Settings { get; }
-
     /// <summary>A value of the stack's configuration; null if there is none.</summary>
     public async Task<string?> SettingAsync(string key, CancellationToken cancellationToken)
     {
-        var value = Settings.At("config", key) ?? _stack.Project.File.At("config", key);
-        if (value is YamlScalarNode || (value is null && Settings.At("environment") is null))
+        var value = _settings.At("config", key) ?? _stack.Project.File.At("config", key);
+        if (value is YamlScalarNode || (value is null && _settings.At("environment") is null))
             return value?.ToString();
         var read = await ReadAsync(["config", "get", key], cancellationToken);
         return value is null && !read.Succeeded ? null : read.Required("config get").TrimEnd('\n');

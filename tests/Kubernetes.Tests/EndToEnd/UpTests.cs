@@ -52,6 +52,19 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
     }
 
     [LabFact]
+    public async Task Up_ExpectsNoChangesButHasSome_ChangesNothing()
+    {
+        var (declared, pods) = (await File.ReadAllTextAsync(Project.StackFile), await Project.PodStartsAsync());
+        await File.WriteAllTextAsync(Project.StackFile, declared.Replace("cpu: 20m", "cpu: 21m"));
+
+        var result = await Project.RunAsync("up", "--yes", "--expect-no-changes");
+
+        await File.WriteAllTextAsync(Project.StackFile, declared);
+        result.Refused("RI6051 ");
+        Assert.Equal(pods, await Project.PodStartsAsync());
+    }
+
+    [LabFact]
     public async Task Preview_OfWhatIsThere_ShowsNoChange() =>
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded().Says(Unchanged);
 
