@@ -14,6 +14,8 @@ internal static class ClusterPreflight
         needs.ClusterDomain = args.ClusterDomain;
         needs.Images.Add(PreflightParts.Image("Image", args.Image));
         PreflightParts.AddStorage(needs, "", spec.Storage);
+        foreach (var set in scope.Layout.Workloads)
+            PreflightParts.AddSize(needs, set.Name, set.Replicas);
         var workload = scope.Layout.Workloads[0];
         PreflightParts.AddPlaces(needs, "members", workload.Replicas, scope.PlacementOf(workload.Shard));
         needs.Rules.Add(PreflightParts.Awaited("apps", "statefulsets"));

@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Components;
 
@@ -26,12 +27,12 @@ internal static class ClusterChecks
     {
         var preflight = new Preflight(scope.ChildName("preflight"), needs, scope.Child());
         var name = scope.ChildName("mark");
-        var mark = new ConfigMap(
-            name, new ConfigMapArgs { Metadata = scope.Meta(name, Labels.Of(scope.Name, "mark")) },
-            scope.Child(preflight));
+        var metadata = scope.Meta(name, Labels.Of(scope.Name, "mark"));
+        metadata.Annotations.Add(LastingAnnotation.Key, needs.Lasting.Apply(LastingAnnotation.Format));
+        var mark = new ConfigMap(name, new ConfigMapArgs { Metadata = metadata }, scope.Child(preflight));
         var args = Args(scope);
         // Mocks of users' tests may return no metadata.
-        (args.Mark, args.MarkUid) = (name, mark.Metadata.Apply(metadata => metadata?.Uid ?? ""));
+        (args.Mark, args.MarkUid) = (name, mark.Metadata.Apply(made => made?.Uid ?? ""));
         return new SameCluster(scope.ChildName("first-check"), args, scope.Child(preflight, mark));
     }
 

@@ -57,6 +57,13 @@ public sealed class PreflightArgs : ResourceArgs
     [Input("lasting")]
     public InputMap<string> Lasting { get; set; } = new();
 
+    /// <summary>
+    /// The number of pods of each StatefulSet, by its name. A new state only takes over a deployment with this shape.
+    /// </summary>
+    /// <value>None unless set.</value>
+    [Input("sizes")]
+    public InputMap<string> Sizes { get; set; } = new();
+
     /// <summary>The DNS domain in the declared names of pods.</summary>
     /// <value>For example cluster.local; none unless set.</value>
     [Input("clusterDomain")]

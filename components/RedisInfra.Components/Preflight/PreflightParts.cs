@@ -86,6 +86,10 @@ internal static class PreflightParts
         needs.Claims.Add(claim);
     }
 
+    /// <summary>Adds a StatefulSet and the number of its pods.</summary>
+    public static void AddSize(PreflightArgs needs, string statefulSet, int pods) =>
+        needs.Sizes.Add(statefulSet, $"{pods}");
+
     /// <summary>Adds the number of nodes or zones that pods require to start.</summary>
     /// <param name="needs">The preflight's arguments.</param>
     /// <param name="pods">The name of the pods in messages.</param>

@@ -28,6 +28,8 @@ internal static class RedisSentinelPreflight
         }
 
         PreflightParts.AddStorage(needs, "", spec.Storage);
+        PreflightParts.AddSize(needs, scope.Layout.WorkloadName, spec.Members);
+        PreflightParts.AddSize(needs, scope.Layout.SentinelName, spec.Sentinels);
         AddPlaces("members", spec.Members, Labels.Selector(scope.Name));
         AddPlaces("Sentinels", spec.Sentinels, Labels.SentinelSelector(scope.Name));
         if (spec.HasProxies)

@@ -18,6 +18,8 @@ internal static class RedisStandalonePreflight
             needs.Lasting.Add("Workload", scope.Spec.Workload.ToString());
         needs.Rules.Add(PreflightParts.Awaited(
             "apps", scope.Spec.Workload == RedisStandaloneWorkload.Deployment ? "deployments" : "statefulsets"));
+        if (scope.Spec.Workload == RedisStandaloneWorkload.StatefulSet)
+            PreflightParts.AddSize(needs, scope.Name, 1);
         PreflightParts.AddLogins(needs);
         if (args.Monitoring is not null)
             needs.Rules.Add(PreflightParts.Made("apps", "deployments"));

@@ -21,6 +21,8 @@ internal static class TwemproxyPreflight
             needs.Images.Add(PreflightParts.Image("Proxy.Image", image));
         foreach (var ring in scope.Spec.Rings)
             PreflightParts.AddStorage(needs, RingValidation.Prefix(ring.Name), ring.Storage);
+        foreach (var ring in scope.Layout.Rings)
+            AddSizes(needs, ring);
         AddPlaces("proxies", scope.Spec.Proxies, Labels.ProxySelector(scope.Name));
         foreach (var ring in scope.Spec.Rings)
             AddPlaces($"shards of pool \"{ring.Name}\"", ring.Shards, Labels.Selector(scope.Name, pool: ring.Name));
@@ -31,6 +33,21 @@ internal static class TwemproxyPreflight
 
         void AddPlaces(string pods, int count, Dictionary<string, string> selector) =>
             PreflightParts.AddPlaces(needs, pods, count, scope.PlacementOf(selector));
+    }
+
+    private static void AddSizes(PreflightArgs needs, RingLayout ring)
+    {
+        if (!ring.HasReplicas)
+        {
+            PreflightParts.AddSize(needs, ring.WorkloadName, ring.Shards.Length);
+            return;
+        }
+
+        foreach (var shard in ring.Shards)
+        {
+            PreflightParts.AddSize(needs, shard.Pod, 1 + ring.Spec.Replicas);
+            PreflightParts.AddSize(needs, RedisSentinelLayout.SentinelWorkload(shard.Pod), ReplicatedShards.Sentinels);
+        }
     }
 
     private static void AddRules(PreflightArgs needs, TwemproxySpec spec)

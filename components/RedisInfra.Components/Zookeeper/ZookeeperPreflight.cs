@@ -19,6 +19,7 @@ internal static class ZookeeperPreflight
         needs.Lasting.Add("ClusterDomain", args.ClusterDomain);
         foreach (var (ordinal, port) in spec.ServerNodePorts.Index())
             PreflightParts.AddNodePort(needs, $"ServerNodePorts[{ordinal}]", port, spec.Pod(ordinal));
+        PreflightParts.AddSize(needs, scope.Name, spec.Servers);
         PreflightParts.AddPlaces(needs, "servers", spec.Servers, scope.Placement);
         PreflightParts.AddCertificate(
             needs, scope, args.Tls, args.ClusterDomain, spec.ServiceName, $"{spec.Pod(0)}.{spec.ServersName}");

@@ -1,5 +1,7 @@
+using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Copies;
 using RedisInfra.Provider.Shared;
 
@@ -23,22 +25,10 @@ internal static class LostState
     public static async Task<Diagnostic?> FindAsync(
         ProviderEnvironment environment, PreflightInputs needs, CancellationToken cancellationToken)
     {
-        var settings = needs.Kubernetes!;
-        var (copies, mark) = (settings.Own("Secret", GeneratedValues.Role), settings.Own("ConfigMap", "mark"));
-        ObjectText[] signs =
-        [
-            mark, settings.Own("Secret", "auth"), settings.Own("Secret", "access"),
-            mark with { Kind = "Service", Name = needs.Service ?? settings.Deployment! },
-        ];
-        var found = new List<ObjectText>();
         try
         {
-            await using var objects = await environment.OpenObjects(settings, cancellationToken);
-            foreach (var place in signs.Append(copies))
-            {
-                if (await objects.GetAsync(place, cancellationToken) is { } one && DeploymentLabels.IsOf(one, settings))
-                    found.Add(place);
-            }
+            await using var objects = await environment.OpenObjects(needs.Kubernetes!, cancellationToken);
+            return await FindAsync(objects, needs, cancellationToken);
         }
         catch (KubeException exception)
         {
@@ -46,6 +36,21 @@ internal static class LostState
                 "RI4705", needs.Subject, "it must not exist yet",
                 $"that couldn't be checked: {exception.Message.TrimEnd('.')}",
                 "Correct the cause, and run up again. Nothing was changed"));
+        }
+    }
+
+    private static async Task<Diagnostic?> FindAsync(
+        IKubernetesObjects objects, PreflightInputs needs, CancellationToken cancellationToken)
+    {
+        var settings = needs.Kubernetes!;
+        var (copies, mark) = (settings.Own("Secret", GeneratedValues.Role), settings.Own("ConfigMap", "mark"));
+        var service = mark with { Kind = "Service", Name = needs.Service ?? settings.Deployment! };
+        ObjectText[] signs = [mark, settings.Own("Secret", "auth"), settings.Own("Secret", "access"), service];
+        var found = new Dictionary<ObjectText, JsonObject>();
+        foreach (var place in signs.Append(copies))
+        {
+            if (await objects.GetAsync(place, cancellationToken) is { } one && DeploymentLabels.IsOf(one, settings))
+                found[place] = one;
         }
 
         var id = $"{settings.Namespace}/{settings.Deployment}";
@@ -56,15 +61,54 @@ internal static class LostState
         {
             return new Diagnostic(
                 "RI4703", needs.Subject, "it isn't in the state of this stack",
-                $"it exists in the cluster: {string.Join(", ", found.Select(place => place.Words))}",
+                $"it exists in the cluster: {string.Join(", ", found.Keys.Select(place => place.Words))}",
                 "Use the stack and the backend that deployed it, or choose another name. If its state is lost, follow "
                 + $"docs/lost-state.md: run up once with what was deployed last, and with {Variable}={id} and "
                 + "PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed");
         }
 
         // The mark is created before anything is generated.
-        return hasCopies || found.All(place => place == mark) ? null : new Diagnostic(
-            "RI4704", needs.Subject, "it should be taken over with its passwords", $"{copies.Words} doesn't exist",
-            "Restore that Secret or the state from a backup, or see docs/lost-state.md. Nothing was changed");
+        if (!hasCopies && found.Keys.Any(place => place != mark))
+        {
+            return new Diagnostic(
+                "RI4704", needs.Subject, "it should be taken over with its passwords", $"{copies.Words} doesn't exist",
+                "Restore that Secret or the state from a backup, or see docs/lost-state.md. Nothing was changed");
+        }
+
+        var sets = needs.Sizes.IsEmpty ? [] : await objects.ListAsync(
+            "apps/v1", "StatefulSet", $"{needs.Pods},app.kubernetes.io/managed-by=redisinfra", cancellationToken);
+        string[] differences =
+        [
+            .. OtherArguments(needs, found.GetValueOrDefault(mark)),
+            .. OtherSizes(needs, sets, isComplete: found.ContainsKey(service)),
+        ];
+        return differences.Length == 0 ? null : new Diagnostic(
+            "RI4708", needs.Subject, "it can only be taken over as it is deployed", string.Join("; ", differences),
+            "Declare what is deployed, take it over, and change it in a later up. Nothing was changed");
+    }
+
+    private static IEnumerable<string> OtherArguments(PreflightInputs needs, JsonObject? mark) =>
+        from deployed in LastingAnnotation.Parse((string?)mark?["metadata"]?["annotations"]?[LastingAnnotation.Key])
+        let declared = needs.Lasting.GetValueOrDefault(deployed.Key, deployed.Value)
+        where declared != deployed.Value
+        orderby deployed.Key
+        select $"{deployed.Key} is {deployed.Value} and is declared as {declared}";
+
+    /// <summary>
+    /// Without the old declaration, nothing would move the keys of members that go. StatefulSets may only be missing
+    /// if the first update never came as far as the Service.
+    /// </summary>
+    private static IEnumerable<string> OtherSizes(
+        PreflightInputs needs, IEnumerable<JsonObject> sets, bool isComplete)
+    {
+        var deployed = sets.ToDictionary(set => set.Name(), set => $"{set["spec"]?["replicas"]}");
+        return
+            from name in deployed.Keys.Union(isComplete ? needs.Sizes.Keys : [])
+            let has = deployed.GetValueOrDefault(name)
+            let declared = needs.Sizes.GetValueOrDefault(name)
+            where has != declared
+            orderby name
+            select $"StatefulSet {name} {(has is null ? "doesn't exist" : $"has the size {has}")} and "
+                + (declared is null ? "isn't declared" : $"is declared with {declared}");
     }
 }

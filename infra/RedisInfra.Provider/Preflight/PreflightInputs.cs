@@ -27,6 +27,7 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
             ("createNamespace", Flag("Whether a missing namespace is created. It is never deleted.")),
             ("images", List(ImageNeed.Schema, "The images.")),
             ("lasting", TextMap("Values that can't change while the component exists, by argument.")),
+            ("sizes", TextMap("The number of pods of each StatefulSet, by its name.")),
             ("clusterDomain", Text("The DNS domain in the declared names of pods.")),
             ("claims", List(ClaimNeed.Schema, "The storage classes of the claims.")),
             ("places", List(PlacesNeed.Schema, "Places that pods need among the nodes.")),
@@ -70,6 +71,9 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
     /// <summary>The values that can't change, by the component's argument.</summary>
     public ImmutableDictionary<string, string> Lasting { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>The number of pods of each StatefulSet, by its name.</summary>
+    public ImmutableDictionary<string, string> Sizes { get; init; } = ImmutableDictionary<string, string>.Empty;
+
     /// <summary>The DNS domain in the declared names of pods.</summary>
     public string? ClusterDomain { get; init; }
 
@@ -103,6 +107,7 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
         CreatesNamespace = reader.Flag("createNamespace") ?? false,
         Images = reader.Items("images", ImageNeed.Schema, ImageNeed.Read),
         Lasting = reader.TextMap("lasting"),
+        Sizes = reader.TextMap("sizes"),
         ClusterDomain = reader.Text("clusterDomain"),
         Claims = reader.Items("claims", ClaimNeed.Schema, ClaimNeed.Read),
         Places = reader.Items("places", PlacesNeed.Schema, PlacesNeed.Read),

@@ -25,6 +25,10 @@ public sealed class TakeOverTests(LabCluster lab)
         Assert.Equal(deployed, await SnapshotAsync(project));
 
         project.Environment[Adopt] = string.Join(',', AllTopologies.Names.Select(one => $"{project.Namespace}/{one}"));
+        var declared = await File.ReadAllTextAsync(project.StackFile);
+        await File.WriteAllTextAsync(project.StackFile, declared.Replace("members: 2", "members: 3"));
+        (await project.RunAsync("up", "--yes")).Failed("RI4708 ", "set has the size 2 and is declared with 3");
+        await File.WriteAllTextAsync(project.StackFile, declared);
         (await project.RunAsync("up", "--yes")).Succeeded();
         (project.Environment[Upsert], project.Environment[Adopt]) = (null, null);
 

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Provider.Tests.Preflight;
 
@@ -10,7 +12,7 @@ public sealed class LostStateTests
 {
     private const string Adopted = "adopted";
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod" } };
+    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "apps/v1/StatefulSet" } };
 
     public LostStateTests() => Environment.SetEnvironmentVariable("REDISINFRA_ADOPT", $"test/cache, prod/{Adopted}");
 
@@ -64,6 +66,35 @@ public sealed class LostStateTests
         await CreateAsync(Bags.Preflight(Adopted));
     }
 
+    [Theory]
+    [InlineData("a=2 b=2", "claims", null)]
+    [InlineData("a=2 b=1", "claims", "StatefulSet b has the size 2 and is declared with 1")]
+    [InlineData("a=2", "claims", "StatefulSet b has the size 2 and isn't declared")]
+    [InlineData("a=2 b=2 c=2", "claims", "StatefulSet c doesn't exist and is declared with 2")]
+    [InlineData("a=3 b=2", "ephemeral",
+        "Storage is claims and is declared as ephemeral; StatefulSet a has the size 2 and is declared with 3")]
+    public async Task Check_Adopted_OnlyAsItIsDeployed(string sizes, string storage, string? differences)
+    {
+        Deploy("a", "b");
+        _cluster.Add("Service", Adopted, Adopted);
+
+        Assert.Equal(
+            differences is null ? [] :
+            [
+                $"RI4708 RedisCluster \"{Adopted}\": it can only be taken over as it is deployed, but {differences}. "
+                + "Declare what is deployed, take it over, and change it in a later up. Nothing was changed.",
+            ],
+            await CheckAsync([], Declared(sizes, storage)));
+    }
+
+    [Fact]
+    public async Task Check_AdoptedAfterAFailedFirstUpdate_MayLackStatefulSets()
+    {
+        Deploy("a");
+
+        Assert.Empty(await CheckAsync([], Declared("a=2 b=2", "claims")));
+    }
+
     [Fact]
     public async Task Create_SecretsCantBeRead_Refuses()
     {
@@ -73,6 +104,19 @@ public sealed class LostStateTests
 
         Assert.StartsWith("RI4705", refused.Message);
     }
+
+    private void Deploy(params string[] sets)
+    {
+        _cluster.Add("Secret", $"{Adopted}-generated", Adopted);
+        _cluster.Add("ConfigMap", $"{Adopted}-mark", Adopted)["metadata"]!["annotations"] =
+            new JsonObject { [LastingAnnotation.Key] = $"Name: {Adopted}\nStorage: claims" };
+        foreach (var name in sets)
+            _cluster.Add("StatefulSet", name, Adopted)["spec"]!["replicas"] = 2;
+    }
+
+    private static ImmutableDictionary<string, PropertyValue> Declared(string sizes, string storage) =>
+        Bags.Preflight(Adopted).Add("lasting", Bags.Map(("Storage", new(storage)))).Add(
+            "sizes", Bags.Map([.. sizes.Split(' ').Select(size => (size[..1], new PropertyValue(size[2..])))]));
 
     private async Task<IEnumerable<string>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs) =>

@@ -40,7 +40,12 @@ kind: ConfigMap
 metadata:
   name: cache-mark
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations:
+    pulumi.com/patchManager: pulumi-redisinfra
+    redisinfra.io/lasting: |-
+      Name: cache
+      Namespace: default
+      Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # ConfigMap cache-set
@@ -238,6 +243,7 @@ rules:
 - {resources: [pods], verbs: [patch]}
 - {resources: [pods/exec], verbs: [get, create]}
 service: cache
+sizes: {cache-0: "2", cache-1: "2", cache-2: "2"}
 subject: RedisCluster "cache"
 ---
 # RandomPassword cache-auth-random

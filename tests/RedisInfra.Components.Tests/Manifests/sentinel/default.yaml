@@ -4,7 +4,12 @@ kind: ConfigMap
 metadata:
   name: cache-mark
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations:
+    pulumi.com/patchManager: pulumi-redisinfra
+    redisinfra.io/lasting: |-
+      Name: cache
+      Namespace: default
+      Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # ConfigMap cache-set
@@ -434,6 +439,7 @@ rules:
 - {resources: [pods], verbs: [patch]}
 - {resources: [pods/exec], verbs: [get, create]}
 service: cache
+sizes: {cache: "3", cache-sentinel: "3"}
 subject: RedisSentinel "cache"
 ---
 # RandomPassword cache-auth-random

@@ -4,7 +4,13 @@ kind: ConfigMap
 metadata:
   name: cache-mark
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations:
+    pulumi.com/patchManager: pulumi-redisinfra
+    redisinfra.io/lasting: |-
+      Name: cache
+      Namespace: default
+      Storage: claims
+      Workload: StatefulSet
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # GeneratedPassword cache-auth-password
@@ -105,6 +111,7 @@ rules:
 - {resources: [pods/exec], verbs: [get, create]}
 - {resources: [persistentvolumeclaims], verbs: [get, create, patch, list, watch]}
 service: cache
+sizes: {cache: "1"}
 subject: RedisStandalone "cache"
 ---
 # RandomPassword cache-auth-random

@@ -4,7 +4,12 @@ kind: ConfigMap
 metadata:
   name: cache-mark
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations:
+    pulumi.com/patchManager: pulumi-redisinfra
+    redisinfra.io/lasting: |-
+      Name: cache
+      Namespace: default
+      Pools["main"].Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # Deployment cache-proxy
@@ -282,6 +287,7 @@ rules:
 - {resources: [pods], verbs: [patch]}
 - {resources: [pods/exec], verbs: [get, create]}
 service: cache
+sizes: {cache-main: "3"}
 subject: TwemproxyPool "cache"
 ---
 # RandomPassword cache-auth-random

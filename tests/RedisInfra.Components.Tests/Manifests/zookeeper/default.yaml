@@ -24,7 +24,14 @@ kind: ConfigMap
 metadata:
   name: zk-mark
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations:
+    pulumi.com/patchManager: pulumi-redisinfra
+    redisinfra.io/lasting: |-
+      ClusterDomain: cluster.local
+      LogStorage: claims
+      Name: zk
+      Namespace: default
+      Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # GeneratedPassword zk-auth-password
@@ -125,6 +132,7 @@ rules:
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
 - {resources: [pods/portforward], verbs: [get, create]}
 service: zk
+sizes: {zk: "3"}
 subject: ZookeeperEnsemble "zk"
 ---
 # RandomPassword zk-auth-random
