@@ -11,8 +11,8 @@ internal sealed class Shares(IEnumerable<string> lines)
 {
     public const string File = "durations.tsv";
 
-    /// <summary>The most that the durations of a share add up to. The rest of 15 minutes is for slow tests.</summary>
-    private const int ShareSeconds = 11 * 60;
+    /// <summary>The most that the durations of a share add up to, on the lab and with Redis servers.</summary>
+    private const int LabSeconds = 11 * 60, RedisSeconds = 5 * 60;
 
     private readonly SortedDictionary<string, int> _seconds = new(
         lines.Select(line => line.Split('\t'))
@@ -22,13 +22,13 @@ internal sealed class Shares(IEnumerable<string> lines)
     /// <summary>The shares of these test methods. Those of a class stay together, as far as they fit.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Of(string project, IEnumerable<string> methods)
     {
-        var unknown = project == TestGroup.KubernetesProject ? 60 : 5;
+        var (unknown, most) = project == TestGroup.KubernetesProject ? (60, LabSeconds) : (5, RedisSeconds);
         List<List<string>> shares = [[]];
         var sum = 0;
         foreach (var method in methods.Order(StringComparer.Ordinal))
         {
             var seconds = _seconds.GetValueOrDefault(method, unknown);
-            if (sum > 0 && sum + seconds > ShareSeconds)
+            if (sum > 0 && sum + seconds > most)
             {
                 shares.Add([]);
                 sum = 0;

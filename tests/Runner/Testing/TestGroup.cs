@@ -22,10 +22,11 @@ internal sealed record TestGroup(string Name, Func<string, bool> Holds, string F
 
     private static readonly TestGroup s_redis = new("redis", project => project == RedisProject, Once, Turn: 2);
 
+    /// <summary>Not beside the Redis tests: on two cores, starting pods made their clients time out.</summary>
     private static readonly TestGroup s_kubernetes =
-        new("kubernetes", project => project == KubernetesProject, Once, Turn: 2);
+        new("kubernetes", project => project == KubernetesProject, Once, Turn: 3);
 
-    private static readonly TestGroup s_soak = new("soak", _ => true, Soak, Turn: 3);
+    private static readonly TestGroup s_soak = new("soak", _ => true, Soak, Turn: 4);
 
     public static readonly IReadOnlyList<TestGroup> All = [s_unit, s_redis, s_kubernetes, s_soak];
 
@@ -34,8 +35,7 @@ internal sealed record TestGroup(string Name, Func<string, bool> Holds, string F
     [
         s_unit with { Filter = $"Category!=Slow&{Once}", MeasuresCoverage = true },
         s_redis with { Filter = $"{Always}&{Once}" },
-        // Not beside the Redis tests: on two cores, starting pods made their clients time out.
-        s_kubernetes with { Filter = Always, Turn = 3 },
+        s_kubernetes with { Filter = Always },
     ];
 
     /// <summary>Which share of its tests runs (see <see cref="Shares"/>); null for all of them.</summary>

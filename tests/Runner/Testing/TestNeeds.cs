@@ -32,6 +32,9 @@ internal sealed class TestNeeds(IAnsiConsole console)
             return true;
         }
 
+        // For clients outside of the cluster.
+        if (!IsOnPath("redis-cli"))
+            await LabScripts.RunAsync("packages.sh", ["redis-tools"], console.WriteLine, cancellationToken);
         return await LabScripts.IsUpAsync(cancellationToken)
             || await LabProgress.ShowAsync(console, LabScripts.UpAsync, cancellationToken) == ExitCodes.Done;
     }
