@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Pulumi;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -52,9 +53,40 @@ internal sealed class ServerClaimResource(ProviderEnvironment environment, Engin
             : ActAsync(inputs, "deleted", async () =>
             {
                 await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+                if (inputs.Kubernetes.Deployment is not null
+                    && await HasServerAsync(objects, inputs.Kubernetes, cancellationToken))
+                {
+                    await log.InfoAsync(urn, $"keeps {inputs.Where} with its data, because its server still exists");
+                    return;
+                }
+
                 await objects.DeleteAsync(inputs.Place, cancellationToken);
                 await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
             });
+
+    /// <summary>The workload is deleted first. If it still exists, only this resource is replaced or deleted.</summary>
+    private static async Task<bool> HasServerAsync(
+        IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken)
+    {
+        foreach (var kind in (string[])["StatefulSet", "Deployment"])
+        {
+            try
+            {
+                var place = new ObjectText("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
+                if (await objects.GetAsync(place, cancellationToken) is { } found
+                    && found["metadata"]?["deletionTimestamp"] is null && DeploymentLabels.IsOf(found, settings))
+                {
+                    return true;
+                }
+            }
+            catch (KubeException exception) when (exception.IsForbidden)
+            {
+                // The user has the rights for the kind that is declared.
+            }
+        }
+
+        return false;
+    }
 
     private static Task ActAsync(ServerClaimInputs inputs, string verb, Func<Task> act) =>
         act.ExplainedAsync(why => Failed(inputs, verb, why));

@@ -39,6 +39,22 @@ public sealed class ServerClaimTests
         Assert.Empty(_cluster.Standing);
     }
 
+    /// <summary>With --replace, the engine creates the resource again and then deletes the old one.</summary>
+    [Theory]
+    [InlineData("StatefulSet")]
+    [InlineData("Deployment")]
+    public async Task Delete_ItsServerStillExists_KeepsTheClaim(string kind)
+    {
+        var inputs = Inputs("delete").SetItem("kubernetes", Bags.Map(
+            ("namespace", new("prod")), ("deployment", new("cache")), ("claimPolicy", new("delete"))));
+        await CreateAsync(inputs);
+        _cluster.Add(kind, "cache");
+
+        await DeleteAsync(inputs);
+
+        Assert.Contains(Claim, _cluster.Standing);
+    }
+
     [Theory]
     [InlineData("labels", "{}", "RI4701")]
     [InlineData("deletionTimestamp", "\"2030-01-01T00:00:00Z\"", "RI4700")]
