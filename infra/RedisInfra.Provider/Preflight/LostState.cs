@@ -21,6 +21,10 @@ internal static class LostState
         declared.Deployment is not null
         && (recorded?.Namespace, recorded?.Deployment) != (declared.Namespace, declared.Deployment);
 
+    /// <summary>Whether the user lets a new state take this deployment over.</summary>
+    public static bool IsAdopted(KubernetesSettings settings) =>
+        Variables.Entries(Variable).Contains($"{settings.Namespace}/{settings.Deployment}");
+
     /// <summary>The reason to refuse the deployment; null if it doesn't exist, or may be taken over.</summary>
     public static async Task<Diagnostic?> FindAsync(
         ProviderEnvironment environment, PreflightInputs needs, CancellationToken cancellationToken)
@@ -57,7 +61,7 @@ internal static class LostState
         var hasCopies = found.Remove(copies);
         if (found.Count == 0)
             return null;
-        if (!Variables.Entries(Variable).Contains(id))
+        if (!IsAdopted(settings))
         {
             return new Diagnostic(
                 "RI4703", needs.Subject, "it isn't in the state of this stack",

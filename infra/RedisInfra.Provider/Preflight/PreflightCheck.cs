@@ -33,13 +33,25 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         var found = PreflightRules.Evaluate(
             subject, settings?.Namespace ?? "", needs, facts with { Now = environment.Time.GetUtcNow() });
         List<Diagnostic> all = [.. changed, .. found];
+        if (KubernetesSettings.In(inputs) is not { } declared
+            || !LostState.IsPossible(KubernetesSettings.In(old), declared))
+        {
+            return all;
+        }
+
         // A cluster that can't be asked was reported above. The update insists on an answer.
-        if (KubernetesSettings.In(inputs) is { } declared && LostState.IsPossible(KubernetesSettings.In(old), declared)
-            && await environment.AskAsync(
-                Timeouts.Preview, token => LostState.FindAsync(environment, Read(inputs), token),
-                _ => Task.CompletedTask, cancellationToken) is { } lost)
+        if (await environment.AskAsync(
+            Timeouts.Preview, token => LostState.FindAsync(environment, Read(inputs), token),
+            _ => Task.CompletedTask, cancellationToken) is { } lost)
         {
             all.Add(lost);
+        }
+        else if (LostState.IsAdopted(declared))
+        {
+            await log.UncheckedAsync(urn, new Unchecked("what the takeover changes", "the old state is lost")
+            {
+                Fix = "Make sure that the declaration is the one that was deployed last",
+            });
         }
 
         return all;

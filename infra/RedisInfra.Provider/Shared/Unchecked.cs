@@ -13,6 +13,11 @@ internal sealed record Unchecked(string What, string Why)
 {
     private const int MostNamed = 6;
 
+    /// <summary>What the user can do.</summary>
+    public string Fix { get; init; } =
+        "Make sure that the Kubernetes cluster answers, that the pods run, and that you have the rights that "
+        + "docs/production.md lists. Then run the command again";
+
     /// <summary>One for all these servers, or none without any. If their reasons differ, it has the first.</summary>
     /// <param name="what">What should be checked at each.</param>
     /// <param name="silent">The servers that couldn't be asked.</param>
@@ -29,6 +34,5 @@ internal sealed record Unchecked(string What, string Why)
     public Diagnostic At(Urn urn) => new(
         "RI4690", urn.ToString().Split("::")[^1], $"{What} should be checked",
         $"that wasn't possible: {Why.Trim().ReplaceLineEndings(" ").TrimEnd('.')}",
-        "Make sure that the Kubernetes cluster answers, that the pods run, and that you have the rights that "
-        + "docs/production.md lists. Then run the command again", Severity.Warning);
+        Fix, Severity.Warning);
 }
