@@ -2,6 +2,7 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Addresses;
 using RedisInfra.Provider.Certificates;
+using RedisInfra.Provider.Changes;
 using RedisInfra.Provider.Cluster;
 using RedisInfra.Provider.Copies;
 using RedisInfra.Provider.Files;
@@ -68,6 +69,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new MonitoringObjectsResource(environment, log),
             new ZookeeperDrainResource(environment, log),
             new ZookeeperTopologyResource(environment, log),
+            new DataCheckResource(environment, log),
             new RolloutResource(environment, log),
             new ServerClaimResource(environment, log),
             new VolumeExpansionResource(environment, log, (at, token) => openVolumes(pins.Pinned(at), token)),

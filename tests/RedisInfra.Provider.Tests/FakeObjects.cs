@@ -79,6 +79,9 @@ internal sealed class FakeObjects : IKubernetesObjects
         return Task.CompletedTask;
     }
 
+    public Task TryAsync(JsonObject value, CancellationToken cancellationToken) =>
+        Refusal is null ? Task.CompletedTask : throw Refusal;
+
     public Task DeleteAsync(ObjectText value, CancellationToken cancellationToken)
     {
         Assert.Contains(value.ServedAs, Served);

@@ -40,6 +40,8 @@ public sealed class ProviderSchemaTests
 
         void CheckType(JsonNode type)
         {
+            if ((string?)type["$ref"] == "pulumi.json#/Any")
+                return;
             if ((string?)type["$ref"] is { } reference)
                 Assert.Contains(reference["#/types/".Length..], types);
             else if ((string?)type["type"] == "array")

@@ -44,12 +44,11 @@ public sealed class RedisCluster : ComponentResource
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
         var drain = ClusterActions.Drain(scope, ClusterIps.Of(scope));
         var sets = ClusterWorkloads.Of(scope, config);
+        Resource[] files = [config.Files, scope.Logins.Secret, PodParts.Account(scope, Labels.Of(name, "account"))];
+        var check = DataCheck.Of(
+            "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(
-            scope, sets, drain,
-            [
-                config.Files, scope.Logins.Secret, headless, ClusterSet.Of(scope, drain),
-                PodParts.Account(scope, Labels.Of(name, "account")),
-            ]);
+            scope, sets, drain, [check, headless, ClusterSet.Of(scope, drain), .. files]);
         ClusterServices.Protect(scope);
         var service = ClusterServices.Client(scope, workloads);
         var rollout = Rollout.Of(scope, "rollout", sets, workloads);

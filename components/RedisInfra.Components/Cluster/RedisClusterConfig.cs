@@ -29,11 +29,10 @@ internal static class RedisClusterConfig
             "cluster-preferred-endpoint-type", spec.EndpointType == RedisEndpointType.Hostname ? "hostname" : "ip");
         conf.Line("cluster-allow-replica-migration", "no");
 
-        conf.Section("Replication. Replicas copy without a delay, and can continue after a restart.");
+        conf.Section("Replication. Replicas copy without a delay.");
         conf.Line("repl-diskless-sync-delay", "0");
-        conf.Line("repl-backlog-size", "16mb");
 
-        conf.Memory(values.Memory, values.MaxMemoryPercent);
+        conf.Memory(values);
         conf.Persistence(spec.Storage, spec.Persistence);
 
         conf.Section("The time that a stopping master waits for lagging replicas.");

@@ -17,15 +17,6 @@ internal static class ServerDefaults
     public const int MinPasswordLength = 16;
     public const int MinMemoryMebibytes = 64;
 
-    /// <summary>
-    /// maxmemory as a percentage of the memory limit. The rest is for pages copied after a fork, and for client and
-    /// replication buffers.
-    /// </summary>
-    public const int MaxMemoryPercent = 75;
-
-    /// <summary>The same with an append-only file, whose rewrite needs memory for changed pages and buffers.</summary>
-    public const int MaxMemoryPercentWithAof = 65;
-
     /// <summary>The time that a stopping master waits for lagging replicas (shutdown-timeout in redis.conf).</summary>
     public const int ShutdownSeconds = 10;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components;
 
@@ -25,6 +26,16 @@ internal static class ValueRules
                 "RI2002", $"the name of the StatefulSet \"{workload}\" has {workload.Length} characters",
                 $"Kubernetes allows {Naming.MaxStatefulSetLength}, because its pods have it in a label",
                 $"Shorten the name by {workload.Length - Naming.MaxStatefulSetLength}");
+        }
+    }
+
+    public static void AllowDataLoss(string field, string? value, Violations found)
+    {
+        foreach (var word in Consent.Invalid(value ?? ""))
+        {
+            found.Add(
+                "RI2080", $"{field} has \"{word}\"", $"that is neither the code of a change nor {Consent.Always}",
+                "Remove it, and run a preview: if the change would lose data, the refusal names its code");
         }
     }
 

@@ -53,6 +53,11 @@ internal static class RedisAlerts
             "When the memory is full, writes fail or keys are evicted, depending on maxmemory-policy. Increase "
                 + "resources.memory, add shards, or delete data."),
         new(
+            "RedisRefusesWrites", $"increase(redis_errors_total{series[..^1]},err=\"OOM\"}}[5m]) > 0", "0m", Critical,
+            $"Redis in pod {Pod} refuses writes, because its memory is full",
+            "It has reached maxmemory, and maxmemory-policy evicts none of its keys. Increase resources.memory, add "
+                + "shards, or delete data."),
+        new(
             "RedisRejectedConnections", $"increase(redis_rejected_connections_total{series}[5m]) > 0", "0m", Critical,
             $"Redis in pod {Pod} rejects clients",
             "It has as many clients as maxclients allows. Look for clients that don't close their connections "

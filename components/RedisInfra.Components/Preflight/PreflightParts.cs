@@ -37,6 +37,9 @@ internal static class PreflightParts
         args.Rules.Add(Seen("pods", "endpoints"));
         // Needed to delete ConfigMaps that no pod mounts any more, and pods that can't start.
         args.Rules.Add(Rule("", ["configmaps", "pods"], ["list", "delete"]));
+        // Needed to find out before a restart whether the new pods are accepted, and whether their servers start.
+        args.Rules.Add(Made("", "pods"));
+        args.Rules.Add(Rule("", ["resourcequotas"], ["list"]));
         args.Rules.Add(Rule("apps", ["controllerrevisions", "replicasets"], ["list"]));
         if (component.NetworkPolicy)
             args.Rules.Add(Made("networking.k8s.io", "networkpolicies"));

@@ -10,6 +10,8 @@ internal interface IRedisServer
     RedisResourcesArgs Resources { get; }
     Input<int>? MaxMemoryPercent { get; }
     Input<string> MaxMemoryPolicy { get; }
+    string? AllowDataLoss { get; }
+
     InputMap<string> Config { get; }
     IReadOnlyList<RedisModule> Modules { get; }
 }

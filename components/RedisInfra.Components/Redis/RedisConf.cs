@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components;
 
@@ -25,11 +26,17 @@ internal sealed class RedisConf
         Line("protected-mode", "no");
     }
 
-    public void Memory(Quantity limit, int percent)
+    public void Memory(ServerConfigValues values)
     {
-        Section($"Memory: {percent} % of the limit of {limit}.");
-        // Integer arithmetic gives the same result on every machine.
-        Line("maxmemory", (long)((Int128)limit.Bytes * percent / 100));
+        var budget = values.Budget;
+        Section($"Memory: the parts of the limit of {values.Memory}.");
+        Line("maxmemory", budget.Data);
+        Line("maxmemory-clients", budget.Clients);
+        // One client's replies can exceed maxmemory-clients many times before that is checked.
+        Line(
+            "client-output-buffer-limit",
+            $"normal {budget.Clients} 0 0 replica {budget.Replication} 0 0 pubsub {budget.Clients} 0 0");
+        Line("repl-backlog-size", MemoryBudget.Backlog(budget.Data));
     }
 
     public void Persistence(RedisStorage storage, RedisPersistence persistence)

@@ -52,9 +52,4 @@ public sealed record RedisPersistence
 
     /// <summary>Whether nothing is persisted.</summary>
     internal bool IsNone => AppendOnly == AofSync.Off && !Snapshots;
-
-    /// <summary>The default percentage of the memory limit for data.</summary>
-    internal int MaxMemoryPercent => AppendOnly == AofSync.Off
-        ? ServerDefaults.MaxMemoryPercent
-        : ServerDefaults.MaxMemoryPercentWithAof;
 }

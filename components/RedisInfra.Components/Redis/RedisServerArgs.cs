@@ -28,12 +28,19 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     public RedisResourcesArgs Resources { get; set; } = new();
 
     /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
-    /// <value>Percent, 10 to 90; 75 unless set, 65 with an append-only file.</value>
+    /// <value>Percent, 10 to 90; the share in the memory budget unless set, 35 for 512Mi.</value>
     public Input<int>? MaxMemoryPercent { get; set; }
 
     /// <summary>The policy when maxmemory is reached (maxmemory-policy).</summary>
     /// <value>A policy of redis.conf; noeviction unless set: writes fail, and no key is evicted.</value>
     public Input<string> MaxMemoryPolicy { get; set; } = "noeviction";
+
+    /// <summary>
+    /// Allows changes that lose or evict keys. They are refused otherwise, and the refusal names the code that allows
+    /// exactly that change. <c>always</c> allows all of them, for a cache.
+    /// </summary>
+    /// <value>Codes or always, separated by commas; none unless set.</value>
+    public string? AllowDataLoss { get; set; }
 
     /// <summary>The password of the default user. It is always treated as a secret.</summary>
     /// <value>16 or more characters, printable ASCII without space and comma; 32 random characters unless set.</value>

@@ -1,12 +1,16 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components;
 
 /// <summary>The values of redis.conf that can be outputs of other resources, and the modules.</summary>
 internal sealed record ServerConfigValues(
-    Quantity Memory, int MaxMemoryPercent, ImmutableDictionary<string, string> Extra,
-    IReadOnlyList<RedisModule> Modules);
+    Quantity Memory, int? MaxMemoryPercent, ImmutableDictionary<string, string> Extra,
+    IReadOnlyList<RedisModule> Modules)
+{
+    public MemoryBudget Budget => MemoryBudget.Of(Memory.Bytes, MaxMemoryPercent);
+}
 
 /// <summary>The redis.conf of a server without replication.</summary>
 internal static class ServerConfig
@@ -20,7 +24,7 @@ internal static class ServerConfig
     {
         var conf = new RedisConf();
         conf.Network();
-        conf.Memory(values.Memory, values.MaxMemoryPercent);
+        conf.Memory(values);
         conf.Persistence(storage, persistence);
         conf.Declared(values.Extra, values.Modules);
         conf.Section("The password, in a file that start.sh writes into memory.");
@@ -32,13 +36,26 @@ internal static class ServerConfig
     public static Output<string> Render(Output<string> accepted, IRedisServer server) =>
         ValuesOf(accepted, server).Apply(values => Render(server.Storage, server.Persistence, values));
 
+    /// <summary>What the data of these servers is compared with before they restart.</summary>
+    public static DataCheckArgs CheckOf(Output<string> accepted, IRedisServer server, int masters = 1) => new()
+    {
+        Masters = masters,
+        Modules = server.Modules.Select(module => module.Path).ToArray(),
+        AllowDataLoss = server.AllowDataLoss ?? "",
+        Settings = Output.Tuple(ValuesOf(accepted, server), server.MaxMemoryPolicy.ToOutput()).Apply(
+            values => values.Item1.Extra
+                .Where(directive => directive.Key.Equals("databases", StringComparison.OrdinalIgnoreCase))
+                .ToImmutableDictionary(directive => directive.Key.ToLowerInvariant(), directive => directive.Value)
+                .Add("maxmemory", $"{values.Item1.Budget.Data}").Add("maxmemory-policy", values.Item2)),
+    };
+
     /// <param name="accepted">Known when all inputs are accepted, so that refused inputs aren't used.</param>
     /// <param name="server">The server's arguments.</param>
     public static Output<ServerConfigValues> ValuesOf(Output<string> accepted, IRedisServer server)
     {
-        var percent = server.MaxMemoryPercent ?? server.Persistence.MaxMemoryPercent;
+        var percent = server.MaxMemoryPercent?.Apply(value => (int?)value) ?? Output.Create((int?)null);
         return Output.Tuple(
-                accepted, server.Resources.Memory.ToOutput(), percent.ToOutput(), server.Config.ToOutput())
+                accepted, server.Resources.Memory.ToOutput(), percent, server.Config.ToOutput())
             .Apply(values => new ServerConfigValues(
                 values.Item2, values.Item3, LiveSettings.Others(values.Item4), server.Modules));
     }

@@ -25,6 +25,7 @@ internal static class ServerRules
     {
         Persistence(prefix, server.Persistence, found);
         Modules(prefix, server.Modules, found);
+        ValueRules.AllowDataLoss($"{prefix}AllowDataLoss", server.AllowDataLoss, found);
         ValueRules.Memory(
             $"{prefix}Resources.Memory", "Redis", ServerDefaults.MinMemoryMebibytes, server.Resources.Memory, found);
         found.Check(server.MaxMemoryPercent, percent =>

@@ -181,9 +181,11 @@ public sealed class RedisSentinel : ComponentResource
             account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Logins.Secret,
         ];
         var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
+        var check = DataCheck.Of(
+            "data-check", [memberSet], ServerConfig.CheckOf(scope.Namespace, scope.Args), drain, memberConfig.Files);
         var members = memberSet.Declare(
             memberSet.SizeOf(drain.MemberCount), drain,
-            [memberConfig.Files, SentinelServices.Nodes(scope), .. exports, .. before]);
+            [check, memberConfig.Files, SentinelServices.Nodes(scope), .. exports, .. before]);
         // The Sentinels depend on the members, because a Sentinel is only ready when it monitors a master.
         var sentinels = sentinelSet.Declare(
             sentinelSet.SizeOf(drain.SentinelCount), drain, [sentinelConfig.Files, members, .. before]);

@@ -23,14 +23,13 @@ internal static class SentinelConfigs
         var conf = new RedisConf();
         conf.Network();
 
-        conf.Section("Replication. Replicas copy without a delay, and can continue after a restart.");
+        conf.Section("Replication. Replicas copy without a delay.");
         conf.Line("repl-diskless-sync-delay", "0");
-        conf.Line("repl-backlog-size", "16mb");
         conf.Section("A master that is cut off stops accepting writes, which would be lost.");
         conf.Line("min-replicas-to-write", minReplicasToWrite);
         conf.Line("min-replicas-max-lag", SentinelDefaults.MaxLagSeconds);
 
-        conf.Memory(values.Memory, values.MaxMemoryPercent);
+        conf.Memory(values);
         conf.Persistence(storage, persistence);
         conf.Section("The time that a stopping master waits for lagging replicas.");
         conf.Line("shutdown-timeout", ServerDefaults.ShutdownSeconds);

@@ -19,18 +19,24 @@ internal static class RedisStandaloneWorkloads
     public static Resource Of(
         RedisStandaloneScope scope, VersionedConfig config, params Resource[] dependsOn)
     {
-        var options = scope.Child([config.Files, scope.Logins.Secret, .. dependsOn]);
-        return scope.Spec.Workload == RedisStandaloneWorkload.Deployment
-            ? OfDeployment(scope, Template(scope, config), options)
-            : OfStatefulSet(scope, Template(scope, config), options);
+        var spec = scope.Spec;
+        var set = new ServerSet(
+            scope, "server", scope.Name, spec.PodLabels, spec.Selector, spec.NodesName, [], Template(scope, config))
+        { Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone };
+        var check = ServerConfig.CheckOf(scope.Namespace, scope.Args);
+        check.Kind = $"{spec.Workload}";
+        Resource[] before = [config.Files, scope.Logins.Secret, .. dependsOn];
+        var options = scope.Child([DataCheck.Of("data-check", [set], check, before), .. before]);
+        return spec.Workload == RedisStandaloneWorkload.Deployment
+            ? OfDeployment(scope, set, options) : OfStatefulSet(scope, set, options);
     }
 
     private static KubernetesDeployment OfDeployment(
-        RedisStandaloneScope scope, PodTemplateSpecArgs template, CustomResourceOptions options) => new(
+        RedisStandaloneScope scope, ServerSet set, CustomResourceOptions options) => new(
         scope.ChildName("server"),
         new DeploymentArgs
         {
-            Metadata = Metadata(scope),
+            Metadata = set.Metadata(),
             Spec = new DeploymentSpecArgs
             {
                 Replicas = 1,
@@ -38,20 +44,20 @@ internal static class RedisStandaloneWorkloads
                 // Two servers that use the same files would overwrite each other's data.
                 Strategy = new DeploymentStrategyArgs { Type = "Recreate" },
                 Selector = Selector(scope),
-                Template = template,
+                Template = set.Template,
             },
         },
         options);
 
     private static StatefulSet OfStatefulSet(
-        RedisStandaloneScope scope, PodTemplateSpecArgs template, CustomResourceOptions options)
+        RedisStandaloneScope scope, ServerSet set, CustomResourceOptions options)
     {
         options.DependsOn.Add(Nodes(scope));
         return new StatefulSet(
             scope.ChildName("server"),
             new StatefulSetArgs
             {
-                Metadata = Metadata(scope),
+                Metadata = set.Metadata(),
                 Spec = new StatefulSetSpecArgs
                 {
                     ServiceName = scope.Spec.NodesName,
@@ -59,7 +65,7 @@ internal static class RedisStandaloneWorkloads
                     UpdateStrategy = PodParts.Rolling(),
                     RevisionHistoryLimit = 3,
                     Selector = Selector(scope),
-                    Template = template,
+                    Template = set.Template,
                 },
             },
             options);
@@ -72,10 +78,6 @@ internal static class RedisStandaloneWorkloads
             scope.Meta(scope.Spec.NodesName, Labels.Of(scope.Name, "nodes")), scope.Spec.Selector,
             scope.Args.Service.IpFamilyPolicy, scope.Logins.Ports.OfService()),
         scope.Child());
-
-    private static ObjectMetaArgs Metadata(RedisStandaloneScope scope) =>
-        scope.Meta(scope.Name, scope.Spec.PodLabels).WithDurability(
-            scope.Spec.Storage is not RedisStorage.Ephemeral && !scope.Spec.Persistence.IsNone, hasReplicas: false);
 
     private static LabelSelectorArgs Selector(RedisStandaloneScope scope) =>
         new() { MatchLabels = Inputs.Map(scope.Spec.Selector) };

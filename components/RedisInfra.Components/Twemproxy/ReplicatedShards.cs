@@ -43,6 +43,7 @@ internal static class ReplicatedShards
         (args.Access, args.Monitoring, args.First) = (scope.Access!, pool.Monitoring, drain);
         (args.Resources, args.Config, args.Modules) = (ours.Resources, ours.Config, ours.Modules);
         (args.MaxMemoryPercent, args.MaxMemoryPolicy) = (ours.MaxMemoryPercent, ours.MaxMemoryPolicy);
+        args.AllowDataLoss = ours.AllowDataLoss;
         (args.NetworkPolicy, args.MetricsClients) = (pool.NetworkPolicy, pool.MetricsClients);
         // Shards copy keys to one another when the ring changes.
         if (pool.NetworkPolicy)

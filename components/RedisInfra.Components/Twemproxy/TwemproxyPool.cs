@@ -130,8 +130,11 @@ public sealed class TwemproxyPool : ComponentResource
             var config = TwemproxyConfiguration.OfShards(scope, ring);
             var set = ShardWorkloads.Of(scope, ring, config);
             args.Workloads.Add(set.Digest);
+            var check = DataCheck.Of(
+                $"{ring.Spec.Name}-data-check", [set],
+                ServerConfig.CheckOf(scope.Namespace, scope.ArgsOf(ring), ring.Shards.Length), drain, config.Files);
             var servers = ShardWorkloads.Declare(
-                scope, ring, set, drain, [config.Files, scope.Logins.Secret, account, names]);
+                scope, ring, set, drain, [check, config.Files, scope.Logins.Secret, account, names]);
             shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", [set], servers)];
         }
 

@@ -34,10 +34,12 @@ public sealed class ZookeeperEnsemble : ComponentResource
             scope, config, args.Password is null ? null : RedisAuth.RevisionOf(scope, "auth", auth.Password), tls);
         var exports = scope.Volumes.SelectMany(
             volume => volume.Exports(scope, scope.LabelsOf("volume"), scope.Name, set.Pods));
+        var check = DataCheck.Of(
+            "data-check", [set], new() { AllowDataLoss = args.AllowDataLoss ?? "" }, drain, config.Files);
         var servers = set.Declare(
             set.SizeOf(drain.Size), drain,
             [
-                config.Files, auth.Secret, PodParts.Account(scope, scope.LabelsOf("account")),
+                check, config.Files, auth.Secret, PodParts.Account(scope, scope.LabelsOf("account")),
                 ZookeeperServices.Servers(scope), ZookeeperConfig.Ensemble(scope), .. exports,
             ]);
         // Three servers lose their majority if two are unavailable.

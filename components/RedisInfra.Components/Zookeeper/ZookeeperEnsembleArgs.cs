@@ -19,6 +19,13 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// </value>
     public RedisStorage? LogStorage { get; set; }
 
+    /// <summary>
+    /// Allows changes that lose data. They are refused otherwise, and the refusal names the code that allows
+    /// exactly that change. <c>always</c> allows all of them.
+    /// </summary>
+    /// <value>Codes or always, separated by commas; none unless set.</value>
+    public string? AllowDataLoss { get; set; }
+
     /// <summary>Whether servers may share a node or zone.</summary>
     /// <value><see cref="RedisSpread.Preferred"/> unless set.</value>
     public RedisSpread Spread { get; set; } = RedisSpread.Preferred;

@@ -84,8 +84,7 @@ internal static class NodeObserver
             return new NodeView.Silent(member, SilentReason.Loading, "INFO reports loading:1");
         var isReplica = info.Text("role") == "slave";
         var isRoleKept = RoleNote.Has(RoleNote.Template(replies[9]));
-        var version = info.Text("valkey_version") is { Length: > 0 } valkey ? $"valkey {valkey}"
-            : info.Text("redis_version");
+        var version = ServerVersion.TextOf(info);
         return new NodeView.Live(member, records, state.Text("cluster_state") == "ok", info.KeyCount,
             !isReplica || info.Text("master_link_status") == "up", version, Setting(replies[3]), Setting(replies[4]),
             FunctionsDigest.Of(replies[5]))
@@ -93,6 +92,7 @@ internal static class NodeObserver
             // Before version 7.0 there is no such setting, and replicas may always migrate.
             AllowsReplicaMigration = isRoleKept || replies[6].Items.Count < 2 || replies[6].Items[1].Text == "yes",
             IsRoleKept = isRoleKept,
+            RunId = info.Text("run_id"),
             SlotTasks = SlotTasksText.Read(replies[7], replies[8]),
         };
     }

@@ -1,12 +1,14 @@
 using System.Text;
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Model.Observation;
+using RedisInfra.Model.Slots;
+using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Admin.Migration;
 
 /// <summary>
-/// Checks a sample of a master's keys for big ones. It can miss some; the sizes of moved keys are checked again when
-/// they move.
+/// Checks a sample of a master's keys for big ones. It can miss some: <see cref="OutsizedKeys"/> finds those
+/// that are dangerous.
 /// </summary>
 internal static class BigKeySample
 {
@@ -37,6 +39,9 @@ internal static class BigKeySample
         return [.. keys.Select((key, i) => new BigKey(view.Member.Name, key.Slot, Words(key.Name), sizes[i].Integer))
             .Where(key => key.Bytes >= BigBytes).OrderByDescending(key => key.Bytes).Take(MaxReported)];
     }
+
+    public static BigKey Of(Member member, ReadOnlyMemory<byte> name, long bytes) =>
+        new(member.Name, KeySlot.Of(name.Span), Words(name), bytes);
 
     /// <summary>A key's name for messages: shortened, and without control characters for terminals.</summary>
     public static string Words(ReadOnlyMemory<byte> name)

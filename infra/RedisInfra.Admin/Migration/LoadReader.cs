@@ -57,7 +57,10 @@ public static class LoadReader
                 slots[some[i]] = new SlotLoad(keys, (long)(keys * bytesPerKey));
             }
         }
-        return (use, await BigKeySample.ReadAsync(nodes, view, slots, cancellationToken));
+        var outsized = await OutsizedKeys.FindAsync(nodes, view.Member, info, view.KeyCount, cancellationToken);
+        var sampled = await BigKeySample.ReadAsync(nodes, view, slots, cancellationToken);
+        return (use, [.. outsized.Select(key => BigKeySample.Of(view.Member, key.Name, key.Bytes)).Concat(sampled)
+            .DistinctBy(key => (key.Slot, key.Name))]);
     }
 
     /// <summary>

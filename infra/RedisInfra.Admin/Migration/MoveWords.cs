@@ -11,6 +11,11 @@ internal static class MoveWords
     public static string Plan(RebalancePlan plan, bool isGentle) =>
         $"moving {PlanWords.Summary(plan, MoveSpeed.Of(plan.Method, isGentle))}";
 
+    /// <summary>The reason to stop a move that seems to kill a server.</summary>
+    public static MoveTroubleException Killed(string server) => new(
+        $"{server} has restarted twice while no slot has moved, so the move may be what kills it. First look for a "
+        + "large key (redis-cli --memkeys), or give it more memory", isFinal: true);
+
     /// <summary>The error for a stopped move: what is done, what remains, and how to continue.</summary>
     public static MoveStoppedException Stopped(string cluster, string reason, MoveTally tally, Exception inner)
     {

@@ -82,6 +82,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         var rounds = 0;
         var slots = 0;
         var isFirst = true;
+        var kills = new MoveKills();
         while (true)
         {
             context.Stop.ThrowIfCancellationRequested();
@@ -89,6 +90,8 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             try
             {
                 var observed = await _nodes.ObserveAsync(request.Members, context.Stop);
+                if (kills.See(observed, slots) is { } killed && context.Tally.IsTouched)
+                    throw MoveWords.Killed(killed);
                 var look = await LookAsync(observed, context.Stop);
                 var isDone = _options.OnlyOpenSlots && !OpenSlotPlan.IsOpen(observed);
                 if (isDone || look.Result is RebalanceResult.Balanced)

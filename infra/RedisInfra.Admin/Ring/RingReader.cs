@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Migration;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Observation;
 using RedisInfra.Model.Ring;
@@ -30,7 +32,16 @@ public static class RingReader
         return new RingLoad(
             moves.ToImmutableDictionary(move => move.Item1, move => move.Value),
             [.. counts.Select(count => count.Keys)], [.. counts.Select(count => count.Strays)],
-            [.. change.Members.Select(member => bytes.GetValueOrDefault(member))]);
+            [.. change.Members.Select(member => bytes.GetValueOrDefault(member))])
+        {
+            Outsized = [.. (await Task.WhenAll(existing.Zip(infos, OutsizedAsync))).SelectMany(found => found)],
+        };
+
+        async Task<IEnumerable<Diagnostic>> OutsizedAsync(Member member, InfoText info) =>
+            from key in await OutsizedKeys.FindAsync(nodes, member, info, info.KeyCount, cancellationToken)
+            where change.NewOwner(key.Name.Span) != change.OldOwner(key.Name.Span)
+            select BigKeySample.Of(member, key.Name, key.Bytes)
+                .Outsized($"server {member.Name}", MemoryBudget.LargestKey(info.Number("maxmemory")));
     }
 
     /// <summary>Reads INFO from every server; reports all servers that can't be part of a ring.</summary>

@@ -50,9 +50,6 @@ internal sealed record PlannedStep(JsonNode Json)
     /// <summary>What keeps the data of a workload before the step; null for a resource without data.</summary>
     public Durability? OldDurability => DurabilityIn(Old);
 
-    /// <summary>The same afterwards.</summary>
-    public Durability? NewDurability => DurabilityIn(New);
-
     public static string TypeIn(string urn) => TypesIn(urn)[^1];
 
     public static string NameIn(string urn) => urn.Split("::")[^1];

@@ -1,17 +1,6 @@
+using RedisInfra.Model.Changes;
+
 namespace RedisInfra.Cli.Previews;
-
-/// <summary>The kinds of effects, in the order of their importance.</summary>
-internal enum EffectKind
-{
-    DataLoss,
-
-    /// <summary>Something couldn't be checked, so any other effect may be missing.</summary>
-    Unknown,
-    Data,
-    Restart,
-    Replace,
-    Drift,
-}
 
 /// <summary>An effect that a change has on data or pods.</summary>
 /// <param name="Kind">Its kind.</param>

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using static RedisInfra.Cli.Previews.PlannedStep;
@@ -26,7 +27,7 @@ internal static partial class PreviewEffects
         var orders = OrdersIn(preview);
         PreviewEffect[] restarts = [.. RestartsIn(preview.Steps, orders)];
         PreviewEffect[] late = [.. LateRestartsIn(orders, restarts)];
-        var all = MessagesIn(preview).Concat(restarts).Concat(late).Concat(LossesIn(preview.Steps, late))
+        var all = MessagesIn(preview).Concat(restarts).Concat(late).Concat(CheckedIn(preview.Steps))
             .Concat(Removals.EffectsIn(preview)).Concat(ReplacementsIn(preview.Steps)).Distinct();
         return
         [
@@ -79,15 +80,12 @@ internal static partial class PreviewEffects
             EffectKind.Restart, deployment.Key,
             $"pods restart that an earlier change hasn't reached, one after another: {order}");
 
-    /// <summary>Restarts of pods that have the only copy of their data, before or after the change.</summary>
-    private static IEnumerable<PreviewEffect> LossesIn(IEnumerable<PlannedStep> steps, PreviewEffect[] late) =>
+    /// <summary>What the provider has found when it compared the servers' data with their new configuration.</summary>
+    private static IEnumerable<PreviewEffect> CheckedIn(IEnumerable<PlannedStep> steps) =>
         from step in steps
-        where step is { Old: not null, New: not null }
-            && (step.OldDurability == Durability.None || step.NewDurability == Durability.None)
-            && (TemplateChanges(step).Count > 0 || late.Any(restart => restart.Deployment == step.Deployment))
-        select new PreviewEffect(
-            EffectKind.DataLoss, step.Deployment,
-            "keys are lost when its pods restart, because neither a volume nor a replica has them");
+        where step.Type == "redisinfra:index:DataCheck"
+        from effect in Value(step.New, "effects") as JsonArray ?? []
+        select new PreviewEffect(Enum.Parse<EffectKind>(Text(effect, "kind")!), step.Deployment, Text(effect, "text")!);
 
     /// <summary>What the provider reports about existing deployments, and warnings about lost keys.</summary>
     private static IEnumerable<PreviewEffect> MessagesIn(PreviewDocument preview)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Cli.Previews;
 

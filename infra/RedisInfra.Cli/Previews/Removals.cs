@@ -1,3 +1,4 @@
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 

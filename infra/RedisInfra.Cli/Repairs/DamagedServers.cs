@@ -10,13 +10,15 @@ namespace RedisInfra.Cli.Repairs;
 internal static class DamagedServers
 {
     private const string Mark = "/run/redisinfra/damaged";
+    private const string Newer = "the files are from a newer Redis, or from Valkey";
+    private const string Intact = "They aren't damaged. Set the image back, and run up";
     private const string Script = "/etc/redisinfra/repair.sh";
 
-    /// <summary>The damaged servers, and a finding for each pod that couldn't be checked.</summary>
-    public static async Task<(List<DamagedServer> Damaged, List<Diagnostic> Unchecked)> FindAsync(
+    /// <summary>The damaged servers, and a finding for each other pod that waits or couldn't be checked.</summary>
+    public static async Task<(List<DamagedServer> Damaged, List<Diagnostic> Others)> FindAsync(
         StackRecords records, CancellationToken cancellationToken)
     {
-        var (damaged, unseen) = (new List<DamagedServer>(), new List<Diagnostic>());
+        var (damaged, others) = (new List<DamagedServer>(), new List<Diagnostic>());
         foreach (var (place, selector) in records.Groups)
         {
             await using var client = await place.ConnectAsync(cancellationToken);
@@ -27,12 +29,15 @@ internal static class DamagedServers
                 var name = PodFacts.Name(pod);
                 try
                 {
-                    if (await ReadAsync(client, place, name, PodFacts.Server(pod), cancellationToken) is { } damage)
+                    var damage = await ReadAsync(client, place, name, PodFacts.Server(pod), cancellationToken);
+                    if (damage == Newer)
+                        others.Add(new("RI6067", name, Newer, "this server can't read them", Intact));
+                    else if (damage is not null)
                         damaged.Add(new DamagedServer(place, name, damage));
                 }
                 catch (Exception exception) when (exception is KubeException or IOException)
                 {
-                    unseen.Add(new Diagnostic(
+                    others.Add(new Diagnostic(
                         "RI6061", $"{place.Namespace}/{name}", "it isn't ready, so its files should be checked",
                         $"that wasn't possible: {exception.Message.TrimEnd('.')}",
                         "Make sure that the pod runs and that you may run commands in it, then try again"));
@@ -40,7 +45,7 @@ internal static class DamagedServers
             }
         }
 
-        return (damaged, unseen);
+        return (damaged, others);
     }
 
     /// <summary>Repairs the files of a server after they were copied.</summary>

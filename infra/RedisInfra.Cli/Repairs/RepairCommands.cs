@@ -28,12 +28,12 @@ internal static class RepairCommands
     internal static async Task<int> RepairAsync(
         IAnsiConsole console, StackRecords records, bool yes, CancellationToken cancellationToken)
     {
-        var (damaged, unseen) = await DamagedServers.FindAsync(records, cancellationToken);
-        foreach (var finding in unseen)
+        var (damaged, others) = await DamagedServers.FindAsync(records, cancellationToken);
+        foreach (var finding in others)
             console.WriteLine($"{finding}");
         if (damaged.Count == 0)
         {
-            if (unseen.Count > 0)
+            if (others.Count > 0)
                 return ExitCodes.Failed;
             console.WriteLine("No server has damaged files.");
             return ExitCodes.Done;
@@ -50,7 +50,7 @@ internal static class RepairCommands
             return ExitCodes.Failed;
         }
 
-        var isDone = unseen.Count == 0;
+        var isDone = others.Count == 0;
         foreach (var server in damaged)
         {
             var (ok, said) = await DamagedServers.RepairAsync(server, cancellationToken);

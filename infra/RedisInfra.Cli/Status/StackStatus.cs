@@ -8,8 +8,11 @@ internal sealed record StackStatus(
     ImmutableArray<ClusterStatus> Clusters, ImmutableArray<ServerStatus> Servers, ImmutableArray<PoolStatus> Pools,
     ImmutableArray<SentinelStatus> Sentinels, ImmutableArray<EnsembleStatus> Ensembles)
 {
-    /// <summary>Findings about deployments that couldn't be looked at.</summary>
+    /// <summary>Findings about servers that refuse writes, and about what couldn't be looked at.</summary>
     public ImmutableArray<string> Findings { get; init; } = [];
+
+    /// <summary>Findings about servers that will soon refuse writes. They are still ok.</summary>
+    public ImmutableArray<string> Warnings { get; init; } = [];
 
     public bool Ok => Clusters.All(one => one.Ok) && Servers.All(one => one.Ok) && Pools.All(one => one.Ok)
         && Sentinels.All(one => one.Ok) && Ensembles.All(one => one.Ok) && Findings.IsEmpty;
@@ -29,6 +32,8 @@ internal sealed record StackStatus(
             one => SentinelStatusReader.ReadAsync(one, cancellationToken)));
         var ensembles = Task.WhenAll(records.Ensembles.Select(
             one => EnsembleStatusReader.ReadAsync(one, cancellationToken)));
+        var full = (await FullServers.FindAsync(records, cancellationToken))
+            .ToLookup(finding => finding.Severity, finding => $"{finding}");
         return new StackStatus(
             [.. await clusters], [.. await servers], [.. await pools], [.. await sentinels], [.. await ensembles])
         {
@@ -37,7 +42,9 @@ internal sealed record StackStatus(
                 .. records.Unfinished.Select(name => new Diagnostic(
                     "RI6062", name, "its servers should be checked", "its first update hasn't succeeded yet",
                     "Run up: it continues").ToString()),
+                .. full[Severity.Error],
             ],
+            Warnings = [.. full[Severity.Warning]],
         };
     }
 }

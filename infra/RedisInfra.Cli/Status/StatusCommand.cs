@@ -37,8 +37,8 @@ internal static class StatusCommand
     /// <summary>Names servers that can't read their files, with the command that repairs them.</summary>
     private static async Task WarnAsync(StackRecords records, CancellationToken cancellationToken)
     {
-        var (damaged, unseen) = await DamagedServers.FindAsync(records, cancellationToken);
-        foreach (var finding in unseen)
+        var (damaged, others) = await DamagedServers.FindAsync(records, cancellationToken);
+        foreach (var finding in others)
             await Console.Error.WriteLineAsync(finding.ToString());
         foreach (var server in damaged)
         {

@@ -26,6 +26,7 @@ internal static class StatusView
                 stack.Sentinels,
                 stack.Ensembles,
                 stack.Findings,
+                stack.Warnings,
             },
             s_json);
 
@@ -34,7 +35,7 @@ internal static class StatusView
         if (stack.IsEmpty)
             console.WriteLine("The stack has no Redis.");
 
-        foreach (var finding in stack.Findings)
+        foreach (var finding in stack.Findings.Concat(stack.Warnings))
             console.WriteLine(finding);
 
         if (!stack.Servers.IsEmpty)

@@ -15,6 +15,14 @@ public sealed class InfoText
     /// <summary>Number of keys in all databases, from the lines <c>db0:keys=…</c>.</summary>
     public long KeyCount => _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, "keys"));
 
+    /// <summary>Number of keys with an expiry in all databases.</summary>
+    public long ExpiringKeyCount =>
+        _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, "expires"));
+
+    /// <summary>The numbers of the databases that have keys.</summary>
+    public IEnumerable<int> Databases => _fields.Keys.Where(name => IsNumbered(name, "db"))
+        .Select(name => int.TryParse(name.AsSpan("db".Length), CultureInfo.InvariantCulture, out var n) ? n : 0);
+
     /// <summary>The replication offset of each replica, from the lines <c>slave0:…,offset=…</c> of a master.</summary>
     public IEnumerable<long> ReplicaOffsets => _fields.Where(entry => IsNumbered(entry.Key, "slave"))
         .Select(entry => Part(entry.Value, "offset"));

@@ -47,6 +47,9 @@ public abstract record NodeView(Member Member)
         /// </summary>
         public ImmutableArray<SlotTask> SlotTasks { get; init; } = [];
 
+        /// <summary>Its run_id, which changes with each start; "" if it doesn't say.</summary>
+        public string RunId { get; init; } = "";
+
         /// <summary>Whether each SETSLOT waits there until replicas have it (Valkey 8 and later).</summary>
         public bool WaitsInSetSlot => ServerVersion.Of(Version) is { IsValkey: true } server && server.IsAtLeast(8);
 

@@ -1,9 +1,11 @@
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Observation;
 
 namespace RedisInfra.Model.Rebalancing;
 
-/// <summary>Checks for keys so big that moving one with MIGRATE blocks both nodes for long (hazard 9).</summary>
+/// <summary>Checks for keys so big that moving one with MIGRATE blocks both nodes for long (hazard 9), or
+/// gets one of them killed for its memory.</summary>
 internal static class KeyChecks
 {
     private const int MillisecondsPerSecond = 1000;
@@ -16,7 +18,7 @@ internal static class KeyChecks
         long[] costs = [.. load.Slots.Select(slot => slot.Bytes)];
         if (method != MigrationMethod.Windows)
             return costs;
-        var limit = Limit(situation);
+        var limit = Math.Min(Limit(situation), Room(load));
         foreach (var key in load.BigKeys.Where(key => key.Bytes > limit))
             costs[key.Slot] = RebalanceDefaults.TooBigBytes;
         return costs;
@@ -26,7 +28,10 @@ internal static class KeyChecks
     {
         if (draft.Method != MigrationMethod.Windows)
             yield break;
-        foreach (var key in TooBig(draft))
+        var outsized = TooBig(draft, Room(draft.Load)).ToList();
+        foreach (var key in outsized)
+            yield return key.Outsized(draft.Situation.Where, Room(draft.Load));
+        foreach (var key in TooBig(draft, Limit(draft.Situation)).Except(outsized))
         {
             yield return new Diagnostic("RI3207", draft.Situation.Where,
                 $"key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must "
@@ -41,7 +46,7 @@ internal static class KeyChecks
     {
         if (draft.Method == MigrationMethod.Windows)
             yield break;
-        foreach (var key in TooBig(draft))
+        foreach (var key in TooBig(draft, Limit(draft.Situation)))
         {
             yield return new Diagnostic("RI3220", draft.Situation.Where,
                 $"key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must move",
@@ -61,9 +66,12 @@ internal static class KeyChecks
         return timeoutMs / RebalanceDefaults.NodeTimeoutParts * limits.BytesPerSecond / MillisecondsPerSecond;
     }
 
-    private static IEnumerable<BigKey> TooBig(RebalanceDraft draft)
+    /// <summary>The biggest key for which all masters have the memory to move it, in bytes.</summary>
+    private static long Room(ClusterLoad load) =>
+        load.Memory.Values.Select(use => MemoryBudget.LargestKey(use.MaxBytes)).Append(long.MaxValue).Min();
+
+    private static IEnumerable<BigKey> TooBig(RebalanceDraft draft, long limit)
     {
-        var limit = Limit(draft.Situation);
         var moved = draft.Moves.ToLookup(move => move.From.Name, move => move.Slots, StringComparer.Ordinal);
         return draft.Load.BigKeys
             .Where(key => key.Bytes > limit && moved[key.Member].Any(slots => slots.Contains(key.Slot)))

@@ -54,7 +54,7 @@ internal static class MethodChecks
         var versions = draft.Situation.Parties.Where(party => party.View is not null)
             .ToDictionary(party => party.Name, party => party.View!.Version, StringComparer.Ordinal);
         return draft.Moves.Where(move => move.Keys > 0 && versions.TryGetValue(move.To.Name, out var reader)
-                && !DumpFormats.CanRead(reader, versions[move.From.Name]))
+                && !ServerVersion.Of(reader).CanRead(ServerVersion.Of(versions[move.From.Name])))
             .OrderBy(move => move.From.Name, StringComparer.Ordinal)
             .ThenBy(move => move.To.Name, StringComparer.Ordinal)
             .Select(move => new Diagnostic("RI3216", draft.Situation.Where,

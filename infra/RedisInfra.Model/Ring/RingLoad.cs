@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Model.Ring;
 
@@ -11,6 +12,9 @@ public sealed record RingLoad(
     ImmutableDictionary<(int From, int To), long> Moves, ImmutableArray<long> Keys, ImmutableArray<long> Strays,
     ImmutableArray<long> Bytes)
 {
+    /// <summary>A refusal for each key that must move, but is too big for its server's memory.</summary>
+    public ImmutableArray<Diagnostic> Outsized { get; init; } = [];
+
     /// <summary>Number of all keys.</summary>
     public long TotalKeys => Keys.Sum();
 

@@ -30,6 +30,7 @@ public static class RingMoveChecks
             if (load is not null)
                 found.AddRange(Room(servers[i], i, load));
         }
+        found.AddRange(load?.Outsized ?? []);
         if (load is not null && !dropsStrangers)
             found.AddRange(Strangers(change, load));
         return found.ToImmutable();

@@ -28,6 +28,7 @@ public abstract record ServerData
         var savesAtStop = lines.SkipWhile(line => line != "save").ElementAtOrDefault(1) is [>= '0' and <= '9', ..];
         return new Redis(info.Text("master_replid"), info.Number("master_repl_offset"))
         {
+            Holdings = Holdings.Parse(output),
             IsMaster = isMaster,
             IsLinked = info.Text("master_link_status") == "up",
             FormerReplicationId = info.Text("master_replid2"),
@@ -59,6 +60,9 @@ public abstract record ServerData
     {
         /// <summary>The history that it continues, if it was promoted.</summary>
         public string FormerReplicationId { get; init; } = "";
+
+        /// <summary>Its keys, their size, and what they need of a server.</summary>
+        public Holdings Holdings { get; init; } = new();
 
         /// <summary>Whether it is a master.</summary>
         public bool IsMaster { get; init; }

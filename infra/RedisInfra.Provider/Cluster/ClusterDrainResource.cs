@@ -56,7 +56,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         if (RequestOf(change) is not { } request)
             return;
         change.Outputs["unreached"] = PropertyValue.Computed;
-        await PreviewAsync(change.Urn, change.Old!, change.Inputs, request, cancellationToken);
+        await PreviewAsync(change, change.Old!, request, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
@@ -163,30 +163,31 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     }
 
     private Task PreviewAsync(
-        Urn urn, TopologyInputs before, TopologyInputs declared, DepartureRequest request,
+        Change<TopologyInputs> change, TopologyInputs before, DepartureRequest request,
         CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Plan,
             async token =>
             {
                 await using var session = await TopologySession.OpenAsync(
-                    environment, before, declared, Timeouts.Preview, token);
+                    environment, before, change.Inputs, Timeouts.Preview, token);
                 var plan = await PlanAsync(session, request, token);
-                environment.Plans.Keep(PlanKey(urn), before.Id, plan.Fingerprint);
+                change.RefuseOutsized(plan.Refusals);
+                environment.Plans.Keep(PlanKey(change.Urn), before.Id, plan.Fingerprint);
                 var lines = DrainWords.Lines(plan, request);
                 await new PlanFiles(environment.PlanFolder, log).WriteAsync(
-                    urn, before.Id, "drain", plan.Moves, lines[0]);
+                    change.Urn, before.Id, "drain", plan.Moves, lines[0]);
                 if (plan.Refusals.IsEmpty)
-                    await log.InfoAsync(urn, string.Join('\n', lines));
+                    await log.InfoAsync(change.Urn, string.Join('\n', lines));
                 else
-                    await log.WarnAsync(urn, string.Join('\n', lines));
+                    await log.WarnAsync(change.Urn, string.Join('\n', lines));
                 if (plan.Moves is RebalanceResult.NotReady waiting)
-                    await log.UncheckedAsync(urn, new Unchecked(Moving, waiting.Reason));
+                    await log.UncheckedAsync(change.Urn, new Unchecked(Moving, waiting.Reason));
             },
             async why =>
             {
-                await log.InfoAsync(urn, $"{DrainWords.Who(request)}; unknown until deployed");
-                await log.UncheckedAsync(urn, new Unchecked(Moving, why));
+                await log.InfoAsync(change.Urn, $"{DrainWords.Who(request)}; unknown until deployed");
+                await log.UncheckedAsync(change.Urn, new Unchecked(Moving, why));
             },
             cancellationToken);
 

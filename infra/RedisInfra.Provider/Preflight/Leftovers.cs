@@ -18,7 +18,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
 
     /// <summary>All other kinds that the provider creates, except claims: they may have data.</summary>
     private static readonly (string ApiVersion, string Kind)[] s_others =
-        [("cert-manager.io/v1", Certificate), ("v1", "Service"), ("v1", "ConfigMap"), ("v1", "Secret")];
+        [("cert-manager.io/v1", Certificate), ("v1", "Pod"), ("v1", "Service"), ("v1", "ConfigMap"), ("v1", "Secret")];
 
     /// <summary>What can't be deleted is a warning, so that a missing right doesn't keep a stack for ever.</summary>
     public async Task DeleteAsync(Urn urn, PreflightInputs inputs, CancellationToken cancellationToken)

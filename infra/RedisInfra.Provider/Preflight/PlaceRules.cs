@@ -47,7 +47,7 @@ internal static class PlaceRules
     /// <summary>
     /// Whether the scheduler may use the node: it isn't cordoned, it is selected, and the pods tolerate its taints.
     /// </summary>
-    private static bool Takes(NodeFact node, PlacesNeed needs) =>
+    public static bool Takes(NodeFact node, PlacesNeed needs) =>
         node.IsSchedulable && IsSelected(node, needs)
         && node.Taints.All(taint => needs.Tolerations.Any(toleration =>
             toleration.Key == taint.Key && (toleration.Value is null || toleration.Value == taint.Value)

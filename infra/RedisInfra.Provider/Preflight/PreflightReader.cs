@@ -129,7 +129,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
 
     private static string Words(string group, string resource) => group.Length == 0 ? resource : $"{resource}.{group}";
 
-    private static NodeFact Node(JsonObject node) => new(
+    public static NodeFact Node(JsonObject node) => new(
         Name(node), (bool?)node["spec"]?["unschedulable"] is not true,
         (node["metadata"]?["labels"] as JsonObject ?? []).ToImmutableDictionary(
             label => label.Key, label => (string?)label.Value ?? "", StringComparer.Ordinal),

@@ -63,7 +63,8 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
         throw new InvalidOperationException(new Diagnostic("RI3467", inputs.Where,
             $"{Amounts.List(needed.Except(stays).Order(StringComparer.Ordinal), 4)} would be removed, "
                 + $"and {Amounts.List(missing, 4)} can't be reached",
-            "the keys of removed shards must be moved first", "Start the missing shards and run up again").ToString());
+            "the keys of removed shards must be moved first",
+            "Start the missing shards, or declare them again, and run up").ToString());
     }
 
     /// <summary>

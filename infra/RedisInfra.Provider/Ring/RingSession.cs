@@ -49,12 +49,15 @@ internal sealed class RingSession : IAsyncDisposable
 
     /// <summary>The servers whose pods exist.</summary>
     public async Task<List<RingServer>> StandingAsync(
-        IEnumerable<RingServer> servers, CancellationToken cancellationToken)
+        IEnumerable<RingServer> servers, CancellationToken cancellationToken) =>
+        [.. servers.DistinctBy(server => server.Name).Where(await ExistsAsync(cancellationToken))];
+
+    /// <summary>Tells whether a server has a pod.</summary>
+    public async Task<Func<RingServer, bool>> ExistsAsync(CancellationToken cancellationToken)
     {
         var ips = await _pods.PodIpsAsync(cancellationToken);
-        return [.. servers.DistinctBy(server => server.Name).Where(server =>
-            _members.TryGetValue(server.Name, out var members) ? members.Any(one => ips.ContainsKey(one.Name))
-                : ips.ContainsKey(server.Name))];
+        return server => _members.TryGetValue(server.Name, out var members)
+            ? members.Any(one => ips.ContainsKey(one.Name)) : ips.ContainsKey(server.Name);
     }
 
     public async ValueTask DisposeAsync()

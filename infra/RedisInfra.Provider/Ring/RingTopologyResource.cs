@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using RedisInfra.Admin.Ring.Serving;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Ring;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Ring;
@@ -48,8 +49,17 @@ internal sealed class RingTopologyResource(ProviderEnvironment environment, Engi
             change.Urn, inputs.Kubernetes, change.Old?.Shards, inputs.Shards, cancellationToken);
     }
 
-    private static Diagnostic Missing(RingInputs inputs, RingView? view) => new(
-        "RI3468", inputs.Where,
-        $"{Amounts.List(inputs.Shards.Where(shard => view?.Standing.Contains(shard) is not true), 4)} can't be reached",
-        "every shard has to be asked for its keys", "Start them and run up again");
+    private static Diagnostic Missing(RingInputs inputs, RingView? view)
+    {
+        var missing = (view?.Steps ?? []).SelectMany(RingCourse.Rings).SelectMany(ring => ring.Servers)
+            .Select(server => server.Name).Union(inputs.Shards)
+            .Where(shard => view?.Standing.Contains(shard) is not true).ToList();
+        // The claims of a destroyed pool were kept, and it is declared again with fewer shards.
+        return missing.Except(inputs.Shards).Any()
+            ? new("RI3471", inputs.Where, $"it is declared without {Amounts.List(missing.Except(inputs.Shards), 4)}",
+                "the data on its volumes was written with these shards",
+                "Declare the shards that the pool had, and run up. Remove shards after that: their keys then move")
+            : new("RI3468", inputs.Where, $"{Amounts.List(missing, 4)} can't be reached",
+                "every shard has to be asked for its keys", "Start them and run up again");
+    }
 }

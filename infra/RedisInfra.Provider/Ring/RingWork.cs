@@ -21,7 +21,8 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
         RingSession session, RingInputs inputs, RingInputs? old, CancellationToken cancellationToken)
     {
         var known = await session.StandingAsync(inputs.Ring.Servers.Concat(old?.Ring.Servers ?? []), cancellationToken);
-        return known.Count == 0 ? null : await session.Serving.LookAsync(known, old?.Ring, cancellationToken);
+        return known.Count == 0 ? null : await session.Serving.LookAsync(
+            known, old?.Ring, cancellationToken, await session.ExistsAsync(cancellationToken));
     }
 
     /// <summary>The shards that aren't asked, because they have no pod.</summary>
@@ -75,15 +76,16 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
                 }
 
                 if (view?.CanBegin == (resource == RingInputs.Drain))
-                    await TellAsync(urn, session, inputs, view, token);
+                    await TellAsync(change, session, view, token);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("its shards", why)),
             cancellationToken);
     }
 
     private async Task TellAsync(
-        Urn urn, RingSession session, RingInputs inputs, RingView view, CancellationToken cancellationToken)
+        Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
     {
+        var (urn, inputs) = (change.Urn, change.Inputs);
         if (!view.Steps.IsEmpty)
             environment.Plans.Keep(PlanKey(urn), inputs.Pool, view.Fingerprint);
         foreach (var step in view.Steps)
@@ -91,7 +93,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
             var text = step switch
             {
                 RingCourseStep.GiveUp => "the move that has begun is cancelled: copies are deleted",
-                RingCourseStep.Move move => await PlanAsync(session, inputs, view, move, cancellationToken),
+                RingCourseStep.Move move => await PlanAsync(session, change, view, move, cancellationToken),
                 _ => null,
             };
             if (text is not null)
@@ -102,11 +104,14 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
     private string PlanKey(Urn urn) => PlanMemory.KindOf(resource, urn);
 
     private static async Task<string> PlanAsync(
-        RingSession session, RingInputs inputs, RingView view, RingCourseStep.Move move,
+        RingSession session, Change<RingInputs> change, RingView view, RingCourseStep.Move move,
         CancellationToken cancellationToken)
     {
-        var plan = await session.Serving.PlanAsync(move, view, cancellationToken);
-        var how = inputs.OnChange == "remap" ? "\nthese keys are given up (onRingChange: remap)" : "";
+        var copiesKeys = change.Inputs.OnChange != "remap";
+        var plan = await session.Serving.PlanAsync(move, view, copiesKeys, cancellationToken);
+        if (plan is RingResult.Refused refused)
+            change.RefuseOutsized(refused.Diagnostics);
+        var how = copiesKeys ? "" : "\nthese keys are given up (onRingChange: remap)";
         return string.Join('\n', RingPlanText.Lines(plan)) + how;
     }
 

@@ -8,7 +8,9 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;
 
-/// <summary>The only code that deletes pods. It asks the servers, and <see cref="PodDeletion"/> decides.</summary>
+/// <summary>
+/// The only code that deletes pods with data. It asks the servers, and <see cref="PodDeletion"/> decides.
+/// </summary>
 internal sealed class PodDeleter(
     ProviderEnvironment environment, KubernetesSettings settings, IKubernetesObjects objects, IKubernetesPods pods)
 {
@@ -35,10 +37,7 @@ internal sealed class PodDeleter(
         {
             var declared = DurabilityAnnotation.Parse(
                 (string?)set["metadata"]?["annotations"]?[DurabilityAnnotation.Key]) ?? Durability.Volume;
-            var data = new PodData(
-                pod.Name(), PodDiagnosis.IsEphemeral(pod), PodDiagnosis.WasReady(pod),
-                await AskAsync(pod, cancellationToken))
-            { IsReady = PodDiagnosis.IsReady(pod) };
+            var data = await ReadAsync(environment, pods, pod, cancellationToken);
             if (!await IsAllowedAsync(declared, data, pod, cancellationToken))
                 return PodDeletion.Refusal(data);
         }
@@ -46,6 +45,13 @@ internal sealed class PodDeleter(
         await objects.DeleteAsync(new("v1", "Pod", settings.Namespace, pod.Name(), ""), cancellationToken);
         return null;
     }
+
+    /// <summary>Asks the server in a pod what it holds.</summary>
+    public static async Task<PodData> ReadAsync(
+        ProviderEnvironment environment, IKubernetesPods pods, JsonObject pod, CancellationToken cancellationToken) =>
+        new(pod.Name(), PodDiagnosis.IsEphemeral(pod), PodDiagnosis.WasReady(pod),
+            await AskAsync(environment, pods, pod, cancellationToken))
+        { IsReady = PodDiagnosis.IsReady(pod) };
 
     /// <summary>Asks no more pods than necessary, those of the same StatefulSet first.</summary>
     private async Task<bool> IsAllowedAsync(
@@ -61,7 +67,8 @@ internal sealed class PodDeleter(
         var others = new List<ServerData>();
         foreach (var some in ready.SelectMany(group => group.Chunk(MaxAtOnce)))
         {
-            others.AddRange(await Task.WhenAll(some.Select(one => AskAsync(one, cancellationToken))));
+            others.AddRange(
+                await Task.WhenAll(some.Select(one => AskAsync(environment, pods, one, cancellationToken))));
             if (PodDeletion.IsAllowed(declared, data, others))
                 return true;
         }
@@ -69,7 +76,8 @@ internal sealed class PodDeleter(
         return false;
     }
 
-    private async Task<ServerData> AskAsync(JsonObject pod, CancellationToken cancellationToken)
+    private static async Task<ServerData> AskAsync(
+        ProviderEnvironment environment, IKubernetesPods pods, JsonObject pod, CancellationToken cancellationToken)
     {
         if (ServerOf(pod) is not { } container)
             return new ServerData.Silent(ServerContainers.Missing);

@@ -1,5 +1,7 @@
 using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Observation;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -18,4 +20,18 @@ internal sealed record Change<TInputs>(
 
     /// <summary>The time limit, or <paramref name="usual"/> when none is set.</summary>
     public TimeSpan TimeoutOr(TimeSpan usual) => Timeout > TimeSpan.Zero ? Timeout : usual;
+
+    /// <summary>
+    /// Fails a preview whose move is refused for a key that is too big, unless the servers restart before the move:
+    /// they may get more memory.
+    /// </summary>
+    public void RefuseOutsized(IEnumerable<Diagnostic> refusals)
+    {
+        if (refusals.Where(refusal => refusal.Code == BigKey.OutsizedCode).ToList() is [_, ..] outsized
+            && PropertyValues.Same(OldOutputs.Find("workloads"), Outputs.GetValueOrDefault("workloads")))
+        {
+            // A DiagnosticException would count as servers that can't be reached.
+            throw new InvalidOperationException(string.Join(Environment.NewLine, outsized));
+        }
+    }
 }

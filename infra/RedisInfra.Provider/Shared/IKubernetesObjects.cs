@@ -18,6 +18,10 @@ internal interface IKubernetesObjects : IAsyncDisposable
     /// <summary>Creates the object, or changes it to the declared one. It gets the labels of its deployment.</summary>
     Task ApplyAsync(JsonObject value, CancellationToken cancellationToken);
 
+    /// <summary>Asks the server whether it would accept the object: a dry run.</summary>
+    /// <exception cref="RedisInfra.Kubernetes.KubeException">It wouldn't.</exception>
+    Task TryAsync(JsonObject value, CancellationToken cancellationToken);
+
     /// <summary>Waits until the object is ready.</summary>
     /// <exception cref="RedisInfra.Kubernetes.Readiness.ReadinessException">It doesn't become ready.</exception>
     Task WaitAsync(

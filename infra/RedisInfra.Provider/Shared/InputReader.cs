@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
@@ -156,6 +157,19 @@ internal sealed class InputReader
         Fail(name, "RI3103", "must be a map of strings");
         return none;
     }
+
+    /// <summary>A value in nested maps, as JSON; null when it is absent, or something in it isn't known yet.</summary>
+    public JsonNode? Json(string name, params string[] path) => path.Aggregate(
+        Find(name), (value, key) => value is not null && value.TryGetMap(out var map) ? map.Find(key) : null)
+        is { } found && !PropertyValues.HasUnknown(found) ? ToJson(found) : null;
+
+    private static JsonNode? ToJson(PropertyValue value) =>
+        value.TryGetMap(out var map)
+            ? new JsonObject(map.Select(one => KeyValuePair.Create(one.Key, ToJson(one.Value))))
+        : value.TryGetArray(out var items) ? new JsonArray([.. items.Select(ToJson)])
+        : value.TryGetNumber(out var number) ? number
+        : value.TryGetBool(out var flag) ? flag
+        : value.TryGetString(out var text) ? (JsonNode)text : null;
 
     private static string TextOf(PropertyValue value) => value.TryGetString(out var text) ? text : "";
 

@@ -31,6 +31,9 @@ internal sealed class KubernetesObjects : IKubernetesObjects
     public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken) =>
         _client.ApplyAsync(DeploymentLabels.On(value, _settings), new ApplyOptions { Force = true }, cancellationToken);
 
+    public Task TryAsync(JsonObject value, CancellationToken cancellationToken) =>
+        _client.ApplyAsync(value, new ApplyOptions { DryRun = true }, cancellationToken);
+
     public Task WaitAsync(
         JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken) =>
         new ReadinessWaiter(_client, new ReadinessOptions { Timeout = timeout }).WaitAsync(

@@ -27,6 +27,9 @@ internal static class SchemaParts
 
     public static JsonObject Flag(string description) => Simple("boolean", description);
 
+    public static JsonObject Any(string description) =>
+        new() { ["$ref"] = "pulumi.json#/Any", ["description"] = description };
+
     public static JsonObject Texts(string description) => List(new JsonObject { ["type"] = "string" }, description);
 
     public static JsonObject List(ObjectSchema items, string description) => List(items.Reference, description);

@@ -9,7 +9,10 @@ internal static class StorageSize
     private const string Powers = "kmgtpe";
 
     /// <summary>The bytes; null when the text isn't a quantity.</summary>
-    public static decimal? Bytes(string? text)
+    public static decimal? Bytes(string? text) => Amount(text) is { } amount ? Math.Ceiling(amount) : null;
+
+    /// <summary>The same without rounding, for CPU.</summary>
+    public static decimal? Amount(string? text)
     {
         if (string.IsNullOrEmpty(text))
             return null;
@@ -27,7 +30,7 @@ internal static class StorageSize
         };
         var number = suffix is ['e' or 'E', _, ..] ? text : text[..digits];
         return factor is not null && decimal.TryParse(number, Number, CultureInfo.InvariantCulture, out var count)
-            ? Math.Ceiling(count * factor.Value) : null;
+            ? count * factor.Value : null;
     }
 
     private static decimal? Power(decimal step, char letter)

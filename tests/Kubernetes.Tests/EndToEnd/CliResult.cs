@@ -3,6 +3,9 @@ namespace Kubernetes.Tests.EndToEnd;
 /// <summary>How the command line ended.</summary>
 internal sealed record CliResult(int Exit, string Output)
 {
+    /// <summary>The code with which a refused change can be allowed.</summary>
+    public string Consent => Output.Split(' ').First(word => word.StartsWith("change-", StringComparison.Ordinal));
+
     public CliResult Succeeded()
     {
         Assert.True(Exit == 0, $"exit code {Exit}:\n{Output}");

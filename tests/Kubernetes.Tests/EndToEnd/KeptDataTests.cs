@@ -41,6 +41,31 @@ public sealed class KeptDataTests(LabCluster lab)
     }
 
     [LabFact]
+    public async Task Up_PoolWithFewerShardsThanItsKeptData_IsRefusedAndCanBeTakenBack()
+    {
+        const int Keys = 100, Port = 22121;
+        await using var project = await CliProject.CreateAsync(lab);
+        Declare(2);
+        (await project.UpAsync()).Succeeded();
+        await using (var client = await project.ConnectAsync("pool", Port))
+            await client.WriteAsync("key", Keys, Poll.Healing);
+        (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
+
+        Declare(1);
+        (await project.UpAsync()).Failed("RI3471 ", "without pool-a-1");
+        Declare(2);
+        (await project.UpAsync()).Succeeded();
+
+        await using (var client = await project.ConnectAsync("pool", Port))
+            await client.HasAllAsync("key", Keys);
+
+        void Declare(int shards) => project.WriteDeployment("pool", $$"""
+            topology: twemproxy
+            pools: { a: { shards: {{shards}}, resources: { cpu: 10m, memory: 64Mi } } }
+            """);
+    }
+
+    [LabFact]
     public async Task Destroy_FirstUpFailedHalfWayThroughAResource_LeavesOnlyObjectsOfOthers()
     {
         const string Other = "orders-2-0-ip";

@@ -55,7 +55,7 @@ public sealed class LastCopyTests(LabCluster lab)
             await Task.WhenAll(keys.Select(key => client.SetAsync(key, "value")));
 
         project.Write($"{NoPersistence}\n      nodeTimeout: 5s");
-        (await project.UpAsync()).Failed("RI4671", "Restarted: none");
+        (await project.UpAsync()).Failed("RI4802 ", "3 keys");
         project.Write(NoPersistence);
         (await project.UpAsync()).Succeeded();
         project.Write($"{NoPersistence}\n      nodeTimeout: 5s");

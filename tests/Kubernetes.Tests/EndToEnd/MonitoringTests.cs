@@ -84,7 +84,7 @@ public sealed class MonitoringTests(LabCluster lab) : IAsyncLifetime
     private async Task HasMetricsAsync()
     {
         var metrics = await _project.MetricsAsync(lab, Name, $"{Name}-0");
-        Assert.Contains("\nredis_memory_max_bytes 5.0331648e+07\n", metrics);
+        Assert.Contains("\nredis_memory_max_bytes 9.58698e+06\n", metrics);
     }
 
     private void Write(string more, string revision = "first", string tls = "") => _project.WriteDeployment(Name, $$"""

@@ -46,6 +46,7 @@ public sealed class TakeBackTests(LabCluster lab)
             await client.WriteAsync("key", Keys, Poll.Healing);
 
         Write(project, Broken);
+        Write(project, $"{Broken}\nallowDataLoss: {(await project.UpAsync()).Failed("RI4813 ").Consent}");
         (await project.UpAsync()).Failed("tcp-backlog");
         Write(project);
         (await project.RunAsync("up", "--yes")).Succeeded();

@@ -94,7 +94,7 @@ internal sealed class ServedFolder(string? version = null, bool isCluster = fals
         var conf = ServerConfig.Render(
             new RedisStorage.Claims(), persistence,
             new ServerConfigValues(
-                Quantity.Mebibytes(256), persistence.MaxMemoryPercent,
+                Quantity.Mebibytes(256), null,
                 ImmutableDictionary<string, string>.Empty, Modules));
         if (isCluster)
             conf += "cluster-enabled yes\n";

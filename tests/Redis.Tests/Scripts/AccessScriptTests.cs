@@ -111,6 +111,27 @@ public sealed class AccessScriptTests : IDisposable
     }
 
     [Fact]
+    public async Task Start_FilesOfANewerVersion_AreNotCalledDamaged()
+    {
+        var snapshot = Path.Combine(_pods.Folder, _pod, "data", "dump.rdb");
+        Give(UserLines.Of("app", "~* +@all", s_app.Password));
+        Start(RedisPersistence.Rdb());
+        await ReadyAsync();
+        Assert.Equal("OK", await AskAsync(s_app, "SAVE"));
+        _pods.Kill(_pod);
+        byte[] newer = [.. "REDIS0079"u8, .. File.ReadAllBytes(snapshot).Skip("REDIS0079".Length)];
+        await File.WriteAllBytesAsync(snapshot, newer);
+
+        Start(RedisPersistence.Rdb());
+        while (!_pods.Log(_pod).Contains("set the image back"))
+            await Task.Delay(100, _deadline.Token);
+
+        Assert.Equal(1, await _pods.RunAsync(_pod, "repair.sh", new Dictionary<string, string>(), _deadline.Token));
+        Assert.DoesNotContain("discard", _pods.Log(_pod));
+        Assert.Equal(newer, await File.ReadAllBytesAsync(snapshot));
+    }
+
+    [Fact]
     public async Task Access_RuleThatRedisRefuses_IsReported_AndACheckChangesNothing()
     {
         const string Refusal = "ERR Error in ACL SETUSER modifier '+nosuch': Unknown command or category name in ACL";

@@ -1,13 +1,12 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Previews;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Cli.Tests.Previews;
 
 public sealed class PreviewEffectsTests
 {
     private const string Orders = "redisinfra:index:RedisCluster", StatefulSet = "kubernetes:apps/v1:StatefulSet";
-    private const string LostInARestart =
-        "data-loss: orders: keys are lost when its pods restart, because neither a volume nor a replica has them";
     private readonly JsonArray _steps = [];
     private readonly JsonArray _messages = [];
 
@@ -86,34 +85,24 @@ public sealed class PreviewEffectsTests
 
     /// <summary>Keys aren't saved before the change, or aren't loaded after it.</summary>
     [Theory]
-    [InlineData("none", "none", "a", false)]
-    [InlineData("none", "none", "b", true)]
-    [InlineData("none", "volume", "b", true)]
-    [InlineData("volume", "none", "b", true)]
-    [InlineData("replicas", "volume", "b", false)]
-    public void In_PodWithTheOnlyCopyRestarts_IsDataLoss(string before, string after, string image, bool isLoss)
+    [InlineData("update")]
+    [InlineData("same")]
+    public void In_EffectsOfADataCheck_AreShown(string op)
     {
-        Add("update", StatefulSet, "orders-0", Set(1, "a", before), Set(1, image, after));
+        Add(op, "redisinfra:index:DataCheck", "orders-data-check", "{}", """
+            { "effects": [ { "kind": "Unknown", "text": "b" }, { "kind": "DataLoss", "text": "a" } ] }
+            """);
 
-        Assert.Equal(isLoss, Lines().Contains(LostInARestart));
+        Assert.Equal(["data-loss: orders: a", "unknown: orders: b"], Lines());
     }
 
     [Fact]
-    public void In_OnlyCopyRestartsForAnEarlierChange_IsDataLoss()
-    {
-        Add("same", StatefulSet, "orders-0", Set(1, "a", "none"), Set(1, "a", "none"));
-        Say(Add("update", "redisinfra:index:Rollout", "orders-rollout", "{}", "{}"), "restart order: orders-0-0");
-
-        Assert.Contains(LostInARestart, Lines());
-    }
-
-    [Fact]
-    public void In_OnlyCopyRestartsForASecretValue_IsDataLoss()
+    public void In_OtherSecretValue_IsARestart()
     {
         Add("update", StatefulSet, "orders-0", Set(1, "[secret]", "none"), Set(1, "[secret]", "none"));
         _steps[0]!["detailedDiff"] = new JsonObject { ["spec.template.spec.containers[0].image"] = new JsonObject() };
 
-        Assert.Equal([LostInARestart, "restart: orders: 1 pod restarts, because of a hidden value"], Lines());
+        Assert.Equal(["restart: orders: 1 pod restarts, because of a hidden value"], Lines());
     }
 
     [Theory]

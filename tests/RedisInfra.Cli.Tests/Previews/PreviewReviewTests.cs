@@ -17,7 +17,6 @@ public sealed class PreviewReviewTests
     private readonly JsonNode _document = Recorded();
 
     [Theory]
-    [InlineData("data-loss", "data-loss: cache: keys are lost when its pods restart")]
     [InlineData("data-loss", "data-loss: jobs: it is removed, and its claims are deleted")]
     [InlineData("data-loss", "data-loss: pages: pages-alpha-1 is new, but about 51 % of its keys")]
     [InlineData("data-loss", "data-loss: pages: pages/beta is removed, and its claims are deleted")]

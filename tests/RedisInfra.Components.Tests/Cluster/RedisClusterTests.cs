@@ -48,6 +48,7 @@ public sealed class RedisClusterTests
                 "cache > random:index/randomPassword:RandomPassword cache-own-random",
                 "cache > redisinfra:index:ClusterDrain cache-drain",
                 "cache > redisinfra:index:ClusterTopology cache-topology",
+                "cache > redisinfra:index:DataCheck cache-data-check",
                 "cache > redisinfra:index:GeneratedPassword cache-auth-password",
                 "cache > redisinfra:index:GeneratedPassword cache-own-password",
                 "cache > redisinfra:index:PodFiles cache-config",

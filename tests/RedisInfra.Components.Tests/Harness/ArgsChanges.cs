@@ -67,6 +67,7 @@ internal static class ArgsChanges
         ["Image"] = args => args.Image = "redis:7.2.5",
         ["MaxMemoryPercent"] = args => args.MaxMemoryPercent = 50,
         ["MaxMemoryPolicy"] = args => args.MaxMemoryPolicy = "allkeys-lru",
+        ["AllowDataLoss"] = args => args.AllowDataLoss = "always",
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
         ["DefaultUser"] = args => (args.DefaultUser, args.Users) =

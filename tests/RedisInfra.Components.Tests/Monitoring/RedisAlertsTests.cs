@@ -31,7 +31,10 @@ public sealed class RedisAlertsTests
 
     [Fact]
     public void Of_WhatThereIsNot_HasNoAlert() => Assert.Equal(
-        ["RedisDown", "RedisNotScraped", "RedisMembersMissing", "RedisMemoryNearlyFull", "RedisRejectedConnections"],
+        [
+            "RedisDown", "RedisNotScraped", "RedisMembersMissing", "RedisMemoryNearlyFull", "RedisRefusesWrites",
+            "RedisRejectedConnections",
+        ],
         RedisAlerts.Of("cache", "prod", new Monitored(1, false, false, false)).Select(rule => rule.Name));
 
     [Fact]

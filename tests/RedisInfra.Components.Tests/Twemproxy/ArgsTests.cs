@@ -33,6 +33,7 @@ public sealed class ArgsTests
         ["Pool.Storage"] = args => args.Pools[0].Storage = new RedisStorage.Ephemeral(),
         ["Pool.Persistence"] = args => args.Pools[0].Persistence = new RedisPersistence { Snapshots = false },
         ["Pool.MaxMemoryPercent"] = args => args.Pools[0].MaxMemoryPercent = 50,
+        ["Pool.AllowDataLoss"] = args => args.Pools[0].AllowDataLoss = "always",
         ["Pool.MaxMemoryPolicy"] = args => args.Pools[0].MaxMemoryPolicy = "allkeys-lru",
         ["Pool.Modules"] = args => args.Pools[0].Modules = [new RedisModule("/modules/a.so")],
         ["Pool.Config"] = args => args.Pools[0].Config = new InputMap<string> { ["slowlog-max-len"] = "1" },

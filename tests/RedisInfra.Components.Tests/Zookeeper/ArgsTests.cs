@@ -17,6 +17,7 @@ public sealed class ArgsTests
         .. ArgsChanges.Of("Pod", (ZookeeperEnsembleArgs args) => args.Pod),
     ])
     {
+        ["AllowDataLoss"] = args => args.AllowDataLoss = "always",
         ["Servers"] = args => args.Servers = 5,
         ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
         ["LogStorage"] = args => args.LogStorage = new RedisStorage.Ephemeral(),

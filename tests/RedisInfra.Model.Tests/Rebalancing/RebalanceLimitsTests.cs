@@ -56,6 +56,26 @@ public sealed class RebalanceLimitsTests
             Assert.Equal(code is null ? [] : [code], Warnings(result));
     }
 
+    [Theory]
+    [InlineData(40_000_000, false)]
+    [InlineData(40_000_001, true)]
+    public void Plan_AKeyThatTheServersHaveNoRoomToMove_IsRefused(long bytes, bool isRefused)
+    {
+        var cluster = StandingCluster.Even(4);
+        var load = ClusterLoad.Empty with
+        {
+            BigKeys = [new BigKey("d-0", 16000, "big", bytes)],
+            Memory = ClusterLoad.Empty.Memory.Add("d-0", new MemoryUse(bytes, 200_000_000, "noeviction")),
+        };
+
+        var result = cluster.Plan(cluster.Request("d-0"), load);
+
+        if (isRefused)
+            Assert.Contains("key big at d-0 takes 38.1 MiB", Refusal("RI3217", result));
+        else
+            Assert.IsType<RebalanceResult.Steps>(result);
+    }
+
     [Fact]
     public void Plan_AShorterNodeTimeout_AllowsSmallerKeys()
     {

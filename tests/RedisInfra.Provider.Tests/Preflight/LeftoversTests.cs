@@ -34,7 +34,11 @@ public sealed class LeftoversTests
         _cluster.Add("PersistentVolumeClaim", "cache-data");
         _cluster.Add("Secret", "cache-2-access", "cache-2");
         _cluster.Add("ServiceMonitor", "test-cache", home: "test");
-        _cluster.Add("Pod", "cache-0")["metadata"]!["deletionTimestamp"] = "2030-01-01T00:00:00Z";
+        // The pods of workloads don't have the labels that the provider gives its own objects.
+        var stopping = _cluster.Add("Pod", "cache-0")["metadata"]!;
+        stopping["deletionTimestamp"] = "2030-01-01T00:00:00Z";
+        stopping["labels"]!.AsObject().Remove("redisinfra.io/deployment");
+        _cluster.Add("Pod", "cache-trial")["metadata"]!["labels"]!["app.kubernetes.io/instance"] = "cache-trial";
 
         await DeleteAsync();
 

@@ -6,6 +6,10 @@ set -eu
 # shellcheck source=server.sh
 . /etc/redisinfra/server.sh
 [ -s "$damaged" ] || { printf 'nothing is damaged\n'; exit 0; }
+if [ "$(cat "$damaged")" = "$newer" ]; then
+    printf 'nothing is damaged, and nothing was changed: %s. Set the image back\n' "$newer"
+    exit 1
+fi
 # A replica would copy the repaired files, and lose what only it has.
 if [ -z "${1:-}" ] && find_copy ''; then
     printf 'nothing was changed, because %s has data, too. If it does not take over within a minute, choose:\n' "$other"

@@ -134,6 +134,17 @@ REPORT
     printf '%s\n' "$found"
 }
 
+# Whether the files are in a format that this server doesn't know. They aren't damaged then, and nothing repairs them.
+newer='the files are from a newer Redis, or from Valkey'
+is_newer() {
+    for file in /data/dump.rdb "$files"/*.base.rdb; do
+        case $(redis-check-rdb "$file" 2>&1):$(head -c 6 "$file" 2>&1) in
+            *'handle RDB format'* | *'Wrong signature'*:VALKEY) return 0 ;;
+        esac
+    done
+    return 1
+}
+
 # Creates a folder for damaged files, and sets copy to its name.
 make_folder_for_damaged() {
     copy=/data/damaged-$(date +%Y%m%d-%H%M%S)
@@ -159,10 +170,12 @@ set_aside() {
 await_repair() {
     damage=$(find_damage)
     [ -n "$damage" ] || return 0
-    printf 'the data is damaged: %s\n' "$damage"
+    advice='run: ./redisinfra repair data'
+    if is_newer; then damage=$newer advice='set the image back'; fi
+    printf 'the server can not start: %s\n' "$damage"
     ! set_aside || return 0
     printf '%s\n' "$damage" > "$damaged"
-    printf 'no master has the data. If no replica takes over, run: ./redisinfra repair data\n'
+    printf 'no master has the data. If no replica takes over, %s\n' "$advice"
     while [ -s "$damaged" ] && ! set_aside; do
         sleep 2 &
         wait $! || :

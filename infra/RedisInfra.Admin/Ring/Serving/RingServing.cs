@@ -24,15 +24,21 @@ public sealed class RingServing(INodes nodes, IMemberReach reach, string where, 
     /// <param name="known">Servers that should exist; it is an error if one doesn't answer.</param>
     /// <param name="assumed">The ring that should be in use, in case no server stores one.</param>
     /// <param name="cancellationToken">Cancels reading.</param>
+    /// <param name="exists">Whether another server exists that the stored ring names. By default, all do.</param>
     /// <exception cref="DiagnosticException">There is an unknown unfinished move, or keys are where the ring doesn't
     /// place them and no server stores the ring that did.</exception>
     public async Task<RingView> LookAsync(
-        IReadOnlyCollection<RingServer> known, RingPool? assumed, CancellationToken cancellationToken)
+        IReadOnlyCollection<RingServer> known, RingPool? assumed, CancellationToken cancellationToken,
+        Func<RingServer, bool>? exists = null)
     {
         var asked = Members(known);
         var fence = await RingFences.ReadAsync(target.Name, nodes, asked, cancellationToken);
         if (fence is not null)
-            asked = Members(known.Concat(fence.Ring.Servers).DistinctBy(server => server.Name));
+        {
+            asked = Members(
+                known.Concat(fence.Ring.Servers.Where(exists ?? (_ => true))).DistinctBy(server => server.Name));
+        }
+
         var marks = await RingMarks.ReadAsync(nodes, asked, cancellationToken);
         var mark = marks.Select(one => one.Mark).OfType<RingMoveMark>().OrderByDescending(one => one.Phase)
             .FirstOrDefault();
@@ -52,14 +58,15 @@ public sealed class RingServing(INodes nodes, IMemberReach reach, string where, 
     /// <summary>Plans the moves, with the keys of the existing servers.</summary>
     /// <exception cref="DiagnosticException">A server doesn't answer.</exception>
     public async Task<RingResult> PlanAsync(
-        RingCourseStep.Move move, RingView view, CancellationToken cancellationToken)
+        RingCourseStep.Move move, RingView view, bool copiesKeys, CancellationToken cancellationToken)
     {
         var refusals = RingChecks.Refusals(move.From, move.To);
         if (!refusals.IsEmpty)
             return new RingResult.Refused(refusals);
         var load = await RingReader.ReadAsync(
             nodes, RingChange.Of(move.From, move.To), cancellationToken, view.Standing.Contains);
-        return RingPlanner.Plan(move.From, move.To, load);
+        return copiesKeys && !load.Outsized.IsEmpty
+            ? new RingResult.Refused(load.Outsized) : RingPlanner.Plan(move.From, move.To, load);
     }
 
     /// <summary>Takes the steps, and lets proxies use the ring.</summary>

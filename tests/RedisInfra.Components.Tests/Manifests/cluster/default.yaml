@@ -65,6 +65,90 @@ data:
     2 cache-2-0.cache-nodes.default.svc.cluster.local
     2 cache-2-1.cache-nodes.default.svc.cluster.local
 ---
+# DataCheck cache-data-check
+kind: StatefulSet
+allowDataLoss: ""
+hasReplicas: true
+kubernetes: {namespace: default, deployment: cache}
+masters: 3
+modules: []
+onVolume: true
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
+subject: RedisCluster "cache"
+template:
+  metadata:
+    annotations: {redisinfra.io/config-digest: (digest)}
+    labels:
+      app.kubernetes.io/component: node
+      app.kubernetes.io/instance: cache
+      app.kubernetes.io/managed-by: redisinfra
+      app.kubernetes.io/name: redis
+      redisinfra.io/shard: "0"
+  spec:
+    affinity:
+      podAntiAffinity:
+        preferredDuringSchedulingIgnoredDuringExecution:
+        - podAffinityTerm:
+            labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}}
+            topologyKey: kubernetes.io/hostname
+          weight: 100
+        - podAffinityTerm:
+            labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+            topologyKey: kubernetes.io/hostname
+          weight: 50
+    automountServiceAccountToken: false
+    containers:
+    - name: redis
+      command: [sh, /etc/redisinfra/start.sh]
+      env:
+      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+      - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+      - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
+      - {name: REDIS_RESTART_DELAY_SECONDS, value: "32"}
+      image: docker.io/library/redis:8.8.2
+      imagePullPolicy: IfNotPresent
+      lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "20"]}}}
+      ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
+      readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+      resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      volumeMounts:
+      - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+      - {name: run, mountPath: /run/redisinfra}
+      - {name: tmp, mountPath: /tmp}
+      - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+      - {name: data, mountPath: /data}
+      - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
+      - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
+    enableServiceLinks: false
+    securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
+    serviceAccountName: cache
+    terminationGracePeriodSeconds: 60
+    volumes:
+    - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+    - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
+    - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+    - name: access
+      secret:
+        defaultMode: 288
+        items:
+        - {key: users, path: users}
+        - {key: settings, path: settings}
+        - {key: external, path: external}
+        - {key: admin, path: admin}
+        - {key: replica, path: replica}
+        - {key: ports, path: ports}
+        - {key: internal, path: internal}
+        - {key: revision, path: revision}
+        - {key: tls.crt, path: tls.crt}
+        - {key: tls.key, path: tls.key}
+        - {key: ca.crt, path: ca.crt}
+        secretName: cache-access
+    - {name: set, configMap: {name: cache-set}}
+    - {name: ips, configMap: {name: cache-ips}}
+workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
+---
 # GeneratedPassword cache-auth-password
 {initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
 ---
@@ -166,12 +250,14 @@ files:
     cluster-preferred-endpoint-type ip
     cluster-allow-replica-migration no
 
-    # Replication. Replicas copy without a delay, and can continue after a restart.
+    # Replication. Replicas copy without a delay.
     repl-diskless-sync-delay 0
-    repl-backlog-size 16mb
 
-    # Memory: 65 % of the limit of 512Mi.
-    maxmemory 348966092
+    # Memory: the parts of the limit of 512Mi.
+    maxmemory 188543951
+    maxmemory-clients 53687091
+    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+    repl-backlog-size 16777216
 
     # Persistence.
     dir /data
@@ -235,6 +321,8 @@ rules:
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
 - {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [pods], verbs: [get, create, patch]}
+- {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
@@ -325,7 +413,7 @@ kind: StatefulSet
 metadata:
   name: cache-0
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache-0@(digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -422,7 +510,7 @@ kind: StatefulSet
 metadata:
   name: cache-1
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache-1@(digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -519,7 +607,7 @@ kind: StatefulSet
 metadata:
   name: cache-2
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache-2@(digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

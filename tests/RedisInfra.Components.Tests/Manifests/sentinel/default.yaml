@@ -30,6 +30,75 @@ data:
     cache-sentinel-1.cache-sentinels.default.svc.cluster.local
     cache-sentinel-2.cache-sentinels.default.svc.cluster.local
 ---
+# DataCheck cache-data-check
+kind: StatefulSet
+allowDataLoss: ""
+hasReplicas: true
+kubernetes: {namespace: default, deployment: cache}
+masters: 1
+modules: []
+onVolume: true
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
+subject: RedisSentinel "cache"
+template:
+  metadata:
+    annotations: {redisinfra.io/config-digest: (digest)}
+    labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  spec:
+    automountServiceAccountToken: false
+    containers:
+    - name: redis
+      command: [sh, /etc/redisinfra/start.sh]
+      env:
+      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+      - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
+      - {name: MASTER_NAME, value: cache}
+      image: docker.io/library/redis:8.8.2
+      imagePullPolicy: IfNotPresent
+      lifecycle: {preStop: {exec: {command: [timeout, "25", sh, /etc/redisinfra/stop.sh, "30000"]}}}
+      ports: [{name: redis, containerPort: 6379, protocol: TCP}]
+      readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+      resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      volumeMounts:
+      - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+      - {name: run, mountPath: /run/redisinfra}
+      - {name: tmp, mountPath: /tmp}
+      - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+      - {name: data, mountPath: /data}
+      - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
+    enableServiceLinks: false
+    securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
+    serviceAccountName: cache
+    terminationGracePeriodSeconds: 60
+    topologySpreadConstraints:
+    - labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+      maxSkew: 1
+      topologyKey: kubernetes.io/hostname
+      whenUnsatisfiable: ScheduleAnyway
+    volumes:
+    - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+    - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
+    - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+    - name: access
+      secret:
+        defaultMode: 288
+        items:
+        - {key: users, path: users}
+        - {key: settings, path: settings}
+        - {key: admin, path: admin}
+        - {key: replica, path: replica}
+        - {key: ports, path: ports}
+        - {key: internal, path: internal}
+        - {key: revision, path: revision}
+        - {key: tls.crt, path: tls.crt}
+        - {key: tls.key, path: tls.key}
+        - {key: ca.crt, path: ca.crt}
+        secretName: cache-access
+    - {name: set, configMap: {name: cache-set}}
+workloads: [cache@(digest)]
+---
 # Deployment cache-proxy
 apiVersion: apps/v1
 kind: Deployment
@@ -197,16 +266,18 @@ files:
     port 6379
     protected-mode no
 
-    # Replication. Replicas copy without a delay, and can continue after a restart.
+    # Replication. Replicas copy without a delay.
     repl-diskless-sync-delay 0
-    repl-backlog-size 16mb
 
     # A master that is cut off stops accepting writes, which would be lost.
     min-replicas-to-write 1
     min-replicas-max-lag 10
 
-    # Memory: 65 % of the limit of 512Mi.
-    maxmemory 348966092
+    # Memory: the parts of the limit of 512Mi.
+    maxmemory 188543951
+    maxmemory-clients 53687091
+    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+    repl-backlog-size 16777216
 
     # Persistence.
     dir /data
@@ -431,6 +502,8 @@ rules:
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
 - {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [pods], verbs: [get, create, patch]}
+- {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
@@ -612,7 +685,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache@(digest)}
   labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   podManagementPolicy: Parallel

@@ -13,6 +13,69 @@ metadata:
       Workload: StatefulSet
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
+# DataCheck cache-data-check
+kind: StatefulSet
+allowDataLoss: ""
+hasReplicas: false
+kubernetes: {namespace: default, deployment: cache}
+masters: 1
+modules: []
+onVolume: true
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
+settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
+subject: RedisStandalone "cache"
+template:
+  metadata:
+    annotations: {redisinfra.io/config-digest: (digest)}
+    labels:
+      app.kubernetes.io/component: node
+      app.kubernetes.io/instance: cache
+      app.kubernetes.io/managed-by: redisinfra
+      app.kubernetes.io/name: redis
+      redisinfra.io/workload: StatefulSet
+  spec:
+    automountServiceAccountToken: false
+    containers:
+    - name: redis
+      command: [sh, /etc/redisinfra/start.sh]
+      env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
+      image: docker.io/library/redis:8.8.2
+      imagePullPolicy: IfNotPresent
+      ports: [{name: redis, containerPort: 6379, protocol: TCP}]
+      readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+      resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      volumeMounts:
+      - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+      - {name: run, mountPath: /run/redisinfra}
+      - {name: tmp, mountPath: /tmp}
+      - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+      - {name: data, mountPath: /data, subPath: cache-0}
+    enableServiceLinks: false
+    securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
+    serviceAccountName: cache
+    terminationGracePeriodSeconds: 120
+    volumes:
+    - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+    - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
+    - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+    - name: access
+      secret:
+        defaultMode: 288
+        items:
+        - {key: users, path: users}
+        - {key: settings, path: settings}
+        - {key: admin, path: admin}
+        - {key: ports, path: ports}
+        - {key: internal, path: internal}
+        - {key: revision, path: revision}
+        - {key: tls.crt, path: tls.crt}
+        - {key: tls.key, path: tls.key}
+        - {key: ca.crt, path: ca.crt}
+        secretName: cache-access
+    - {name: data, persistentVolumeClaim: {claimName: cache-data}}
+workloads: [cache@(digest)]
+---
 # GeneratedPassword cache-auth-password
 {initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
 ---
@@ -49,8 +112,11 @@ files:
     port 6379
     protected-mode no
 
-    # Memory: 65 % of the limit of 512Mi.
-    maxmemory 348966092
+    # Memory: the parts of the limit of 512Mi.
+    maxmemory 188543951
+    maxmemory-clients 53687091
+    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+    repl-backlog-size 16777216
 
     # Persistence.
     dir /data
@@ -104,6 +170,8 @@ rules:
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
 - {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [pods], verbs: [get, create, patch]}
+- {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
@@ -190,7 +258,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache@(digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

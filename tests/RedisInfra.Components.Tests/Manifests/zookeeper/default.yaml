@@ -34,6 +34,65 @@ metadata:
       Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
+# DataCheck zk-data-check
+kind: StatefulSet
+allowDataLoss: ""
+hasReplicas: true
+kubernetes: {namespace: default, deployment: zk}
+modules: []
+onVolume: true
+pods: app.kubernetes.io/component=server,app.kubernetes.io/instance=zk,app.kubernetes.io/name=zookeeper
+settings: {}
+subject: ZookeeperEnsemble "zk"
+template:
+  metadata:
+    annotations: {redisinfra.io/config-digest: (digest)}
+    labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
+  spec:
+    affinity:
+      podAntiAffinity:
+        preferredDuringSchedulingIgnoredDuringExecution:
+        - podAffinityTerm:
+            labelSelector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+            topologyKey: kubernetes.io/hostname
+          weight: 100
+    automountServiceAccountToken: false
+    containers:
+    - name: zookeeper
+      command: [perl, /etc/redisinfra/health.pl, bash, /etc/redisinfra/start.sh]
+      env:
+      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+      - {name: DOMAIN, value: zk-servers.default.svc.cluster.local}
+      - {name: HEAP_MB, value: "614"}
+      - {name: SUPER_PASSWORD, valueFrom: {secretKeyRef: {name: zk-auth, key: password}}}
+      image: docker.io/library/zookeeper:3.9.5
+      imagePullPolicy: IfNotPresent
+      livenessProbe: {failureThreshold: 6, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 10, successThreshold: 1, timeoutSeconds: 5}
+      ports: [{name: client, containerPort: 2181, protocol: TCP}, {name: peer, containerPort: 2888, protocol: TCP}, {name: election, containerPort: 3888, protocol: TCP}]
+      readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 3, successThreshold: 1, timeoutSeconds: 5}
+      resources: {limits: {memory: 1Gi}, requests: {cpu: 250m, memory: 1Gi}}
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      startupProbe: {failureThreshold: 300, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
+      volumeMounts:
+      - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+      - {name: run, mountPath: /run/redisinfra}
+      - {name: tmp, mountPath: /tmp}
+      - {name: ensemble, mountPath: /etc/redisinfra-ensemble, readOnly: true}
+      - {name: founded, mountPath: /etc/redisinfra-founded, readOnly: true}
+      - {name: data, mountPath: /data}
+      - {name: log, mountPath: /log}
+    enableServiceLinks: false
+    securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
+    serviceAccountName: zk
+    terminationGracePeriodSeconds: 30
+    volumes:
+    - {name: config, configMap: {name: zk-config-(digest), defaultMode: 292}}
+    - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
+    - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+    - {name: ensemble, configMap: {name: zk-ensemble, optional: false}}
+    - {name: founded, configMap: {name: zk-founded, optional: true}}
+workloads: [zk@(digest)]
+---
 # GeneratedPassword zk-auth-password
 {initial: (the password), key: auth, kubernetes: {namespace: default, deployment: zk}}
 ---
@@ -126,6 +185,8 @@ rules:
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
 - {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [pods], verbs: [get, create, patch]}
+- {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
@@ -204,7 +265,7 @@ kind: StatefulSet
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: zk@(digest)}
   labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   podManagementPolicy: Parallel

@@ -1,0 +1,52 @@
+using System.Security.Cryptography;
+using System.Text;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Changes;
+
+/// <summary>Decides which risks of a change the user has allowed (docs/changes.md). Pure.</summary>
+/// <param name="Allowed">The argument AllowDataLoss: "always" and codes of changes, separated by commas.</param>
+/// <param name="Change">The id of the change: see <see cref="Next"/>.</param>
+public sealed record Consent(string Allowed, string Change)
+{
+    /// <summary>The word that allows every loss.</summary>
+    public const string Always = "always";
+
+    private const string Prefix = "change-";
+    private const int Length = 8;
+
+    /// <summary>
+    /// The id of a change. It depends on the one before, so the same change has another id when it is made again.
+    /// </summary>
+    /// <param name="previous">The id of the last change; "" for none.</param>
+    /// <param name="declared">Texts that differ when the declaration does.</param>
+    public static string Next(string previous, IEnumerable<string> declared) => Hash([previous, .. declared]);
+
+    /// <summary>The words in a value of AllowDataLoss that mean nothing.</summary>
+    public static IEnumerable<string> Invalid(string allowed) => Words(allowed).Where(word => word != Always
+        && !(word.Length == Prefix.Length + Length && word.StartsWith(Prefix, StringComparison.Ordinal)));
+
+    /// <summary>The refusal of a risk; null if it is allowed.</summary>
+    public Diagnostic? Refusal(Risk risk)
+    {
+        var (finding, code) = (risk.Finding, Prefix + Hash([Change, risk.Finding.Code]));
+        var words = Words(Allowed);
+        return risk.Kind switch
+        {
+            RiskKind.Outage => finding,
+            _ when words.Contains(code) => null,
+            RiskKind.Loss when words.Contains(Always) => null,
+            RiskKind.Loss => finding with
+            {
+                Fix = $"{finding.Fix}. To give these keys up, add {code} to allowDataLoss; for a cache, {Always}",
+            },
+            _ => finding with { Fix = $"{finding.Fix}. If you are sure that it works, add {code} to allowDataLoss" },
+        };
+    }
+
+    private static string[] Words(string allowed) =>
+        allowed.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+
+    private static string Hash(string[] parts) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))))[..Length];
+}

@@ -1,0 +1,204 @@
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Observation;
+using RedisInfra.Model.Rollout;
+using static RedisInfra.Model.Rollout.ServerData;
+
+namespace RedisInfra.Model.Changes;
+
+/// <summary>
+/// Compares what servers hold now with the configuration that they restart with. It never looks at which argument has
+/// changed. Pure.
+/// </summary>
+public static class DataRules
+{
+    private const int MostNamed = 4;
+
+    /// <summary>The reasons to refuse the restart of these servers.</summary>
+    /// <param name="subject">The deployment in messages.</param>
+    /// <param name="declared">Their new configuration.</param>
+    /// <param name="servers">All servers that share the keys.</param>
+    public static IReadOnlyList<Risk> Of(
+        string subject, DeclaredServers declared, IReadOnlyCollection<RunningServer> servers)
+    {
+        var restarting = servers.Where(server => server.Restarts).OrderBy(server => server.Pod.Name).ToList();
+        var emptied = restarting.Where(server => StartsEmpty(declared, server)).ToList();
+        var loading = restarting.Except(emptied).ToList();
+        Risk?[] risks =
+        [
+            Emptied(subject, declared, emptied), Memory(subject, declared, loading, servers),
+            Unmeasured(subject, declared, loading), Format(subject, declared, loading),
+            Databases(subject, declared, loading), Modules(subject, declared, loading),
+        ];
+        return [.. risks.OfType<Risk>()];
+    }
+
+    /// <summary>The servers that restart although they don't say what they hold, with the reason.</summary>
+    public static IEnumerable<(string Name, string Why)> Unasked(IEnumerable<RunningServer> servers) =>
+        from server in servers
+        let why = server.Pod.Server switch
+        {
+            Silent silent => silent.Reason,
+            Stopped => "its server doesn't run",
+            Redis { IsLoading: true } => "its server is loading its files",
+            _ => null,
+        }
+        where server.Restarts && why is not null
+        orderby server.Pod.Name
+        select (server.Pod.Name, why);
+
+    /// <summary>The servers that must rewrite their append-only files to load them with less memory.</summary>
+    public static IEnumerable<string> MustRewrite(DeclaredServers declared, IEnumerable<RunningServer> servers) =>
+        from one in Answered(servers)
+        where one.Server is { Restarts: true, Pod.IsEphemeral: false } && declared.Limit < one.Server.Limit
+            && one.Holds.ReplayBytes > MemoryBudget.Of(declared.Limit).Data
+        select one.Server.Pod.Name;
+
+    /// <summary>Whether neither its files nor another pod give a server its data back.</summary>
+    private static bool StartsEmpty(DeclaredServers declared, RunningServer server)
+    {
+        var isSaved = !server.Pod.IsEphemeral && server.Pod.Server switch
+        {
+            Redis { IsLoading: false } redis => redis.IsSaved,
+            _ => server.Durability == Durability.Volume,
+        };
+        return declared.HasReplicas
+            ? server.Durability == Durability.None && !isSaved
+            : !(declared.IsOnVolume && isSaved);
+    }
+
+    private static Risk? Emptied(string subject, DeclaredServers declared, IEnumerable<RunningServer> emptied)
+    {
+        var pods = emptied.Select(server => server.Pod)
+            .Where(pod => pod.Server is not (Stopped or Redis { IsEmpty: true, IsLoading: false })).ToList();
+        if (pods.Count == 0)
+            return null;
+        var amount = pods.All(pod => pod.Server is Redis { IsLoading: false })
+            ? Keys([.. pods.Select(pod => (Redis)pod.Server)]) : "all data";
+        var what = $"{Names(pods)} must restart";
+        if (declared.HasReplicas)
+        {
+            return new(RiskKind.Outage, new(
+                "RI4802", subject, what, $"{amount} would be lost: the new replicas only copy them afterwards",
+                "Add the replicas in an up of their own first"));
+        }
+
+        var (why, fix) = pods.Any(pod => pod.IsEphemeral)
+            ? ("neither a volume nor a replica has them", "Take the change back, or add replicas first")
+            : !declared.IsOnVolume
+            ? ("without persistence, no restart keeps them", "Take the change back, or add replicas first")
+            : ("the server doesn't save them: its persistence is off, or fails",
+                "Make room on its volume. If persistence is off, first run CONFIG SET save \"3600 1\" on the server");
+        return new(RiskKind.Loss, new("RI4801", subject, what, $"{amount} would be lost, because {why}", fix));
+    }
+
+    private static Risk? Memory(
+        string subject, DeclaredServers declared, IEnumerable<RunningServer> loading, IEnumerable<RunningServer> all)
+    {
+        // With fewer shards, each gets a part of the others' keys before it restarts.
+        var masters = Answered(all).Where(one => one.Data.IsMaster).ToList();
+        var share = masters.Count > declared.Masters ? masters.Sum(one => one.Holds.Bytes) / declared.Masters : 0;
+        var servers = Answered(loading).Select(one => one with { Bytes = Math.Max(one.Holds.Bytes, share) })
+            .OrderByDescending(one => one.Bytes).ToList();
+        var room = MemoryBudget.Loadable(declared.Limit);
+        if (servers.Find(one => declared.Limit < one.Server.Limit && one.Bytes > room) is { } largest)
+        {
+            return new(RiskKind.Outage, new(
+                "RI4803", subject, Uses(largest),
+                $"a server with {Amounts.Bytes(declared.Limit)} of memory can only load {Amounts.Bytes(room)}: it "
+                + "would be killed at every start",
+                "Keep the memory, or delete keys first. A cache can evict them: lower maxMemoryPercent in an up of "
+                + "its own"));
+        }
+
+        // A server that is full already may restart with the same maxmemory.
+        var backlog = declared.HasReplicas ? MemoryBudget.Backlog(declared.MaxMemory) : 0;
+        var full = servers.Where(one => one.Bytes > declared.MaxMemory - backlog && !one.Data.IsEmpty
+            && (one.Holds.MaxMemory == 0 || declared.MaxMemory < one.Holds.MaxMemory)).ToList();
+        if (full.Count == 0)
+            return null;
+        var why = $"the new maxmemory is {Amounts.Bytes(declared.MaxMemory)}"
+            + (backlog == 0 ? "" : $", with {Amounts.Bytes(backlog)} for the replication backlog");
+        const string Fix = "Declare more memory or a higher maxMemoryPercent, or delete keys first";
+        if (full.Any(one => Evictable(one) < Excess(one)))
+            return new(RiskKind.Outage, new("RI4804", subject, Uses(full[0]), $"{why}: it would refuse writes", Fix));
+        var counted = full.Any(one => one.Data.IsMaster) ? full.Where(one => one.Data.IsMaster) : full;
+        return new(RiskKind.Loss, new(
+            "RI4805", subject, Uses(full[0]),
+            $"{why}: {declared.Policy} would evict about {Amounts.Count(counted.Sum(Excess), "key")}", Fix));
+
+        long Excess(Answer one) => Math.Max(
+            1, (long)Math.Ceiling(one.Holds.Keys * (1 - ((double)(declared.MaxMemory - backlog) / one.Bytes))));
+
+        long Evictable(Answer one) => !declared.Evicts ? 0
+            : declared.Policy.StartsWith("volatile", StringComparison.Ordinal) ? one.Holds.ExpiringKeys
+            : one.Holds.Keys;
+
+        static string Uses(Answer one) => one.Bytes > one.Holds.Bytes
+            ? $"each remaining shard would hold about {Amounts.Bytes(one.Bytes)}"
+            : $"{one.Server.Pod.Name} holds {Amounts.Count(one.Holds.Keys, "key")} in {Amounts.Bytes(one.Bytes)}";
+    }
+
+    /// <summary>Other changes leave the files as they are, so they may repair a server that doesn't answer.</summary>
+    private static Risk? Unmeasured(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
+    {
+        string[] names = [.. Unasked(loading.Where(one => declared.MaxMemory < one.MaxMemory)).Select(one => one.Name)];
+        return names.Length == 0 || !declared.Evicts ? null : new(RiskKind.Loss, new(
+            "RI4806", subject, $"maxmemory is lowered to {Amounts.Bytes(declared.MaxMemory)}",
+            $"the data of {Amounts.List(names, MostNamed)} can't be measured, so {declared.Policy} may evict keys",
+            "Keep the memory until all servers answer"));
+    }
+
+    /// <summary>A replica that can't read its files copies the data again, so only masters count.</summary>
+    private static Risk? Format(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) =>
+        declared.Version is { } version && Answered(loading).FirstOrDefault(
+            one => one is { Data.IsMaster: true, Holds.Version: { } writer } && !version.CanRead(writer)) is { } found
+            ? new(RiskKind.Outage, new(
+                "RI4807", subject,
+                $"{found.Server.Pod.Name} runs {found.Holds.Version}, with {Amounts.Count(found.Holds.Keys, "key")}",
+                $"the new image has {version}, which can neither read its files nor be its replica (RDB format "
+                + $"{found.Holds.Version!.Format})",
+                $"Use {found.Holds.Version} or newer. For {version}, declare another deployment and copy the keys"))
+            : null;
+
+    private static Risk? Databases(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) =>
+        Answered(loading).MaxBy(one => one.Holds.LastDatabase) is { } found
+        && found.Holds.LastDatabase >= declared.Databases
+            ? new(RiskKind.Outage, new(
+                "RI4808", subject, $"{found.Server.Pod.Name} has keys in database {found.Holds.LastDatabase}",
+                $"it would only have {Amounts.Count(declared.Databases, "database")}, and wouldn't start",
+                $"Set databases to at least {found.Holds.LastDatabase + 1}"))
+            : null;
+
+    /// <summary>Whether files need a module can't be seen from outside: some write into them without any key.</summary>
+    private static Risk? Modules(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) =>
+        declared.Modules is { } kept
+        && Answered(loading).SelectMany(one => one.Holds.Modules).Except(kept).Order().ToList() is [_, ..] missing
+            ? new(RiskKind.Doubt, new(
+                "RI4809", subject, $"the servers have the modules {string.Join(", ", missing)}",
+                "the new ones don't, and a server doesn't start if its files have data of a missing module",
+                "Keep the modules, or use an image that has them"))
+            : null;
+
+    private static string Keys(Redis[] servers)
+    {
+        var holdings = (servers.Any(one => one.IsMaster) ? servers.Where(one => one.IsMaster) : servers)
+            .Select(one => one.Holdings).ToList();
+        return $"{Amounts.Count(holdings.Sum(one => one.Keys), "key")} "
+            + $"({Amounts.Bytes(holdings.Sum(one => one.Bytes))})";
+    }
+
+    private static string Names(IEnumerable<PodData> pods) => Amounts.List(pods.Select(pod => pod.Name), MostNamed);
+
+    private static IEnumerable<Answer> Answered(IEnumerable<RunningServer> servers) =>
+        from server in servers
+        where server.Pod.Server is Redis { IsLoading: false }
+        select new Answer(server, (Redis)server.Pod.Server);
+
+    private sealed record Answer(RunningServer Server, Redis Data)
+    {
+        public Holdings Holds => Data.Holdings;
+
+        /// <summary>The bytes that it has when it restarts.</summary>
+        public long Bytes { get; init; }
+    }
+}

@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Observation;
+
+namespace RedisInfra.Model.Changes;
+
+/// <summary>The configuration that servers have after a change, whichever arguments it comes from.</summary>
+public sealed record DeclaredServers
+{
+    /// <summary>The default of the directive databases.</summary>
+    public const int UsualDatabases = 16;
+
+    /// <summary>The memory limit of each, in bytes.</summary>
+    public long Limit { get; init; }
+
+    /// <summary>Their maxmemory in bytes; 0 for servers that aren't Redis.</summary>
+    public long MaxMemory { get; init; }
+
+    /// <summary>Their maxmemory-policy.</summary>
+    public string Policy { get; init; } = "noeviction";
+
+    /// <summary>The number of their databases.</summary>
+    public int Databases { get; init; } = UsualDatabases;
+
+    /// <summary>The number of masters that share the keys.</summary>
+    public int Masters { get; init; } = 1;
+
+    /// <summary>Whether they write their data to volumes that outlive the pods.</summary>
+    public bool IsOnVolume { get; init; }
+
+    /// <summary>Whether each master has replicas.</summary>
+    public bool HasReplicas { get; init; }
+
+    /// <summary>Their version; null if it isn't known.</summary>
+    public ServerVersion? Version { get; init; }
+
+    /// <summary>The names of their modules; null unless a server was tried.</summary>
+    public ImmutableArray<string>? Modules { get; init; }
+
+    /// <summary>Whether the policy evicts any key.</summary>
+    public bool Evicts => Policy != "noeviction";
+}

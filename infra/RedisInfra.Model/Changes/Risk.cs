@@ -1,0 +1,8 @@
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Changes;
+
+/// <summary>A reason to refuse a change.</summary>
+/// <param name="Kind">What would happen, which decides whether the user can allow it.</param>
+/// <param name="Finding">The message. <see cref="Consent"/> adds how it can be allowed.</param>
+public sealed record Risk(RiskKind Kind, Diagnostic Finding);

@@ -1,0 +1,102 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Observation;
+using RedisInfra.Provider.Shared;
+using static RedisInfra.Provider.Shared.SchemaParts;
+
+namespace RedisInfra.Provider.Changes;
+
+/// <summary>The inputs of a DataCheck.</summary>
+/// <param name="Subject">The servers in messages.</param>
+/// <param name="Kubernetes">The cluster.</param>
+/// <param name="Pods">The label selector of the servers' pods and workloads.</param>
+/// <param name="Pod">The declared pod.</param>
+/// <param name="Servers">The declared configuration.</param>
+internal sealed record DataCheckInputs(
+    string Subject, KubernetesSettings Kubernetes, string Pods, DeclaredPod Pod, DeclaredServers Servers)
+    : IInputs<DataCheckInputs>
+{
+    /// <summary>The inputs that the check sets.</summary>
+    public const string ChangeName = "change", EffectsName = "effects";
+
+    public static readonly ObjectSchema Effect = new("DataCheckEffect")
+    {
+        Required = [("kind", Text("Its kind: DataLoss or Unknown.")), ("text", Text("What happens."))],
+    };
+
+    public static readonly ObjectSchema Schema = new(
+        "DataCheck", "Refuses a change after which servers would lose data, or wouldn't start. It creates nothing.")
+    {
+        Required =
+        [
+            ("subject", Text("The servers, for messages.")),
+            ("kubernetes", KubernetesSettings.Schema.Reference),
+            ("pods", Text("The label selector of the servers' pods and workloads.")),
+            ("kind", Text("The kind of the workloads: StatefulSet or Deployment.")),
+            ("workloads", Texts("The workloads, each as \"name@digest of its pod template\".")),
+            ("template", Any("The pod template of the first workload.")),
+        ],
+        Optional =
+        [
+            ("onVolume", Flag("Whether the servers write their data to volumes that outlive the pods.")),
+            ("hasReplicas", Flag("Whether each master has replicas.")),
+            ("masters", Whole("The number of masters that share the keys.")),
+            ("settings", TextMap("The directives maxmemory, maxmemory-policy and databases of Redis servers.")),
+            ("modules", Texts("The paths of the declared modules.")),
+            ("allowDataLoss", Text("The changes that may lose data: their codes or \"always\", separated by commas.")),
+            (ChangeName, Text("Set by the check: the id of the last change of the workloads.")),
+            (EffectsName, List(Effect, "Set by the check: the effects that were allowed.")),
+        ],
+    };
+
+    public string Id => Subject;
+
+    public string Kind { get; init; } = "";
+
+    /// <summary>The digest of each workload's template, by its name; null while they aren't known.</summary>
+    public ImmutableDictionary<string, string>? Digests { get; init; }
+
+    public ImmutableArray<string> Modules { get; init; } = [];
+
+    /// <summary>What is allowed; null while the change isn't known.</summary>
+    public Consent? Consent { get; init; }
+
+    /// <summary>Digests and annotations may be unknown: they say that pods restart, but not how.</summary>
+    public static DataCheckInputs? Read(InputReader reader)
+    {
+        var (subject, pods, kind) = (reader.Text("subject"), reader.Text("pods"), reader.Text("kind"));
+        var (kubernetes, settings) = (KubernetesSettings.Read(reader), reader.TextMap("settings"));
+        var (allowed, change) = (reader.Text("allowDataLoss") ?? "", reader.Text(ChangeName));
+        if (subject is null || pods is null || kind is null || kubernetes is null
+            || reader.Json("template", "spec") is not JsonObject spec
+            || ((string[])["kubernetes", "settings", "allowDataLoss"]).Any(reader.IsUnknown))
+        {
+            return null;
+        }
+
+        var pod = new DeclaredPod(
+            reader.Json("template", "metadata", "labels") ?? new JsonObject(),
+            reader.Json("template", "metadata", "annotations") ?? new JsonObject(), spec);
+        var servers = new DeclaredServers
+        {
+            Limit = (long)DeclaredPod.Amount(pod.Spec, "limits", "memory"),
+            MaxMemory = long.TryParse(settings.GetValueOrDefault("maxmemory"), out var bytes) ? bytes : 0,
+            Policy = settings.GetValueOrDefault("maxmemory-policy", "noeviction"),
+            Databases = int.TryParse(settings.GetValueOrDefault("databases")?.Trim(' ', '"', '\''), out var count)
+                ? count : DeclaredServers.UsualDatabases,
+            Masters = reader.Number("masters", 1, int.MaxValue) ?? 1,
+            IsOnVolume = reader.Flag("onVolume") ?? false,
+            HasReplicas = reader.Flag("hasReplicas") ?? false,
+            Version = ServerVersion.OfImage(DeclaredPod.ImageOf(pod.Spec)),
+        };
+        return new(subject, kubernetes, pods, pod, servers)
+        {
+            Kind = kind,
+            Digests = reader.IsUnknown("workloads") ? null
+                : reader.Texts("workloads").ToImmutableDictionary(text => text.Split('@')[0]),
+            Modules = reader.Texts("modules"),
+            Consent = change is null ? null : new Consent(allowed, change),
+        };
+    }
+}

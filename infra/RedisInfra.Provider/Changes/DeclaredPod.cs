@@ -1,0 +1,107 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Topology;
+using RedisInfra.Provider.Volumes;
+
+namespace RedisInfra.Provider.Changes;
+
+/// <summary>The pod template of servers, and the pods with which it is tried. Pure.</summary>
+internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonObject Spec)
+{
+    private const decimal TrialMemory = 128 << 20;
+    private const int TrialSeconds = 900;
+
+    /// <summary>A server with the declared image, modules and settings, without data and without a network.</summary>
+    private const string TryRedis = """
+        set -e
+        . /etc/redisinfra/server.sh
+        { modules; cat "$access/settings"; } > /run/redisinfra/node.conf
+        exec redis-server "$conf" --bind 127.0.0.1 --cluster-enabled no --appendonly no --save ''
+        """;
+
+    /// <summary>The volumes with files that a server reads when it starts. All others have data, or places in it.
+    /// </summary>
+    private static readonly string[] s_files = ["config", "access"];
+
+    public bool IsRedis => (string?)ServerOf(Spec)["name"] == ServerContainers.Redis;
+
+    /// <summary>The container of a pod's spec that runs its server; an empty one if there is none.</summary>
+    public static JsonObject ServerOf(JsonNode? spec)
+    {
+        var all = Items(spec?["containers"]).ToList();
+        var name = ServerContainers.Among(all.Select(container => (string?)container["name"]));
+        return all.Find(container => (string?)container["name"] == name) ?? [];
+    }
+
+    public static string ImageOf(JsonNode? spec) => (string?)ServerOf(spec)["image"] ?? "";
+
+    /// <summary>The server's requests or limits of memory in bytes, or of CPU in cores; 0 if it has none.</summary>
+    public static decimal Amount(JsonNode? spec, string side, string resource) =>
+        StorageSize.Amount((string?)ServerOf(spec)["resources"]?[side]?[resource]) ?? 0;
+
+    public static IEnumerable<JsonObject> Items(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
+
+    /// <summary>The pod as its workload would create it, for a dry run.</summary>
+    public JsonObject AsPod(string @namespace, string name) => Pod(
+        @namespace, name, Items(Spec["volumes"]),
+        volume => new() { ["name"] = volume, ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = name } });
+
+    /// <summary>A small pod that is ready if the server starts. No Service or workload selects it.</summary>
+    public JsonObject AsTrial(string @namespace, string name)
+    {
+        var pod = Pod(
+            @namespace, name, Items(Spec["volumes"]).Where(volume => s_files.Contains((string?)volume["name"])),
+            volume => new() { ["name"] = volume, ["emptyDir"] = new JsonObject() });
+        var (labels, spec) = (pod["metadata"]!["labels"]!, pod["spec"]!.AsObject());
+        (labels["app.kubernetes.io/instance"], labels["app.kubernetes.io/component"]) = (name, "trial");
+        (spec["restartPolicy"], spec["terminationGracePeriodSeconds"]) = ("Never", 0);
+        spec["activeDeadlineSeconds"] = TrialSeconds;
+        Remove(spec, "initContainers", "affinity", "topologySpreadConstraints");
+
+        var server = ServerOf(spec);
+        Remove(server, "lifecycle", "ports", "startupProbe", "livenessProbe", "readinessProbe");
+        foreach (var mount in Items(server["volumeMounts"]))
+            Remove(mount, "subPath", "subPathExpr");
+        var (requests, limits) = (server["resources"]!["requests"]!, server["resources"]!["limits"]!);
+        var memory = $"{Math.Min(TrialMemory, Amount(spec, "limits", "memory"))}";
+        (requests["memory"], limits["memory"], requests["cpu"]) = (memory, memory, "10m");
+        server["terminationMessagePolicy"] = "FallbackToLogsOnError";
+        // ZooKeeper needs the other servers, so only its image is tried. A pod that has ended well counts as ready.
+        server["command"] = IsRedis ? new JsonArray("sh", "-c", TryRedis) : new JsonArray("perl", "-e", "1");
+        server["readinessProbe"] = new JsonObject
+        {
+            ["exec"] = new JsonObject { ["command"] = new JsonArray("redis-cli", "-e", "PING") },
+            ["periodSeconds"] = 1,
+            ["timeoutSeconds"] = 5,
+        };
+        return pod;
+    }
+
+    /// <param name="namespace">Its namespace.</param>
+    /// <param name="name">Its name.</param>
+    /// <param name="volumes">The volumes that it keeps.</param>
+    /// <param name="other">Creates each other volume that is mounted.</param>
+    private JsonObject Pod(
+        string @namespace, string name, IEnumerable<JsonObject> volumes, Func<string, JsonObject> other)
+    {
+        var (spec, kept) = (Spec.DeepClone(), volumes.Select(volume => volume.DeepClone()).ToList());
+        var mounted = Items(ServerOf(spec)["volumeMounts"]).Select(mount => (string)mount["name"]!);
+        spec["volumes"] = new JsonArray(
+            [.. kept, .. mounted.Except(kept.Select(volume => (string)volume["name"]!)).Select(other)]);
+        return new JsonObject
+        {
+            ["apiVersion"] = "v1",
+            ["kind"] = "Pod",
+            ["metadata"] = new JsonObject
+            {
+                ["name"] = name,
+                ["namespace"] = @namespace,
+                ["labels"] = Labels.DeepClone(),
+                ["annotations"] = Annotations.DeepClone(),
+            },
+            ["spec"] = spec,
+        };
+    }
+
+    private static void Remove(JsonObject value, params string[] names) =>
+        Array.ForEach(names, name => value.Remove(name));
+}

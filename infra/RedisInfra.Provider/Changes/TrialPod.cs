@@ -1,0 +1,64 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Observation;
+using RedisInfra.Model.Topology;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Changes;
+
+/// <summary>Runs a pod of <see cref="DeclaredPod.AsTrial"/>, and deletes it again.</summary>
+internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
+{
+    private static readonly TimeSpan s_readyWithin = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>What the Redis server in it reports, if it has one; or why it doesn't start.</summary>
+    public async Task<(Holdings? Found, string? Failure)> RunAsync(
+        JsonObject pod, bool isRedis, IProgress<string> progress, CancellationToken cancellationToken)
+    {
+        var place = new ObjectText("v1", "Pod", pod.Namespace()!, pod.Name(), "");
+        // That of a killed run.
+        await DeleteAsync(place, cancellationToken);
+        try
+        {
+            await objects.ApplyAsync(pod, cancellationToken);
+            await objects.WaitAsync(
+                await objects.GetAsync(place, cancellationToken) ?? pod, s_readyWithin, progress, cancellationToken);
+            if (!isRedis)
+                return (null, null);
+            var (_, said) = await pods.ExecAsync(
+                place.Name, ServerContainers.Redis, ["redis-cli", "INFO"], cancellationToken);
+            return Holdings.Parse(said) is { Version: not null } found ? (found, null) : (null, said.Trim());
+        }
+        catch (KubeException exception)
+        {
+            return (null, exception.Message);
+        }
+        catch (ReadinessException exception)
+        {
+            return (null, LastWords(exception.Last) ?? exception.Message);
+        }
+        finally
+        {
+            await DeleteAsync(place, CancellationToken.None);
+        }
+    }
+
+    /// <summary>The end of the output of a server that has stopped.</summary>
+    private static string? LastWords(JsonObject pod) => DeclaredPod.Items(pod["status"]?["containerStatuses"])
+        .Select(status => (string?)status["state"]?["terminated"]?["message"]).OfType<string>()
+        .Select(text => string.Join(' ', text.Split('\n', StringSplitOptions.RemoveEmptyEntries).TakeLast(3)))
+        .FirstOrDefault();
+
+    /// <summary>Waits until it is gone, because it counts against quotas until then.</summary>
+    private Task DeleteAsync(ObjectText place, CancellationToken cancellationToken) => environment.TryAsync(
+        Timeouts.Read,
+        async token =>
+        {
+            await objects.DeleteAsync(place, token);
+            while (await objects.GetAsync(place, token) is not null)
+                await Task.Delay(s_lookAgain, environment.Time, token);
+        },
+        _ => Task.CompletedTask, cancellationToken);
+}
