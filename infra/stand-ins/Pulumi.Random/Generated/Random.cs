@@ -25,7 +25,7 @@ public sealed class ProviderArgs : ResourceArgs
     public static new ProviderArgs Empty => new();
 }
 
-[ResourceType("random:index/randomId:RandomId", null)]
+[ResourceType("random:index/randomPassword:RandomPassword", null)]
 public sealed class RandomPassword : CustomResource
 {
     [Output("bcryptHash")]
