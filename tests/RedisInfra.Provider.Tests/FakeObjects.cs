@@ -22,8 +22,8 @@ internal sealed class FakeObjects : IKubernetesObjects
     /// <summary>The objects of other namespaces.</summary>
     public Dictionary<string, FakeObjects> Others { get; } = [];
 
-    /// <summary>A kind that may not be read.</summary>
-    public string? Forbidden { get; set; }
+    /// <summary>The kinds that may not be read.</summary>
+    public string[] Forbidden { get; set; } = [];
 
     /// <summary>Adds an object to the namespace "prod", for a deployment that may be in another one.</summary>
     public JsonObject Add(string kind, string name, string deployment = "cache", string home = "prod")
@@ -53,13 +53,13 @@ internal sealed class FakeObjects : IKubernetesObjects
             : Task.FromException<bool>(new IOException("nobody answers"));
 
     public Task<JsonObject?> GetAsync(ObjectText value, CancellationToken cancellationToken) =>
-        value.Kind == Forbidden ? throw NotAllowed : Task.FromResult(Standing.GetValueOrDefault(value.Words));
+        Forbidden.Contains(value.Kind) ? throw NotAllowed : Task.FromResult(Standing.GetValueOrDefault(value.Words));
 
     public Task<IReadOnlyList<JsonObject>> ListAsync(
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken)
     {
         Assert.Contains($"{apiVersion}/{kind}", Served);
-        if (kind == Forbidden)
+        if (Forbidden.Contains(kind))
             throw NotAllowed;
         return Task.FromResult<IReadOnlyList<JsonObject>>([.. Standing.Values.Where(value =>
             value.Kind() == kind && (labels?.Split(',') ?? []).All(label => label.Split('=') is [var key, var wanted]

@@ -68,6 +68,7 @@ internal sealed class ServerClaimResource(ProviderEnvironment environment, Engin
     private static async Task<bool> HasServerAsync(
         IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken)
     {
+        var isAnswered = false;
         foreach (var kind in (string[])["StatefulSet", "Deployment"])
         {
             try
@@ -78,10 +79,12 @@ internal sealed class ServerClaimResource(ProviderEnvironment environment, Engin
                 {
                     return true;
                 }
+
+                isAnswered = true;
             }
-            catch (KubeException exception) when (exception.IsForbidden)
+            catch (KubeException exception) when (exception.IsForbidden && (isAnswered || kind == "StatefulSet"))
             {
-                // The user has the rights for the kind that is declared.
+                // The user only needs the rights for the kind that is declared. Without either, nobody knows.
             }
         }
 

@@ -72,7 +72,7 @@ public sealed class LeftoversTests
     [InlineData("Pod", 6)]
     public async Task Delete_AKindCantBeListed_WarnsAndDeletesWhatIsSafe(string kind, int left)
     {
-        _cluster.Forbidden = kind;
+        _cluster.Forbidden = [kind];
 
         await DeleteAsync();
 

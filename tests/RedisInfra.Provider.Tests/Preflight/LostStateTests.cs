@@ -98,7 +98,7 @@ public sealed class LostStateTests
     [Fact]
     public async Task Create_SecretsCantBeRead_Refuses()
     {
-        _cluster.Forbidden = "Secret";
+        _cluster.Forbidden = ["Secret"];
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Bags.Preflight()));
 

@@ -55,6 +55,19 @@ public sealed class ServerClaimTests
         Assert.Contains(Claim, _cluster.Standing);
     }
 
+    [Fact]
+    public async Task Delete_NobodyKnowsWhetherItsServerExists_KeepsTheClaim()
+    {
+        var inputs = Inputs("delete").SetItem("kubernetes", Bags.Map(
+            ("namespace", new("prod")), ("deployment", new("cache")), ("claimPolicy", new("delete"))));
+        await CreateAsync(inputs);
+        _cluster.Forbidden = ["StatefulSet", "Deployment"];
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(inputs));
+
+        Assert.Contains(Claim, _cluster.Standing);
+    }
+
     [Theory]
     [InlineData("labels", "{}", "RI4701")]
     [InlineData("deletionTimestamp", "\"2030-01-01T00:00:00Z\"", "RI4700")]
