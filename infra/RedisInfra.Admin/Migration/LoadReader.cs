@@ -40,10 +40,9 @@ public static class LoadReader
     private static async Task<(MemoryUse Use, IReadOnlyList<BigKey> Big)> ReadAsync(
         INodes nodes, NodeView.Live view, SlotLoad[] slots, CancellationToken cancellationToken)
     {
-        var replies = await nodes.ExecuteAsync(view.Member, [RespCommand.Of("INFO", "memory")], cancellationToken);
+        var replies = await nodes.ExecuteAsync(view.Member, [RespCommand.Of("INFO")], cancellationToken);
         var info = InfoText.Parse(replies[0].Text);
-        var use = new MemoryUse(
-            info.Number("used_memory"), info.Number("maxmemory"), info.Text("maxmemory_policy"));
+        var use = new MemoryUse(info.CommittedMemory, info.Number("maxmemory"), info.Text("maxmemory_policy"));
         if (view.KeyCount == 0 || view.Self.Slots.IsEmpty)
             return (use, []);
         var bytesPerKey = (double)DataBytes(info) / view.KeyCount;

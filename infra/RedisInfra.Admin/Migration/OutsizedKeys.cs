@@ -19,7 +19,7 @@ internal static class OutsizedKeys
 
     /// <param name="nodes">The connections.</param>
     /// <param name="member">The server.</param>
-    /// <param name="info">Its answer to INFO memory.</param>
+    /// <param name="info">Its answer to INFO.</param>
     /// <param name="keys">The number of its keys.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
     public static async Task<IReadOnlyList<(ReadOnlyMemory<byte> Name, long Bytes)>> FindAsync(

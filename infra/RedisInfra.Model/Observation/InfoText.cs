@@ -27,6 +27,10 @@ public sealed class InfoText
     public IEnumerable<long> ReplicaOffsets => _fields.Where(entry => IsNumbered(entry.Key, "slave"))
         .Select(entry => Part(entry.Value, "offset"));
 
+    /// <summary>The memory in use, and what the replication backlog takes of maxmemory when writes fill it.</summary>
+    public long CommittedMemory => Number("used_memory") + (Number("repl_backlog_active")
+        * Math.Max(0, Number("repl_backlog_size") - Number("repl_backlog_histlen")));
+
     /// <summary>Reads the text; a later field of the same name wins.</summary>
     public static InfoText Parse(string text)
     {

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Observation;
 
 namespace RedisInfra.Model.Rebalancing;
 
@@ -23,7 +24,7 @@ internal static class MemoryChecks
             var why = memory.Evicts
                 ? $"its policy {memory.Policy} would evict keys silently"
                 : "with noeviction the move would fail half way";
-            yield return new Diagnostic("RI3206", draft.Situation.Where,
+            yield return new Diagnostic(MemoryUse.FullCode, draft.Situation.Where,
                 $"{group.Key} uses {Amounts.Bytes(memory.UsedBytes)} of {Amounts.Bytes(memory.MaxBytes)} (maxmemory) "
                     + $"and would get {Amounts.Bytes(moved)}",
                 $"that is more than {percent} %, and {why}",

@@ -50,7 +50,7 @@ internal sealed class RingPreflight(RingContext context)
         return new RingMoveServer(member, info.Text("redis_version"))
         {
             MaxMemory = info.Number("maxmemory"),
-            UsedMemory = info.Number("used_memory"),
+            UsedMemory = info.CommittedMemory,
             OtherDatabase = other == 0 ? null : other,
         };
     }
