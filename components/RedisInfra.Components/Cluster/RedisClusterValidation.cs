@@ -1,3 +1,4 @@
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
@@ -48,6 +49,7 @@ internal static class RedisClusterValidation
             }
         });
         ServerRules.Check(args, ManagedDirectives.OfCluster, found);
+        CheckMinReplicas(args, found);
         ServiceRules.Check("Service", args.Service, found);
         ServiceRules.External(args.External, found, first =>
         {
@@ -71,4 +73,19 @@ internal static class RedisClusterValidation
 
         return found;
     }
+
+    private static void CheckMinReplicas(RedisClusterArgs args, Violations found) => found.Check(args.Config, config =>
+    {
+        foreach (var (name, value) in config)
+        {
+            if (ManagedDirectives.MinReplicas.Split(' ').Contains(name.ToLowerInvariant())
+                && DeclaredServers.AmountOf(value) > args.ReplicasPerShard)
+            {
+                found.Add(
+                    "RI3531", $"Config sets \"{name}\" to {value}",
+                    $"ReplicasPerShard = {args.ReplicasPerShard}: all writes would be refused",
+                    "Lower it, or declare more replicas");
+            }
+        }
+    });
 }

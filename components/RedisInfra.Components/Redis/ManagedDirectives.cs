@@ -7,6 +7,8 @@ internal sealed class ManagedDirectives
 {
     public const string LeaveOut = "Remove it";
 
+    public const string MinReplicas = "min-replicas-to-write min-slaves-to-write";
+
     /// <summary>Directives that only a Redis Cluster uses.</summary>
     private const string OfClusters = "cluster-enabled cluster-config-file cluster-port cluster-node-timeout "
         + "cluster-announce-ip cluster-announce-hostname cluster-announce-port cluster-announce-tls-port "
@@ -55,8 +57,11 @@ internal sealed class ManagedDirectives
     }
 
     /// <summary>The directives for servers outside a Redis Cluster, and those of the component.</summary>
-    public static ManagedDirectives Of(params IEnumerable<(string Names, string Why, string Fix)> own) =>
-        new([.. s_always, (OfClusters, "only a Redis Cluster uses it", LeaveOut), .. own]);
+    public static ManagedDirectives Of(params IEnumerable<(string Names, string Why, string Fix)> own) => new(
+    [
+        .. s_always, (OfClusters, "only a Redis Cluster uses it", LeaveOut),
+        (MinReplicas, "without these replicas, all writes would be refused", LeaveOut), .. own,
+    ]);
 
     /// <summary>The directives for a Redis Cluster.</summary>
     public static ManagedDirectives OfCluster { get; } = new(

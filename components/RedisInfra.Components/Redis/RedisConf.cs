@@ -36,6 +36,8 @@ internal sealed class RedisConf
         Line(
             "client-output-buffer-limit",
             $"normal {budget.Clients} 0 0 replica {budget.Replication} 0 0 pubsub {budget.Clients} 0 0");
+        // SETBIT and SETRANGE make a string of this size from a few bytes.
+        Line("proto-max-bulk-len", Math.Min(budget.Data, 512 << 20));
         Line("repl-backlog-size", MemoryBudget.Backlog(budget.Data));
     }
 

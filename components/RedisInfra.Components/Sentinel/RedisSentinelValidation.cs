@@ -14,7 +14,7 @@ internal static class RedisSentinelValidation
         ("replica-read-only slave-read-only", "writes to a replica are lost", ManagedDirectives.LeaveOut),
         ("replica-serve-stale-data slave-serve-stale-data",
             "members must compare their data while there is no master", ManagedDirectives.LeaveOut),
-        ("min-replicas-to-write min-slaves-to-write", "there is an argument for it", "Use MinReplicasToWrite"),
+        (ManagedDirectives.MinReplicas, "there is an argument for it", "Use MinReplicasToWrite"),
         ("min-replicas-max-lag min-slaves-max-lag", "the component uses the default",
             ManagedDirectives.LeaveOut));
 

@@ -14,6 +14,7 @@ public sealed class ManagedDirectivesTests
     [InlineData("cluster", "Cluster-Node-Timeout", "there is an argument for it", "Use NodeTimeout")]
     [InlineData("standalone", "cluster-node-timeout", "only a Redis Cluster uses it", LeaveOut)]
     [InlineData("standalone", "replicaof", "there is only one server", LeaveOut)]
+    [InlineData("standalone", "min-slaves-to-write", "without these replicas, all writes would be refused", LeaveOut)]
     [InlineData("sentinel", "min-replicas-to-write", "there is an argument for it", "Use MinReplicasToWrite")]
     [InlineData("sentinel", "maxmemory", "it is a percentage of the memory limit", "Use MaxMemoryPercent")]
     public async Task Config_WhatTheComponentSets_RefusedWithTheReasonAndTheArgument(
@@ -24,6 +25,11 @@ public sealed class ManagedDirectivesTests
         Assert.StartsWith("RI2015 ", refused.Message, StringComparison.Ordinal);
         Assert.EndsWith($"Config sets \"{directive}\", but {why}. {fix}.", refused.Message);
     }
+
+    [Fact]
+    public async Task Config_MoreReplicasToWriteThanAShardHas_Refused() => Assert.StartsWith(
+        "RI3531 ",
+        (await Assert.ThrowsAsync<RunException>(() => DeclareAsync("cluster", "min-replicas-to-write"))).Message);
 
     [Theory]
     [InlineData("standalone")]
