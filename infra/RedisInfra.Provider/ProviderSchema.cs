@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Provider.Addresses;
-using RedisInfra.Provider.Changes;
 using RedisInfra.Provider.Cluster;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Sentinel;
@@ -17,7 +16,6 @@ internal static class ProviderSchema
         MemberInputs.Schema, TopologyOutputs.Node, TlsInputs.Schema, KubernetesSettings.Schema, SentinelInputs.Member,
         DeclaredClaim.Schema, ImageNeed.Schema, ClaimNeed.Schema, PlacesNeed.Schema, PodToleration.Schema,
         NodePortNeed.Schema, AccessRule.Schema, CertificateNeed.Schema, ServiceAddressesInputs.Address,
-        DataCheckInputs.Effect,
     ];
 
     /// <summary>The schema as JSON.</summary>

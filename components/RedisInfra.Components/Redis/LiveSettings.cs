@@ -13,7 +13,10 @@ internal static class LiveSettings
     /// <summary>The name of the file.</summary>
     public const string File = "settings";
 
-    /// <summary>The directives, without aliases and without those that scripts change.</summary>
+    /// <summary>
+    /// The directives, without aliases and without those that scripts change. repl-backlog-size takes memory from the
+    /// data, so it changes with a restart, which <see cref="DataCheck"/> precedes.
+    /// </summary>
     public static FrozenSet<string> Names { get; } = """
         active-defrag-cycle-max active-defrag-cycle-min active-defrag-ignore-bytes active-defrag-max-scan-fields
         active-defrag-threshold-lower active-defrag-threshold-upper active-expire-effort activedefrag activerehashing
@@ -25,7 +28,7 @@ internal static class LiveSettings
         lazyfree-lazy-eviction lazyfree-lazy-expire lazyfree-lazy-server-del lazyfree-lazy-user-del
         lazyfree-lazy-user-flush lfu-decay-time lfu-log-factor list-compress-depth list-max-listpack-size loglevel
         maxclients maxmemory-clients maxmemory-eviction-tenacity maxmemory-policy maxmemory-samples
-        notify-keyspace-events proto-max-bulk-len rdb-save-incremental-fsync repl-backlog-size repl-backlog-ttl
+        notify-keyspace-events proto-max-bulk-len rdb-save-incremental-fsync repl-backlog-ttl
         repl-disable-tcp-nodelay repl-diskless-sync repl-diskless-sync-delay repl-ping-replica-period
         replica-lazy-flush replica-serve-stale-data set-max-intset-entries set-max-listpack-entries
         set-max-listpack-value slowlog-log-slower-than slowlog-max-len stop-writes-on-bgsave-error

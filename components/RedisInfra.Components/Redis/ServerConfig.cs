@@ -44,7 +44,7 @@ internal static class ServerConfig
         AllowDataLoss = server.AllowDataLoss ?? "",
         Settings = Output.Tuple(ValuesOf(accepted, server), server.MaxMemoryPolicy.ToOutput()).Apply(
             values => values.Item1.Extra
-                .Where(directive => directive.Key.Equals("databases", StringComparison.OrdinalIgnoreCase))
+                .Where(directive => directive.Key.ToLowerInvariant() is "databases" or "repl-backlog-size")
                 .ToImmutableDictionary(directive => directive.Key.ToLowerInvariant(), directive => directive.Value)
                 .Add("maxmemory", $"{values.Item1.Budget.Data}").Add("maxmemory-policy", values.Item2)),
     };

@@ -69,12 +69,11 @@ public static class DrainWords
             case DepartureResult.Steps steps:
                 var first = steps.Items
                     .Where(step => step is DepartureStep.HandOver or DepartureStep.Follow).Select(Step);
+                string[] moves = plan.Moves is RebalanceResult.Balanced ? ["no slot moves"]
+                    : [.. PlanText.Lines(plan.Moves)];
+                // The first line is all that the effects of a preview show.
                 return
-                [
-                    $"{who}: {Summary(steps.Items)}", .. first.Select(line => $"  {line}"),
-                    .. plan.Moves is RebalanceResult.Balanced ? (ImmutableArray<string>)["no slot moves"]
-                        : PlanText.Lines(plan.Moves),
-                ];
+                    [$"{who}: {Summary(steps.Items)}; {moves[0]}", .. first.Select(line => $"  {line}"), .. moves[1..]];
             default: throw new InvalidOperationException($"bug in RedisInfra: {plan.Departure.GetType().Name}");
         }
     }

@@ -6,9 +6,4 @@ namespace RedisInfra.Cli.Previews;
 /// <param name="Kind">Its kind.</param>
 /// <param name="Deployment">The name of the component that has it.</param>
 /// <param name="Text">What happens.</param>
-internal sealed record PreviewEffect(EffectKind Kind, string Deployment, string Text)
-{
-    /// <summary>As on the command line: "data-loss".</summary>
-    public static string WordOf(EffectKind kind) =>
-        kind == EffectKind.DataLoss ? "data-loss" : $"{kind}".ToLowerInvariant();
-}
+internal sealed record PreviewEffect(EffectKind Kind, string Deployment, string Text);

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Rollout;
 using static RedisInfra.Cli.Previews.PlannedStep;
 
 namespace RedisInfra.Cli.Previews;
@@ -12,23 +11,16 @@ internal static partial class PreviewEffects
 {
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet", Deployment = "kubernetes:apps/v1:Deployment";
 
-    /// <summary>Warnings about keys that clients no longer find.</summary>
-    private static readonly string[] s_lost = ["RI3462"];
-
-    /// <summary>Warnings about users and settings that were changed by hand.</summary>
-    private static readonly string[] s_byHand = ["RI4644", "RI4645"];
-
-    /// <summary>Warnings about servers, or the identity of a cluster, that couldn't be checked.</summary>
-    private static readonly string[] s_unchecked = ["RI4690", "RI4011"];
-
     /// <summary>Finds the effects of a preview.</summary>
     public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview)
     {
-        var orders = OrdersIn(preview);
+        var reported = ReportedIn(preview).Distinct().ToList();
+        var orders = reported.Where(effect => effect.Kind == EffectKind.Restart)
+            .ToLookup(effect => effect.Deployment, effect => effect.Text);
         PreviewEffect[] restarts = [.. RestartsIn(preview.Steps, orders)];
-        PreviewEffect[] late = [.. LateRestartsIn(orders, restarts)];
-        var all = MessagesIn(preview).Concat(restarts).Concat(late).Concat(CheckedIn(preview.Steps))
-            .Concat(Removals.EffectsIn(preview)).Concat(ReplacementsIn(preview.Steps)).Distinct();
+        var all = reported.Where(effect => effect.Kind != EffectKind.Restart).Concat(restarts)
+            .Concat(LateRestartsIn(orders, restarts)).Concat(Removals.EffectsIn(preview))
+            .Concat(ReplacementsIn(preview.Steps)).Distinct();
         return
         [
             // Shards often have the same effect: it is listed once.
@@ -42,16 +34,12 @@ internal static partial class PreviewEffects
     [GeneratedRegex(@"\d+")]
     private static partial Regex Number();
 
-    /// <summary>The code and the place before a message: RI2251 RedisStandalone "cache": .</summary>
-    [GeneratedRegex(@"^RI\d{4} .*?: ")]
-    private static partial Regex Code();
-
-    /// <summary>The order in which pods restart, by deployment, as Rollout reports it.</summary>
-    private static ILookup<string, string> OrdersIn(PreviewDocument preview) => (
+    /// <summary>What the provider reports. A new deployment has no data that could move.</summary>
+    private static IEnumerable<PreviewEffect> ReportedIn(PreviewDocument preview) =>
         from message in preview.Messages
-        where message.Text.StartsWith(RolloutPlan.OrderMark, StringComparison.Ordinal)
-        select (Deployment: preview.DeploymentOf(message), Order: message.Text[RolloutPlan.OrderMark.Length..]))
-        .Distinct().ToLookup(one => one.Deployment, one => one.Order);
+        let effect = Effect.In(message.Text)
+        where effect is not null && (effect.Kind != EffectKind.Data || preview.StepOf(message.Urn)?.Op != "create")
+        select new PreviewEffect(effect.Kind, preview.DeploymentOf(message), effect.Text);
 
     /// <summary>Pods restart when the template of their workload changes.</summary>
     private static IEnumerable<PreviewEffect> RestartsIn(
@@ -68,7 +56,7 @@ internal static partial class PreviewEffects
             EffectKind.Restart, workloads.Key,
             (pods == 0 ? "its pods restart" : $"{Amounts.Count(pods, "pod")} {(pods == 1 ? "restarts" : "restart")}")
             + $", because of {string.Join(", ", reasons)}"
-            + string.Concat(orders[workloads.Key].Select(order => $"; one after another: {order}")));
+            + string.Concat(orders[workloads.Key].Select(order => $"; {order}")));
 
     /// <summary>Restarts of an interrupted update, and of pods whose template somebody else has changed.</summary>
     private static IEnumerable<PreviewEffect> LateRestartsIn(
@@ -77,33 +65,7 @@ internal static partial class PreviewEffects
         where restarts.All(restart => restart.Deployment != deployment.Key)
         from order in deployment
         select new PreviewEffect(
-            EffectKind.Restart, deployment.Key,
-            $"pods restart that an earlier change hasn't reached, one after another: {order}");
-
-    /// <summary>What the provider has found when it compared the servers' data with their new configuration.</summary>
-    private static IEnumerable<PreviewEffect> CheckedIn(IEnumerable<PlannedStep> steps) =>
-        from step in steps
-        where step.Type == "redisinfra:index:DataCheck"
-        from effect in Value(step.New, "effects") as JsonArray ?? []
-        select new PreviewEffect(Enum.Parse<EffectKind>(Text(effect, "kind")!), step.Deployment, Text(effect, "text")!);
-
-    /// <summary>What the provider reports about existing deployments, and warnings about lost keys.</summary>
-    private static IEnumerable<PreviewEffect> MessagesIn(PreviewDocument preview)
-    {
-        foreach (var message in preview.Messages)
-        {
-            var (op, deployment) = (preview.StepOf(message.Urn)?.Op, preview.DeploymentOf(message));
-            var reportsData = ReportsData(TypeIn(message.Urn));
-            if (s_lost.Contains(message.Code))
-                yield return new(EffectKind.DataLoss, deployment, Code().Replace(message.Text, ""));
-            else if (s_unchecked.Contains(message.Code))
-                yield return new(EffectKind.Unknown, deployment, message.Text);
-            else if (s_byHand.Contains(message.Code) || (reportsData && message.IsWarning && op is null or "same"))
-                yield return new(EffectKind.Drift, deployment, message.Text);
-            else if (reportsData && op == "update")
-                yield return new(EffectKind.Data, deployment, message.Text);
-        }
-    }
+            EffectKind.Restart, deployment.Key, $"pods restart that an earlier change hasn't reached; {order}");
 
     private static IEnumerable<PreviewEffect> ReplacementsIn(IEnumerable<PlannedStep> steps) =>
         from step in steps
@@ -112,9 +74,6 @@ internal static partial class PreviewEffects
             EffectKind.Replace, step.Deployment,
             $"{step.Type.Split(':')[^1]} {step.Name} is deleted and created again"
             + (step.Reasons.Count == 0 ? "" : $", because of {string.Join(", ", step.Reasons)}"));
-
-    private static bool ReportsData(string type) => IsOwn(type)
-        && (type.EndsWith("Topology") || type.EndsWith("Drain") || type.EndsWith("VolumeExpansion"));
 
     /// <summary>The names of what changes in the pod template of an existing workload.</summary>
     private static List<string> TemplateChanges(PlannedStep step)

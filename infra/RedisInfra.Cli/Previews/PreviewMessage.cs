@@ -4,13 +4,9 @@ namespace RedisInfra.Cli.Previews;
 
 /// <summary>A message of a preview.</summary>
 /// <param name="Urn">The resource that it is about; "" for none.</param>
-/// <param name="IsWarning">Whether it is a warning.</param>
 /// <param name="Text">Its first line, as the program or the provider wrote it.</param>
-internal sealed record PreviewMessage(string Urn, bool IsWarning, string Text)
+internal sealed record PreviewMessage(string Urn, string Text)
 {
-    /// <summary>The first word: "RI3462".</summary>
-    public string Code => Text.Split(' ')[0];
-
     /// <summary>Reads an entry of "diagnostics". Pulumi writes the severity before the text: "warning: ".</summary>
     public static PreviewMessage Read(JsonNode json)
     {
@@ -18,7 +14,7 @@ internal sealed record PreviewMessage(string Urn, bool IsWarning, string Text)
         var text = ((string?)json["message"] ?? "").Trim().Split('\n')[0];
         var prefix = $"{severity}: ";
         return new(
-            (string?)json["urn"] ?? "", severity == "warning",
+            (string?)json["urn"] ?? "",
             text.StartsWith(prefix, StringComparison.Ordinal) ? text[prefix.Length..] : text);
     }
 }

@@ -22,9 +22,9 @@ internal sealed class PreviewReview
         CustomParser = result =>
         {
             string[] words = [.. result.Tokens.SelectMany(token => token.Value.Split(','))];
-            foreach (var unknown in words.Except(s_refusable.Select(PreviewEffect.WordOf)))
+            foreach (var unknown in words.Except(s_refusable.Select(Effect.WordOf)))
                 result.AddError($"RI6036 --fail-on: \"{unknown}\" isn't an effect. Use {Words()}.");
-            return [.. s_refusable.Where(kind => words.Contains(PreviewEffect.WordOf(kind)))];
+            return [.. s_refusable.Where(kind => words.Contains(Effect.WordOf(kind)))];
         },
     };
 
@@ -86,7 +86,7 @@ internal sealed class PreviewReview
             text.Append("| effect | deployment | what happens |\n|---|---|---|\n");
             foreach (var effect in effects)
             {
-                var word = PreviewEffect.WordOf(effect.Kind);
+                var word = Effect.WordOf(effect.Kind);
                 text.Append($"| {(effect.Kind == EffectKind.DataLoss ? $"**{word}**" : word)} | {effect.Deployment} | ")
                     .Append(effect.Text.Replace("|", "\\|")).Append(" |\n");
             }
@@ -99,7 +99,7 @@ internal sealed class PreviewReview
     private static string Lines(IEnumerable<string> lines) => string.Concat(lines.Select(line => $"\n    {line}"));
 
     private static string Line(PreviewEffect effect) =>
-        $"{PreviewEffect.WordOf(effect.Kind)}: {effect.Deployment}: {effect.Text}";
+        $"{Effect.WordOf(effect.Kind)}: {effect.Deployment}: {effect.Text}";
 
-    private static string Words() => string.Join(", ", s_refusable.Select(PreviewEffect.WordOf));
+    private static string Words() => string.Join(", ", s_refusable.Select(Effect.WordOf));
 }

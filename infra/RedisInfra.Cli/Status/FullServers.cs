@@ -11,8 +11,7 @@ namespace RedisInfra.Cli.Status;
 internal static class FullServers
 {
     private const int AtOnce = 16;
-    private static readonly string[] s_ask =
-        ["timeout", "8", "sh", "/etc/redisinfra/cli.sh", "-h", "127.0.0.1", "INFO"];
+    private static readonly string[] s_ask = ServerContainers.Ask("INFO");
 
     public static async Task<IReadOnlyList<Diagnostic>> FindAsync(
         StackRecords records, CancellationToken cancellationToken)

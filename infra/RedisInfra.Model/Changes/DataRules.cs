@@ -28,6 +28,7 @@ public static class DataRules
             Emptied(subject, declared, emptied), Memory(subject, declared, loading, servers),
             Unmeasured(subject, declared, loading), Format(subject, declared, loading),
             Databases(subject, declared, loading), Modules(subject, declared, loading),
+            Folder(subject, declared, loading),
         ];
         return [.. risks.OfType<Risk>()];
     }
@@ -46,19 +47,31 @@ public static class DataRules
         orderby server.Pod.Name
         select (server.Pod.Name, why);
 
-    /// <summary>The servers that must rewrite their append-only files to load them with less memory.</summary>
+    /// <summary>
+    /// The servers that must write a new append-only file before they restart: because they save nothing yet, or
+    /// because theirs has a history that the new server would replay in another way.
+    /// </summary>
     public static IEnumerable<string> MustRewrite(DeclaredServers declared, IEnumerable<RunningServer> servers) =>
         from one in Answered(servers)
-        where one.Server is { Restarts: true, Pod.IsEphemeral: false } && declared.Limit < one.Server.Limit
-            && one.Holds.ReplayBytes > MemoryBudget.Of(declared.Limit).Data
+        where one.Server is { Restarts: true, Pod.IsEphemeral: false }
+            && (one.Data.IsLogged ? CannotReplay(declared, one) : declared.IsOnVolume && !one.Data.IsSaved)
         select one.Server.Pod.Name;
+
+    /// <summary>The history has deleted keys, databases that are empty now, and commands of this version.</summary>
+    private static bool CannotReplay(DeclaredServers declared, Answer one) =>
+        (declared.Limit < one.Server.Limit && one.Holds.ReplayBytes > MemoryBudget.Of(declared.Limit).Data)
+        || declared.Databases < one.Holds.Databases
+        || (declared.Modules is { } kept && one.Holds.Modules.Except(kept).Any())
+        || ((declared.Version, one.Holds.Version) is ({ } next, { } now)
+            && (next.IsValkey != now.IsValkey || !next.IsAtLeast(now.Major, now.Minor)));
 
     /// <summary>Whether neither its files nor another pod give a server its data back.</summary>
     private static bool StartsEmpty(DeclaredServers declared, RunningServer server)
     {
         var isSaved = !server.Pod.IsEphemeral && server.Pod.Server switch
         {
-            Redis { IsLoading: false } redis => redis.IsSaved,
+            // Without an append-only file, it writes one first: see MustRewrite.
+            Redis { IsLoading: false } redis => redis.IsSaved || (declared.IsOnVolume && !redis.IsLogged),
             _ => server.Durability == Durability.Volume,
         };
         return declared.HasReplicas
@@ -86,8 +99,8 @@ public static class DataRules
             ? ("neither a volume nor a replica has them", "Take the change back, or add replicas first")
             : !declared.IsOnVolume
             ? ("without persistence, no restart keeps them", "Take the change back, or add replicas first")
-            : ("the server doesn't save them: its persistence is off, or fails",
-                "Make room on its volume. If persistence is off, first run CONFIG SET save \"3600 1\" on the server");
+            : ("the server fails to save them, or doesn't answer",
+                "Make sure that it answers, and that its volume has room");
         return new(RiskKind.Loss, new("RI4801", subject, what, $"{amount} would be lost, because {why}", fix));
     }
 
@@ -110,10 +123,11 @@ public static class DataRules
                 + "its own"));
         }
 
-        // A server that is full already may restart with the same maxmemory.
-        var backlog = declared.HasReplicas ? MemoryBudget.Backlog(declared.MaxMemory) : 0;
+        // A server that is full already may restart with the same room.
+        var backlog = declared.HasReplicas ? declared.Backlog ?? MemoryBudget.Backlog(declared.MaxMemory) : 0;
         var full = servers.Where(one => one.Bytes > declared.MaxMemory - backlog && !one.Data.IsEmpty
-            && (one.Holds.MaxMemory == 0 || declared.MaxMemory < one.Holds.MaxMemory)).ToList();
+            && (one.Holds.MaxMemory == 0 || declared.MaxMemory < one.Holds.MaxMemory
+                || declared.MaxMemory - backlog < one.Holds.MaxMemory - one.Holds.Backlog)).ToList();
         if (full.Count == 0)
             return null;
         var why = $"the new maxmemory is {Amounts.Bytes(declared.MaxMemory)}"
@@ -178,6 +192,19 @@ public static class DataRules
                 "the new ones don't, and a server doesn't start if its files have data of a missing module",
                 "Keep the modules, or use an image that has them"))
             : null;
+
+    /// <summary>Kubernetes evicts a pod whose folder is too large, and all copies are of about the same size.</summary>
+    private static Risk? Folder(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) => (
+        from server in loading
+        let redis = server.Pod.Server is Redis { IsLoading: false } answer ? answer : null
+        where declared.Folder < server.Folder || (declared.Persists && redis is { IsSaved: false })
+        let needed = MemoryBudget.Files(redis?.Holdings.Bytes ?? server.Limit, declared.Persists)
+        where needed > declared.Folder
+        select new Risk(RiskKind.Doubt, new(
+            "RI4815", subject, $"the files of {server.Pod.Name} can take up to {Amounts.Bytes(needed)}",
+            $"sizeLimit is {Amounts.Bytes(declared.Folder!.Value)}: above it, Kubernetes evicts all pods, and all "
+            + "keys are lost",
+            "Declare a larger sizeLimit"))).FirstOrDefault();
 
     private static string Keys(Redis[] servers)
     {

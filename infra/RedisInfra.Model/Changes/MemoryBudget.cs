@@ -37,6 +37,12 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
     /// <summary>repl-backlog-size for this maxmemory.</summary>
     public static long Backlog(long maxMemory) => Math.Min(LargestBacklog, maxMemory / 8);
 
+    /// <summary>
+    /// The disk space that this much data can take. A server with persistence has a snapshot and an append-only file,
+    /// writes new ones beside them, and lets that file grow to 64 MiB. A replica always stores its first copy.
+    /// </summary>
+    public static long Files(long data, bool persists) => persists ? (64 << 20) + (4 * data) : data;
+
     /// <summary>The most data that a server with this limit can load.</summary>
     public static long Loadable(long limit) => (limit - ReserveToLoad) / 11 * 10;
 

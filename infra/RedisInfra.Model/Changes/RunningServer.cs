@@ -9,6 +9,9 @@ namespace RedisInfra.Model.Changes;
 /// <param name="MaxMemory">The maxmemory that was declared for it, in bytes; 0 if that isn't known.</param>
 public sealed record RunningServer(PodData Pod, Durability Durability, long Limit, long MaxMemory)
 {
+    /// <summary>As <see cref="DeclaredServers.Folder"/>.</summary>
+    public long? Folder { get; init; }
+
     /// <summary>Whether the change restarts it. Others only count because their keys may move.</summary>
     public bool Restarts { get; init; } = true;
 }

@@ -26,17 +26,23 @@ public sealed record Holdings
     /// <summary>Its maxmemory in bytes; 0 for no limit.</summary>
     public long MaxMemory { get; init; }
 
+    /// <summary>Its repl-backlog-size in bytes.</summary>
+    public long Backlog { get; init; }
+
+    /// <summary>The number of its databases; 0 if it doesn't say.</summary>
+    public int Databases { get; init; }
+
     /// <summary>The highest number of a database with keys.</summary>
     public int LastDatabase { get; init; }
 
     /// <summary>The names of its modules.</summary>
     public ImmutableArray<string> Modules { get; init; } = [];
 
-    /// <summary>Reads the answer to INFO.</summary>
+    /// <summary>Reads what redis-cli printed for INFO and CONFIG GET databases.</summary>
     public static Holdings Parse(string text)
     {
         const string Module = "module:name=";
-        var info = InfoText.Parse(text);
+        var (info, lines) = (InfoText.Parse(text), text.Split('\n', StringSplitOptions.TrimEntries));
         return new Holdings
         {
             Version = ServerVersion.TextOf(info) is { Length: > 0 } version ? ServerVersion.Of(version) : null,
@@ -46,10 +52,13 @@ public sealed record Holdings
                 - info.Number("mem_total_replication_buffers") - info.Number("mem_aof_buffer"),
             ReplayBytes = info.Number("aof_enabled") * info.Number("used_memory_peak"),
             MaxMemory = info.Number("maxmemory"),
+            Backlog = info.Number("repl_backlog_size"),
+            Databases = int.TryParse(lines.SkipWhile(line => line != "databases").ElementAtOrDefault(1), out var count)
+                ? count : 0,
             LastDatabase = info.Databases.DefaultIfEmpty().Max(),
             Modules =
             [
-                .. text.Split('\n').Where(line => line.StartsWith(Module, StringComparison.Ordinal))
+                .. lines.Where(line => line.StartsWith(Module, StringComparison.Ordinal))
                     .Select(line => line[Module.Length..].Split(',')[0]),
             ],
         };

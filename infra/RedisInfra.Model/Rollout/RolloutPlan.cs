@@ -5,9 +5,6 @@ namespace RedisInfra.Model.Rollout;
 /// <summary>Decides in which order pods restart. Pure.</summary>
 public static class RolloutPlan
 {
-    /// <summary>The start of a preview's message with the order. The command line adds it to the effects.</summary>
-    public const string OrderMark = "restart order: ";
-
     /// <summary>
     /// Pods that aren't ready are first, because they serve nobody, and the new settings may correct them. Then one
     /// workload follows another. A master is the last one of its workload, so it hands over only once, and to a replica

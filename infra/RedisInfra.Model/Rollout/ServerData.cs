@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Rollout;
 public abstract record ServerData
 {
     /// <summary>The commands whose output <see cref="Parse"/> reads, as lines for redis-cli.</summary>
-    public const string Commands = "INFO\nCLUSTER NODES\nCONFIG GET save\nECHO end\n";
+    public const string Commands = "INFO\nCLUSTER NODES\nCONFIG GET save\nCONFIG GET databases\nECHO end\n";
 
     private ServerData()
     {
@@ -34,6 +34,7 @@ public abstract record ServerData
             FormerReplicationId = info.Text("master_replid2"),
             IsLoading = info.Number("loading") == 1,
             IsEmpty = info.KeyCount == 0 && info.Number("number_of_libraries") == 0,
+            IsLogged = info.Number("aof_enabled") == 1,
             IsSaved = info.Number("aof_enabled") == 1
                 ? info.Text("aof_last_write_status") == "ok"
                 : savesAtStop && info.Text("rdb_last_bgsave_status") == "ok",
@@ -75,6 +76,9 @@ public abstract record ServerData
 
         /// <summary>Whether it has neither keys nor functions.</summary>
         public bool IsEmpty { get; init; }
+
+        /// <summary>Whether it writes an append-only file.</summary>
+        public bool IsLogged { get; init; }
 
         /// <summary>Whether its files have all data once it has stopped: persistence is on, and it works.</summary>
         public bool IsSaved { get; init; }

@@ -41,7 +41,9 @@ internal sealed class ServerCertificateResource(ProviderEnvironment environment,
         var inputs = Require(request.NewInputs);
         var lacksCopy = inputs.Kubernetes is not null
             && await FindCopyAsync(inputs, cancellationToken) != CertificateCopy.Of(inputs, request.OldOutputs);
-        yield return Drift.Stuck(Ending(inputs, request.OldOutputs)) with { HasWork = lacksCopy };
+        foreach (var finding in Ending(inputs, request.OldOutputs))
+            await log.WarnAsync(request.Urn, $"{finding with { Severity = Severity.Warning }}");
+        yield return lacksCopy ? Drift.Work : Drift.None;
     }
 
     /// <summary>Reports an authority that stays, and ends too early.</summary>

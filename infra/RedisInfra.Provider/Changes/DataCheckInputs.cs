@@ -18,12 +18,7 @@ internal sealed record DataCheckInputs(
     : IInputs<DataCheckInputs>
 {
     /// <summary>The inputs that the check sets.</summary>
-    public const string ChangeName = "change", EffectsName = "effects";
-
-    public static readonly ObjectSchema Effect = new("DataCheckEffect")
-    {
-        Required = [("kind", Text("Its kind: DataLoss or Unknown.")), ("text", Text("What happens."))],
-    };
+    public const string ChangeName = "change", RestartsName = "restarts";
 
     public static readonly ObjectSchema Schema = new(
         "DataCheck", "Refuses a change after which servers would lose data, or wouldn't start. It creates nothing.")
@@ -39,20 +34,23 @@ internal sealed record DataCheckInputs(
         ],
         Optional =
         [
-            ("onVolume", Flag("Whether the servers write their data to volumes that outlive the pods.")),
+            ("persists", Flag("Whether the servers write their data to files.")),
+            ("onNfs", Flag("Whether their volumes are folders of an NFS server.")),
             ("hasReplicas", Flag("Whether each master has replicas.")),
             ("masters", Whole("The number of masters that share the keys.")),
-            ("settings", TextMap("The directives maxmemory, maxmemory-policy and databases of Redis servers.")),
+            ("settings", TextMap("The directives maxmemory, maxmemory-policy, repl-backlog-size and databases.")),
             ("modules", Texts("The paths of the declared modules.")),
             ("allowDataLoss", Text("The changes that may lose data: their codes or \"always\", separated by commas.")),
             (ChangeName, Text("Set by the check: the id of the last change of the workloads.")),
-            (EffectsName, List(Effect, "Set by the check: the effects that were allowed.")),
+            (RestartsName, Flag("Set by the check: whether pods may have to restart.")),
         ],
     };
 
     public string Id => Subject;
 
     public string Kind { get; init; } = "";
+
+    public bool IsOnNfs { get; init; }
 
     /// <summary>The digest of each workload's template, by its name; null while they aren't known.</summary>
     public ImmutableDictionary<string, string>? Digests { get; init; }
@@ -81,22 +79,26 @@ internal sealed record DataCheckInputs(
         var servers = new DeclaredServers
         {
             Limit = (long)DeclaredPod.Amount(pod.Spec, "limits", "memory"),
-            MaxMemory = long.TryParse(settings.GetValueOrDefault("maxmemory"), out var bytes) ? bytes : 0,
+            MaxMemory = Amount("maxmemory") ?? 0,
+            Backlog = Amount("repl-backlog-size"),
             Policy = settings.GetValueOrDefault("maxmemory-policy", "noeviction"),
-            Databases = int.TryParse(settings.GetValueOrDefault("databases")?.Trim(' ', '"', '\''), out var count)
-                ? count : DeclaredServers.UsualDatabases,
+            Databases = (int?)Amount("databases") ?? DeclaredServers.UsualDatabases,
             Masters = reader.Number("masters", 1, int.MaxValue) ?? 1,
-            IsOnVolume = reader.Flag("onVolume") ?? false,
+            Persists = reader.Flag("persists") ?? false,
+            Folder = DeclaredPod.FolderOf(pod.Spec),
             HasReplicas = reader.Flag("hasReplicas") ?? false,
             Version = ServerVersion.OfImage(DeclaredPod.ImageOf(pod.Spec)),
         };
         return new(subject, kubernetes, pods, pod, servers)
         {
             Kind = kind,
+            IsOnNfs = reader.Flag("onNfs") ?? false,
             Digests = reader.IsUnknown("workloads") ? null
                 : reader.Texts("workloads").ToImmutableDictionary(text => text.Split('@')[0]),
             Modules = reader.Texts("modules"),
             Consent = change is null ? null : new Consent(allowed, change),
         };
+
+        long? Amount(string directive) => DeclaredServers.AmountOf(settings.GetValueOrDefault(directive, ""));
     }
 }

@@ -1,3 +1,4 @@
+using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Changes;
@@ -14,14 +15,15 @@ namespace RedisInfra.Provider.Changes;
 internal sealed class DataCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<DataCheckInputs>(DataCheckInputs.Schema)
 {
-    /// <summary>Effects are only for the preview that has found them.</summary>
-    public override DiffResponse Diff(DiffRequest request) => PropertyValues.Difference(
-        OldOf(request.OldInputs, request.OldOutputs).Remove(EffectsName), request.NewInputs.Remove(EffectsName));
+    /// <summary>Pods that must restart always make an update, also after an interrupted one. Their absence makes none.
+    /// </summary>
+    public override DiffResponse Diff(DiffRequest request) =>
+        PropertyValues.Difference(OldOf(request.OldInputs, request.OldOutputs).Remove(RestartsName), request.NewInputs);
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, DataCheckInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
     {
-        var bag = request.NewInputs.Remove(EffectsName).SetItem(ChangeName, ChangeOf(request, inputs));
+        var bag = request.NewInputs.Remove(RestartsName).SetItem(ChangeName, ChangeOf(request, inputs));
         var (urn, old) = (request.Urn, Read(request.OldInputs));
         if (Read(bag) is not { } declared)
         {
@@ -31,36 +33,18 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         }
 
         // A preview of a new deployment works without a cluster. The update insists on an answer.
-        var effects = await environment.AskAsync(
-            old is null ? Timeouts.Preview : Timeouts.Plan, ReviewAsync,
+        var restart = await environment.AskAsync(
+            old is null ? Timeouts.Preview : Timeouts.Plan,
+            async token =>
+            {
+                await using var review = await RestartReview.OpenAsync(environment, declared, token);
+                return await review.LookAsync(old, token);
+            },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
             cancellationToken);
-        return effects is [_, ..] ? bag.SetItem(EffectsName, PropertyValues.List(effects)) : bag;
-
-        async Task<List<PropertyValue>> ReviewAsync(CancellationToken token)
-        {
-            await using var review = await RestartReview.OpenAsync(environment, declared, old, token);
-            var found = new List<PropertyValue>();
-            foreach (var risk in await review.LookAsync(token))
-            {
-                // While the change isn't known, neither is its code: the update asks for it.
-                var refusal = risk.Kind == RiskKind.Outage ? risk.Finding : declared.Consent?.Refusal(risk);
-                if (refusal is not null)
-                {
-                    failures.Add(new CheckFailure("", $"{refusal}"));
-                    continue;
-                }
-
-                var text = $"{risk.Finding.What}, but {risk.Finding.Why}";
-                found.Add(EffectOf(risk.Kind == RiskKind.Loss ? EffectKind.DataLoss : EffectKind.Unknown, text));
-                await log.WarnAsync(urn, $"{risk.Finding.Code} {risk.Finding.Where}: {text}.");
-            }
-
-            if (review.Open is { } open)
-                found.Add(EffectOf(EffectKind.Unknown, $"up finds out on trial, before any restart, {open}"));
-            await log.UncheckedAsync(urn, review.Gaps);
-            return found;
-        }
+        if (restart is not null)
+            await ReportAsync(urn, restart, failures);
+        return restart is { Pods.Count: 0 } ? bag : bag.SetItem(RestartsName, new(true));
     }
 
     /// <summary>Looks again, because a check goes on without an answer, and may not start a server on trial.</summary>
@@ -68,11 +52,16 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         var progress = new Progress<string>(text => log.Progress(change.Urn, $"trial: {text}"));
-        await using var review = await RestartReview.OpenAsync(environment, change.Inputs, change.Old, either.Token);
-        Refuse(await review.LookAsync(either.Token));
-        if (review.NeedsTrial)
-            Refuse(await review.TryAsync(progress, either.Token));
-        await review.PrepareAsync(either.Token);
+        await using var review = await RestartReview.OpenAsync(environment, change.Inputs, either.Token);
+        var restart = await review.LookAsync(change.Old, either.Token);
+        Refuse(restart.Risks);
+        if (restart.NeedsTrial)
+        {
+            restart = await review.TryAsync(restart, progress, either.Token);
+            Refuse(restart.Risks);
+        }
+
+        await review.PrepareAsync(restart, either.Token);
 
         void Refuse(IEnumerable<Risk> risks)
         {
@@ -83,6 +72,27 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         }
     }
 
+    private async Task ReportAsync(Urn urn, Restart restart, List<CheckFailure> failures)
+    {
+        foreach (var risk in restart.Risks)
+        {
+            // While the change isn't known, neither is its code: the update asks for it.
+            if ((risk.Kind == RiskKind.Outage ? risk.Finding : restart.Inputs.Consent?.Refusal(risk)) is { } refusal)
+            {
+                failures.Add(new CheckFailure("", $"{refusal}"));
+                continue;
+            }
+
+            await log.WarnAsync(
+                urn, risk.Kind == RiskKind.Loss ? EffectKind.DataLoss : EffectKind.Unknown,
+                $"{risk.Finding.What}, but {risk.Finding.Why} ({risk.Finding.Code})");
+        }
+
+        if (restart.Open is { } open)
+            await log.InfoAsync(urn, EffectKind.Unknown, $"up finds out on trial, before any restart, {open}");
+        await log.UncheckedAsync(urn, restart.Gaps);
+    }
+
     /// <summary>The id stays while the workloads do, so an interrupted change continues with the same consent.
     /// </summary>
     private static PropertyValue ChangeOf(CheckRequest request, DataCheckInputs? inputs) =>
@@ -90,7 +100,4 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         : request.OldInputs.Find(ChangeName) is { } last
             && PropertyValues.Same(request.OldInputs.Find("workloads"), request.NewInputs.Find("workloads")) ? last
         : new(Consent.Next(request.OldInputs.Text(ChangeName) ?? request.Urn, digests.Values.Order()));
-
-    private static PropertyValue EffectOf(EffectKind kind, string text) =>
-        PropertyValues.Map(("kind", new($"{kind}")), ("text", new(text)));
 }

@@ -38,6 +38,11 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     public static decimal Amount(JsonNode? spec, string side, string resource) =>
         StorageSize.Amount((string?)ServerOf(spec)["resources"]?[side]?[resource]) ?? 0;
 
+    /// <summary>As <see cref="Model.Changes.DeclaredServers.Folder"/>; the smallest, if there are two.</summary>
+    public static long? FolderOf(JsonNode? spec) => Items(spec?["volumes"])
+        .Where(volume => (string?)volume["name"] is "data" or "log" && volume["emptyDir"] is not null)
+        .Min(volume => (long?)(StorageSize.Amount((string?)volume["emptyDir"]!["sizeLimit"]) ?? long.MaxValue));
+
     public static IEnumerable<JsonObject> Items(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
 
     /// <summary>The pod as its workload would create it, for a dry run.</summary>

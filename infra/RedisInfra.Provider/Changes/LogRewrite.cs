@@ -5,7 +5,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Changes;
 
-/// <summary>Has a server rewrite its append-only file, so that it holds the keys and not their history.</summary>
+/// <summary>Has a server write a new append-only file, which holds the keys and not their history.</summary>
 internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, string pod)
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(30);
@@ -16,9 +16,10 @@ internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, string
     {
         var start = time.GetTimestamp();
         // One that runs already may have begun before keys were deleted.
-        await IdleAsync();
-        var said = await AskAsync("BGREWRITEAOF");
-        if (!said.StartsWith("Background append only file rewriting", StringComparison.Ordinal))
+        var hasFile = (await IdleAsync()).Number("aof_enabled") == 1;
+        // Nothing switches this off again by itself, and the next start converts the file if it has to.
+        var said = await AskAsync(hasFile ? "BGREWRITEAOF" : "CONFIG SET appendonly yes");
+        if (!said.StartsWith(hasFile ? "Background append only file rewriting" : "OK", StringComparison.Ordinal))
             throw Failed($"it answers {said.Trim().TrimEnd('.')}");
         if ((await IdleAsync()).Text("aof_last_bgrewrite_status") != "ok")
             throw Failed("the rewrite has failed");
@@ -37,11 +38,10 @@ internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, string
         }
 
         async Task<string> AskAsync(string command) => (await pods.ExecAsync(
-            pod, ServerContainers.Redis, ["timeout", "8", "sh", "/etc/redisinfra/cli.sh", "-h", "127.0.0.1", command],
-            cancellationToken)).Said;
+            pod, ServerContainers.Redis, ServerContainers.Ask(command), cancellationToken)).Said;
     }
 
     private DiagnosticException Failed(string why) => new(new Diagnostic(
-        "RI4814", pod, "it must rewrite its append-only file to load it with less memory", why,
+        "RI4814", pod, "it must write a new append-only file before it restarts", why,
         "No pod was restarted. Make room on its volume, and run up again"));
 }

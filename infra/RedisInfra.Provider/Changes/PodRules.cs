@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Preflight;
@@ -38,6 +39,20 @@ internal static class PodRules
             $"the namespace would then need {Words(name, needed)} of {name}, and ResourceQuota {quota.Name()} allows "
             + $"{limit.Value}",
             "Have the quota raised, or declare less"))).FirstOrDefault();
+
+    /// <summary>Kubernetes gives the files on other volumes to the pod's group, but not those on NFS.</summary>
+    public static Risk? OtherUser(string subject, DeclaredPod declared, IEnumerable<JsonObject> pods)
+    {
+        var user = UserOf(declared.Spec);
+        // The user of a pod that isn't ready may be the mistake that this change takes back.
+        return pods.Where(PodDiagnosis.IsReady).Select(pod => UserOf(pod["spec"])).FirstOrDefault(now => now != user)
+            is not { } owner ? null : new(RiskKind.Doubt, new(
+                "RI4816", subject, $"its files on NFS belong to user {owner}",
+                $"the new pods run as user {user}, and don't start unless they can write these files",
+                "Keep the user, or give both users access on the NFS server first"));
+
+        static string UserOf(JsonNode? spec) => $"{spec?["securityContext"]?["runAsUser"]}";
+    }
 
     /// <summary>Whether the new pod needs something of a node that the old one didn't.</summary>
     public static bool NeedsOtherNode(DeclaredPod declared, JsonObject pod) =>

@@ -6,6 +6,7 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Departure;
 using RedisInfra.Admin.Migration;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Departure;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Migration;
@@ -172,21 +173,21 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
                 await using var session = await TopologySession.OpenAsync(
                     environment, before, change.Inputs, Timeouts.Preview, token);
                 var plan = await PlanAsync(session, request, token);
-                change.RefuseOutsized(plan.Refusals);
+                change.RefuseWhatDoesNotFit(plan.Refusals);
                 environment.Plans.Keep(PlanKey(change.Urn), before.Id, plan.Fingerprint);
                 var lines = DrainWords.Lines(plan, request);
                 await new PlanFiles(environment.PlanFolder, log).WriteAsync(
                     change.Urn, before.Id, "drain", plan.Moves, lines[0]);
                 if (plan.Refusals.IsEmpty)
-                    await log.InfoAsync(change.Urn, string.Join('\n', lines));
+                    await log.InfoAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));
                 else
-                    await log.WarnAsync(change.Urn, string.Join('\n', lines));
+                    await log.WarnAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));
                 if (plan.Moves is RebalanceResult.NotReady waiting)
                     await log.UncheckedAsync(change.Urn, new Unchecked(Moving, waiting.Reason));
             },
             async why =>
             {
-                await log.InfoAsync(change.Urn, $"{DrainWords.Who(request)}; unknown until deployed");
+                await log.InfoAsync(change.Urn, EffectKind.Data, $"{DrainWords.Who(request)}; unknown until deployed");
                 await log.UncheckedAsync(change.Urn, new Unchecked(Moving, why));
             },
             cancellationToken);

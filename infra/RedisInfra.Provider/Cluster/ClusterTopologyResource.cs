@@ -6,6 +6,7 @@ using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Formation;
 using RedisInfra.Admin.Migration;
 using RedisInfra.Admin.Verification;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Formation;
 using RedisInfra.Model.Health;
@@ -62,7 +63,7 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
         PropertyBag bag, TopologyInputs? inputs) => TopologyOutputs.Expect(inputs?.Desired);
 
-    protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
+    protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EffectKind.Data, EngineLog.Unknown);
 
     protected override Task PreviewAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
     {
@@ -110,7 +111,7 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
         }
         var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(10))
-            await log.WarnAsync(request.Urn, error.ToString());
+            await log.WarnAsync(request.Urn, EffectKind.Drift, error.ToString());
         foreach (var difference in (plan as FormationResult.Adopt)?.Differences ?? [])
             await log.InfoAsync(request.Urn, difference.ToString());
         var outputs = OutputsOf(bag, inputs);

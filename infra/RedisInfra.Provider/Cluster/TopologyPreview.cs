@@ -3,6 +3,7 @@ using Pulumi;
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Departure;
 using RedisInfra.Admin.Formation;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Formation;
 using RedisInfra.Model.Observation;
 using RedisInfra.Model.Rebalancing;
@@ -41,7 +42,8 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         if (MemberChanges.Of(before, inputs.Desired.Members).Moves(inputs.Desired.Members) is { Length: > 0 } moves)
         {
             // The slots' owners depend on which replica takes over. The drain's plan shows what happens first.
-            await log.InfoAsync(urn, $"{moves} in other shards; which members join is unknown until deployed");
+            await log.InfoAsync(
+                urn, EffectKind.Data, $"{moves} in other shards; which members join is unknown until deployed");
             return;
         }
         var names = inputs.Names.ToHashSet(StringComparer.Ordinal);
@@ -53,7 +55,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var isSilent = observed.Silent.Any(view => names.Contains(view.Member.Name)
             && before.Any(one => one.Name == view.Member.Name));
         if (!leaving.IsEmpty && (isSilent || !hasSlots))
-            await log.InfoAsync(urn, unknown);
+            await log.InfoAsync(urn, EffectKind.Data, unknown);
         else if (hasSlots)
             await ScaleAsync(urn, session, inputs, before, leaving, observed, cancellationToken);
         else
@@ -68,9 +70,9 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var plan = FormationPlan.Plan(observed, inputs.Desired);
         var words = plan is FormationResult.NotReady ? unknown : FormationWords.Plan(plan, inputs.Desired);
         if (plan is FormationResult.Refused)
-            await log.WarnAsync(urn, words);
+            await log.WarnAsync(urn, EffectKind.Data, words);
         else
-            await log.InfoAsync(urn, words);
+            await log.InfoAsync(urn, EffectKind.Data, words);
     }
 
     private async Task ScaleAsync(
@@ -91,9 +93,11 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var text = (joining.Length == 0 ? "" : $"{joining}; ") + string.Join('\n', PlanText.Lines(plan));
         await new PlanFiles(environment.PlanFolder, log).WriteAsync(urn, inputs.Id, "topology", plan, joining);
         if (plan is RebalanceResult.Refused)
-            await log.WarnAsync(urn, text);
-        else
+            await log.WarnAsync(urn, EffectKind.Data, text);
+        else if (plan is RebalanceResult.Balanced && joining.Length == 0)
             await log.InfoAsync(urn, text);
+        else
+            await log.InfoAsync(urn, EffectKind.Data, text);
     }
 
     /// <summary>

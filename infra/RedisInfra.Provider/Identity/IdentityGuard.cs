@@ -1,6 +1,7 @@
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
@@ -60,7 +61,7 @@ internal sealed class IdentityGuard(
         Pin(old, settings, expected);
         var response = await diff();
         if (isPreflight && look.Unread is { } unread)
-            await log.WarnAsync(request.Urn, (unread with { Severity = Severity.Warning }).ToString());
+            await log.WarnAsync(request.Urn, EffectKind.Unknown, $"{unread with { Severity = Severity.Warning }}");
         if (expected != recorded || (isPreflight && look.Unread is not null))
             response.Changes = true;
         return response;

@@ -2,6 +2,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Ring.Serving;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Ring;
 using RedisInfra.Provider.Shared;
@@ -103,7 +104,7 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
             return;
         }
 
-        await log.WarnAsync(urn, new Diagnostic(
+        await log.WarnAsync(urn, EffectKind.DataLoss, new Diagnostic(
             "RI3462", young.Where, what,
             $"{RingForecast.Share(old.Ring, young.Ring)} will belong to other shards, and they aren't moved there",
             "Nothing has to be done for a cache: they are written again. Set onRingChange to move to keep them",

@@ -1,6 +1,7 @@
 using Pulumi;
 using RedisInfra.Admin.Ring.Moving;
 using RedisInfra.Admin.Ring.Serving;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Ring;
 using RedisInfra.Model.Ring.Reports;
@@ -72,7 +73,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
                 }
                 catch (DiagnosticException refused)
                 {
-                    await log.WarnAsync(urn, refused.Message);
+                    await log.WarnAsync(urn, EffectKind.Data, refused.Message);
                 }
 
                 if (view?.CanBegin == (resource == RingInputs.Drain))
@@ -97,7 +98,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
                 _ => null,
             };
             if (text is not null)
-                await log.InfoAsync(urn, $"{inputs.Where}: {text}");
+                await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {text}");
         }
     }
 
@@ -110,7 +111,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
         var copiesKeys = change.Inputs.OnChange != "remap";
         var plan = await session.Serving.PlanAsync(move, view, copiesKeys, cancellationToken);
         if (plan is RingResult.Refused refused)
-            change.RefuseOutsized(refused.Diagnostics);
+            change.RefuseWhatDoesNotFit(refused.Diagnostics);
         var how = copiesKeys ? "" : "\nthese keys are given up (onRingChange: remap)";
         return string.Join('\n', RingPlanText.Lines(plan)) + how;
     }

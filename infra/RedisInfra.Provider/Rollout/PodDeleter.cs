@@ -23,8 +23,7 @@ internal sealed class PodDeleter(
     private static readonly string[] s_servers =
         [ServerContainers.Redis, ServerContainers.Zookeeper, ServerContainers.Sentinel];
 
-    private static readonly string[] s_ask =
-        ["sh", "-c", "printf %s \"$0\" | timeout 8 sh /etc/redisinfra/cli.sh -h 127.0.0.1", ServerData.Commands];
+    private static readonly string[] s_ask = ServerContainers.Ask(ServerData.Commands);
 
     /// <summary>Deletes a pod, unless data would be lost with it.</summary>
     /// <param name="pod">The pod.</param>

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;
@@ -33,7 +33,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                     return;
                 var order = await pods.WithRolesAsync(outdated, token);
                 var names = Amounts.List(order.Select(pod => $"{pod}"), RolloutWork.MostNamed);
-                await log.InfoAsync(change.Urn, $"{RolloutPlan.OrderMark}{names}");
+                await log.InfoAsync(change.Urn, EffectKind.Restart, $"restart order: {names}");
                 await log.UncheckedAsync(change.Urn, Unchecked.Of("the role", pods.Unasked.Order()));
             },
             why => change.IsNew ? Task.CompletedTask

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -27,7 +28,7 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
         var answers = await new PodLogins(environment, pods, inputs).FindDriftAsync(cancellationToken);
         var drift = ServerDrift.Of(answers);
         foreach (var warning in drift.Warnings)
-            await log.WarnAsync(request.Urn, warning.ToString());
+            await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
         await log.UncheckedAsync(request.Urn, drift.Unchecked);
         // A broken pod must not stop the refresh that finds what it lacks.
         if (ServerDrift.Unseen(answers.Where(answer => answer.IsReady)).FirstOrDefault() is { } unseen)

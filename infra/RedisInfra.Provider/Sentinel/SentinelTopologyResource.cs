@@ -3,6 +3,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Sentinel.Declared;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
@@ -42,7 +43,7 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
         PropertyBag bag, SentinelInputs? inputs) => SentinelOutputs.Expect(inputs);
 
-    protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
+    protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EffectKind.Data, EngineLog.Unknown);
 
     protected override Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
@@ -95,7 +96,7 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
         }
         var errors = SentinelHealth.Check(seen).Where(one => one.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(10))
-            await log.WarnAsync(request.Urn, error.ToString());
+            await log.WarnAsync(request.Urn, EffectKind.Drift, error.ToString());
         await log.UncheckedAsync(request.Urn, SentinelWork.Unseen(seen, inputs.Set));
         var outputs = OutputsOf(bag, inputs);
         SentinelOutputs.See(outputs, inputs, seen, errors.Count == 0 ? "ok" : "degraded");

@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Sentinel.Declared;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
@@ -61,13 +62,14 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
                 var seen = await session.LookAsync(inputs.Set, before, token);
                 await (plan(seen) switch
                 {
-                    SetPlan.Steps steps => log.InfoAsync(urn, string.Join('\n', steps.All.Select(
+                    SetPlan.Steps steps => log.InfoAsync(urn, EffectKind.Data, string.Join('\n', steps.All.Select(
                         step => SetStepText.Of(step, endpoint => inputs.NameOf(endpoint, leaving)))
-                        .Prepend($"{inputs.Set.Where}:"))),
-                    SetPlan.Refused refused => log.WarnAsync(urn, string.Join('\n', refused.Reasons)),
-                    SetPlan.NotReady waiting when Answers(seen) => log.InfoAsync(urn, $"{unknown}; now: "
+                        .Prepend($"{inputs.Set.Where}: {Amounts.Count(steps.All.Count(), "step")}"))),
+                    SetPlan.Refused refused => log.WarnAsync(urn, EffectKind.Data, string.Join('\n', refused.Reasons)),
+                    SetPlan.NotReady waiting when Answers(seen) => log.InfoAsync(
+                        urn, EffectKind.Data, $"{unknown}; now: "
                         + Amounts.List(waiting.Reasons.Select(one => $"{one.Where}: {one.What}"), 3)),
-                    SetPlan.NotReady => log.InfoAsync(urn, unknown),
+                    SetPlan.NotReady => log.InfoAsync(urn, EffectKind.Data, unknown),
                     _ => Task.CompletedTask,
                 });
                 if (old is not null)

@@ -22,16 +22,17 @@ internal sealed record Change<TInputs>(
     public TimeSpan TimeoutOr(TimeSpan usual) => Timeout > TimeSpan.Zero ? Timeout : usual;
 
     /// <summary>
-    /// Fails a preview whose move is refused for a key that is too big, unless the servers restart before the move:
-    /// they may get more memory.
+    /// Fails a preview whose move is refused for lack of memory, unless the servers restart before the move: they may
+    /// get more.
     /// </summary>
-    public void RefuseOutsized(IEnumerable<Diagnostic> refusals)
+    public void RefuseWhatDoesNotFit(IEnumerable<Diagnostic> refusals)
     {
-        if (refusals.Where(refusal => refusal.Code == BigKey.OutsizedCode).ToList() is [_, ..] outsized
+        var found = refusals.Where(refusal => refusal.Code is BigKey.OutsizedCode or MemoryUse.FullCode).ToList();
+        if (found.Count > 0
             && PropertyValues.Same(OldOutputs.Find("workloads"), Outputs.GetValueOrDefault("workloads")))
         {
             // A DiagnosticException would count as servers that can't be reached.
-            throw new InvalidOperationException(string.Join(Environment.NewLine, outsized));
+            throw new InvalidOperationException(string.Join(Environment.NewLine, found));
         }
     }
 }

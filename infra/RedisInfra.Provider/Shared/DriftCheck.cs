@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -29,7 +30,7 @@ internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
                 continue;
             }
             foreach (var warning in found.Warnings)
-                await log.WarnAsync(urn, warning.ToString());
+                await log.WarnAsync(urn, EffectKind.Drift, warning.ToString());
             await log.UncheckedAsync(urn, found.Unchecked);
             return found.HasWork ?? true;
         }

@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -15,11 +16,18 @@ internal sealed class EngineLog(IEngine engine)
 
     public Task WarnAsync(Urn urn, string message) => WriteAsync(LogSeverity.Warning, urn, message, ephemeral: false);
 
+    /// <summary>Reports an effect of a change. The command line lists these, and <c>--fail-on</c> refuses them.
+    /// </summary>
+    public Task InfoAsync(Urn urn, EffectKind kind, string text) => InfoAsync(urn, $"{new Effect(kind, text)}");
+
+    /// <inheritdoc cref="InfoAsync(Urn,EffectKind,string)"/>
+    public Task WarnAsync(Urn urn, EffectKind kind, string text) => WarnAsync(urn, $"{new Effect(kind, text)}");
+
     /// <summary>Warns that parts of an existing deployment couldn't be looked at.</summary>
     public async Task UncheckedAsync(Urn urn, params IEnumerable<Unchecked> parts)
     {
         foreach (var part in parts)
-            await WarnAsync(urn, part.At(urn).ToString());
+            await WarnAsync(urn, EffectKind.Unknown, part.At(urn).ToString());
     }
 
     /// <summary>Shows progress, only live. Nothing waits for it, so that it doesn't slow the work down.</summary>

@@ -4,8 +4,7 @@ using RedisInfra.Model.Diagnostics;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// A part of an existing deployment that couldn't be looked at. That never counts as fine: <c>--fail-on</c> finds the
-/// warning by its code.
+/// A part of an existing deployment that couldn't be looked at. That never counts as fine: its effect is "unknown".
 /// </summary>
 /// <param name="What">The part, as the subject of a sentence.</param>
 /// <param name="Why">The reason.</param>

@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -33,7 +34,8 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         foreach (var group in plan.Grows.GroupBy(pair => (pair.Claim.Asked, pair.Size)))
         {
             await log.InfoAsync(
-                urn, $"{ExpansionPlan.Names(group.Select(pair => pair.Claim))}: grow from {group.Key.Asked} to "
+                urn, EffectKind.Data,
+                $"{ExpansionPlan.Names(group.Select(pair => pair.Claim))}: grow from {group.Key.Asked} to "
                 + $"{group.Key.Size} while their pods run");
         }
 
@@ -47,7 +49,8 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         if (plan.Pending.Length > 0)
         {
             await log.WarnAsync(
-                urn, $"{ExpansionPlan.Names(plan.Pending)}: no volume yet, so the size can't be changed; each keeps "
+                urn, EffectKind.Data,
+                $"{ExpansionPlan.Names(plan.Pending)}: no volume yet, so the size can't be changed; each keeps "
                 + "the size that it requests");
         }
     }

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Pulumi;
 using RedisInfra.Admin.Zookeeper;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
 
@@ -88,7 +89,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         if (ZookeeperPlanner.Plan(inputs.Where, now, view.Roles, inputs.Servers) is ZookeeperPlan.Refused refused)
         {
             foreach (var finding in refused.Findings)
-                await log.WarnAsync(urn, finding.ToString());
+                await log.WarnAsync(urn, EffectKind.Data, finding.ToString());
             return;
         }
 
@@ -99,7 +100,8 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         foreach (var step in all.Where(step => step is ZookeeperStep.Leave && joins))
             now = step.Apply(now);
         await log.InfoAsync(
-            urn, $"{inputs.Where}: {string.Join(", then ", mine)}; votes {ZookeeperPlanner.Sizes(now, mine)}");
+            urn, EffectKind.Data,
+            $"{inputs.Where}: {string.Join(", then ", mine)}; votes {ZookeeperPlanner.Sizes(now, mine)}");
     }
 
     private EnsembleAccess Access(IKubernetesPods pods, string password, TimeSpan timeout) => new(

@@ -98,6 +98,8 @@ public sealed class DataCheckTests(LabCluster lab)
         (await project.UpAsync()).Failed("RI4813 ", "tcp-backlog many", "No pod was restarted");
         Write(project, "standalone", "128Mi", "", $"image: {Images.RedisExporter}");
         (await project.RunAsync("up", "--yes")).Failed("unknown: q: up finds out on trial", "RI4813 ");
+        Write(project, "standalone", "128Mi", "", $"{Older}\npod: {{ pullPolicy: Always }}");
+        (await project.UpAsync()).Failed("RI4813 ");
         Assert.Equal(starts, await project.PodStartsAsync());
 
         Write(project, "standalone", "128Mi");
@@ -120,6 +122,84 @@ public sealed class DataCheckTests(LabCluster lab)
         (await project.UpAsync()).Succeeded();
 
         Assert.Equal("value", await project.RedisAsync("q-0", "GET key"));
+    }
+
+    [LabFact]
+    public async Task Up_PersistenceOnAndFewerDatabases_KeepTheKeys()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        Write(project, "standalone", "64Mi", "persistence: { appendOnly: off, snapshots: false }");
+        (await project.UpAsync()).Succeeded();
+        await project.RedisAsync("q-0", "SET key value");
+        Assert.Contains("maximum allowed size", await project.RedisAsync("q-0", "SETRANGE big 500000000 x"));
+
+        Write(project, "standalone", "64Mi");
+        (await project.UpAsync()).Succeeded();
+        await project.RedisAsync("q-0", "-n 9 SET scratch 1");
+        Write(project, "standalone", "64Mi", "config: { databases: 4 }");
+        (await project.UpAsync()).Failed("RI4808 ");
+        await project.RedisAsync("q-0", "-n 9 FLUSHDB");
+        (await project.UpAsync()).Succeeded();
+
+        Assert.Equal("value", await project.RedisAsync("q-0", "GET key"));
+    }
+
+    [LabFact]
+    public async Task Preview_SmallerFolderOrQuota_IsRefused()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        Declare("500Mi", "64Mi");
+        (await project.UpAsync()).Succeeded();
+        await project.KubectlAsync("create", "quota", "small", "--hard", "limits.memory=1Gi");
+        await project.KubectlAsync("wait", "quota/small", "--for", "jsonpath={.status.used}");
+
+        Declare("16Mi", "512Mi");
+
+        (await project.RunAsync("preview")).Refused("RI4815 ", "sizeLimit is 16.0 MiB", "RI4811 ", "allows 1Gi");
+
+        void Declare(string folder, string memory) => project.WriteDeployment("q", $$"""
+            topology: sentinel
+            members: 2
+            proxy: none
+            sentinelResources: { cpu: 10m, memory: 48Mi }
+            storage: { ephemeral: { sizeLimit: {{folder}} } }
+            resources: { cpu: 10m, memory: {{memory}} }
+            """);
+    }
+
+    /// <summary>The keys alone would fit. But they also fill the replication backlogs of their new masters.</summary>
+    [LabFact]
+    public async Task Up_FewerShardsWithReplicas_EvictsNothing()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        Declare(4, 0);
+        (await project.UpAsync()).Succeeded();
+        // maxmemory is 33.5 MiB, with 4.2 MiB for the backlog.
+        foreach (var pod in Enumerable.Range(0, 4).Select(shard => $"q-{shard}-0"))
+        {
+            await project.RedisAsync(pod, """
+                EVAL "#!lua flags=allow-cross-slot-keys
+                local n, i = 0, 0
+                while n < 2040 do
+                    i = i + 1
+                    if not redis.pcall('SET', 'k' .. i, string.rep('x', 10000)).err then n = n + 1 end
+                end" 0
+                """);
+        }
+
+        Declare(4, 1);
+        (await project.UpAsync()).Succeeded();
+        Declare(3, 1);
+
+        (await project.RunAsync("preview")).Refused("RI3206 ", "would evict keys");
+
+        void Declare(int shards, int replicas) => project.WriteDeployment("q", $$"""
+            shards: {{shards}}
+            replicasPerShard: {{replicas}}
+            topology: cluster
+            maxMemoryPolicy: allkeys-lru
+            resources: { cpu: 10m, memory: 128Mi }
+            """);
     }
 
     [LabFact]

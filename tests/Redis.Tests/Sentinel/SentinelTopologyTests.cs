@@ -42,7 +42,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
             new ReadRequest(s_topology, formed.Id!, formed.Outputs!.ToImmutableDictionary(), _set.Inputs(2)),
             _deadline.Token);
 
-        Assert.StartsWith("Sentinel set \"cache\":\ndata-0 becomes a replica of data-1\n", _engine.Kept[0]);
+        Assert.Contains(" steps [effect: data]\ndata-0 becomes a replica of data-1\n", _engine.Kept[0]);
         Assert.Contains("sentinel-2 starts watching data-1, quorum 2", _engine.Kept[0]);
         Assert.Contains("sentinel-0 gets the password of the servers", _engine.Kept[0]);
         Assert.StartsWith("Sentinel set \"cache\" formed in ", _engine.Kept[1]);

@@ -36,15 +36,15 @@ public sealed class PreviewEffectsTests
     public void In_OrderOfRestarts_IsPartOfTheEffect()
     {
         const string Order = "restart order: orders-0-1, orders-0-0 (master)";
-        Say(Add("update", "redisinfra:index:Rollout", "orders-rollout", "{}", "{}"), Order);
+        Say(Add("update", "redisinfra:index:Rollout", "orders-rollout", "{}", "{}"), Order, EffectKind.Restart);
         Assert.Equal(
-            ["restart: orders: pods restart that an earlier change hasn't reached, one after another: orders-0-1, "
+            ["restart: orders: pods restart that an earlier change hasn't reached; restart order: orders-0-1, "
                 + "orders-0-0 (master)"],
             Lines());
 
         Add("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));
         Assert.Equal(
-            ["restart: orders: 2 pods restart, because of image; one after another: orders-0-1, orders-0-0 (master)"],
+            ["restart: orders: 2 pods restart, because of image; restart order: orders-0-1, orders-0-0 (master)"],
             Lines());
     }
 
@@ -83,15 +83,15 @@ public sealed class PreviewEffectsTests
         Assert.Empty(Lines());
     }
 
-    /// <summary>Keys aren't saved before the change, or aren't loaded after it.</summary>
     [Theory]
-    [InlineData("update")]
+    [InlineData("create")]
     [InlineData("same")]
     public void In_EffectsOfADataCheck_AreShown(string op)
     {
-        Add(op, "redisinfra:index:DataCheck", "orders-data-check", "{}", """
-            { "effects": [ { "kind": "Unknown", "text": "b" }, { "kind": "DataLoss", "text": "a" } ] }
-            """);
+        var check = Add(op, "redisinfra:index:DataCheck", "orders-data-check", "{}", "{}");
+        Say(check, "b", EffectKind.Unknown);
+        Say(check, "a", EffectKind.DataLoss);
+        _messages.Add(new JsonObject { ["urn"] = check, ["message"] = "data-loss: only a message" });
 
         Assert.Equal(["data-loss: orders: a", "unknown: orders: b"], Lines());
     }
@@ -174,6 +174,6 @@ public sealed class PreviewEffectsTests
         return urn;
     }
 
-    private void Say(string urn, string message) =>
-        _messages.Add(new JsonObject { ["urn"] = urn, ["message"] = message, ["severity"] = "info" });
+    private void Say(string urn, string text, EffectKind kind = EffectKind.Data) =>
+        _messages.Add(new JsonObject { ["urn"] = urn, ["message"] = $"{new Effect(kind, text)}" });
 }

@@ -8,6 +8,7 @@ namespace RedisInfra.Cli.Tests.Previews;
 
 /// <summary>
 /// Reviews what the Pulumi CLI 3.125 printed for <c>preview --json --show-sames</c>, without outputs and pods' files.
+/// The kinds of effects were added to its messages later.
 /// The change: the ephemeral server "cache", which has a hand-made user, gets more memory. The server "jobs", whose
 /// claim is deleted with it, is renamed to "queue". The server "archive" is removed. Of the pools of "pages", "alpha"
 /// gets a shard with <c>onRingChange: remap</c>, and "beta" is removed with its claims.
@@ -18,7 +19,7 @@ public sealed class PreviewReviewTests
 
     [Theory]
     [InlineData("data-loss", "data-loss: jobs: it is removed, and its claims are deleted")]
-    [InlineData("data-loss", "data-loss: pages: pages-alpha-1 is new, but about 51 % of its keys")]
+    [InlineData("data-loss", "data-loss: pages: RI3462 pool \"pages/alpha\": pages-alpha-1 is new, but about 51 %")]
     [InlineData("data-loss", "data-loss: pages: pages/beta is removed, and its claims are deleted")]
     [InlineData("drift", "drift: cache: RI4644 cache-0: the user guest was changed by hand")]
     [InlineData("restart", "restart: cache: 1 pod restarts, because of ")]
@@ -56,7 +57,7 @@ public sealed class PreviewReviewTests
     {
         Drop("::queue");
         var warning = _document["diagnostics"]![0]!;
-        warning["message"] = "warning: RI4690 cache: no answer\n";
+        warning["message"] = "warning: RI4690 cache: no answer [effect: unknown]\n";
 
         var (text, refusal) = Review(options);
 

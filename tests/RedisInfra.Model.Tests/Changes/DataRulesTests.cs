@@ -13,7 +13,7 @@ public sealed class DataRulesTests
     {
         Limit = 256 * Mi,
         MaxMemory = 160 * Mi,
-        IsOnVolume = true,
+        Persists = true,
         Version = ServerVersion.Of("7.4"),
     };
 
@@ -45,6 +45,43 @@ public sealed class DataRulesTests
         Assert.Equal(must, DataRules.MustRewrite(
             s_same with { Limit = limit * Mi }, [Server(s_holds with { Bytes = Mi, ReplayBytes = peak * Mi })]).Any());
 
+    /// <summary>After a failed SELECT, the commands that follow it in the file run in database 0.</summary>
+    [Fact]
+    public void MustRewrite_HistoryThatTheNewServerMayNotKnow_NamesTheServer()
+    {
+        RunningServer[] servers = [Server(s_holds with { Databases = 16 })];
+
+        Assert.Single(DataRules.MustRewrite(s_same with { Databases = 4 }, servers));
+        Assert.Single(DataRules.MustRewrite(s_same with { Modules = [] }, servers));
+        Assert.Single(DataRules.MustRewrite(s_same with { Version = ServerVersion.Of("7.2") }, servers));
+        Assert.Empty(DataRules.MustRewrite(s_same with { Version = ServerVersion.Of("8.8") }, servers));
+    }
+
+    [Fact]
+    public void Of_PersistenceIsSwitchedOn_SavesTheKeysFirst()
+    {
+        var unsaved = With(new ServerData.Redis("", 0) { Holdings = s_holds }) with { Durability = Durability.None };
+
+        Is(null, s_same, unsaved);
+        Assert.Equal(["q-0"], DataRules.MustRewrite(s_same, [unsaved]));
+    }
+
+    [Theory]
+    [InlineData(600, true, true, null)]
+    [InlineData(400, true, true, "Doubt RI4815 q: the files of q-0 can take up to 504.0 MiB, but sizeLimit is 400.0")]
+    [InlineData(400, false, true, null)]
+    [InlineData(100, false, true, "Doubt RI4815")]
+    [InlineData(450, true, true, null)]
+    [InlineData(450, true, false, "Doubt RI4815")]
+    public void Of_FolderOf450_IsComparedWithTheFilesIfEitherChanges(
+        long limit, bool persists, bool isSaved, string? risk) => Is(
+        risk, s_same with { HasReplicas = true, Persists = persists, Folder = limit * Mi },
+        Server(isSaved: isSaved) with { Durability = Durability.Replicas, Folder = 450 * Mi });
+
+    [Fact]
+    public void CommittedMemory_BacklogThatIsNotFullYet_CountsItsRest() => Assert.Equal(170, InfoText.Parse(
+        "used_memory:100\nrepl_backlog_active:1\nrepl_backlog_size:80\nrepl_backlog_histlen:10").CommittedMemory);
+
     [Theory]
     [InlineData(64, "9.1 MiB")]
     [InlineData(512, "179.8 MiB")]
@@ -61,6 +98,14 @@ public sealed class DataRulesTests
     [Fact]
     public void Of_FullServerWithTheSameMemory_MayRestart() =>
         Is(null, s_same, Server(s_holds with { Bytes = 161 * Mi }));
+
+    [Theory]
+    [InlineData("16mb", null)]
+    [InlineData("105M", "Loss RI4805")]
+    [InlineData("'1GB'", "Outage RI4804")]
+    public void Of_LargerBacklog_TakesMemoryFromTheData(string backlog, string? risk) => Is(
+        risk, s_same with { HasReplicas = true, Policy = "allkeys-lru", Backlog = DeclaredServers.AmountOf(backlog) },
+        Server());
 
     [Fact]
     public void Of_FewerShardsAndLessMemory_CountsTheKeysThatWillMove() => Is(
@@ -115,12 +160,12 @@ public sealed class DataRulesTests
     [InlineData(Durability.None, false, false, true, "Outage RI4802")]
     public void Of_Restart_LosesKeysThatNeitherFilesNorReplicasHave(
         Durability now, bool isSaved, bool isOnVolume, bool hasReplicas, string? risk) => Is(
-        risk, s_same with { IsOnVolume = isOnVolume, HasReplicas = hasReplicas },
+        risk, s_same with { Persists = isOnVolume, HasReplicas = hasReplicas },
         Server(isSaved: isSaved) with { Durability = now });
 
     [Fact]
     public void Of_EmptyOrStoppedServerWithoutAVolume_LosesNothing() => Is(
-        null, s_same with { IsOnVolume = false },
+        null, s_same with { Persists = false },
         With(new ServerData.Stopped()), With(new ServerData.Redis("", 0) { IsEmpty = true }));
 
     [Fact]
@@ -131,13 +176,13 @@ public sealed class DataRulesTests
         Assert.Equal([("q-0", "no answer")], DataRules.Unasked([silent]));
         Is(null, s_same with { MaxMemory = Mi }, silent);
         Is("Loss RI4806", s_same with { MaxMemory = Mi, Policy = "allkeys-lru" }, silent);
-        Is("Loss RI4801 q: q-0 must restart, but all data", s_same with { IsOnVolume = false }, silent);
+        Is("Loss RI4801 q: q-0 must restart, but all data", s_same with { Persists = false }, silent);
     }
 
     [Fact]
     public void Refusal_Code_AllowsOnlyThisRiskOfThisChange()
     {
-        var loss = Assert.Single(DataRules.Of("q", s_same with { IsOnVolume = false }, [Server()]));
+        var loss = Assert.Single(DataRules.Of("q", s_same with { Persists = false }, [Server()]));
         var doubt = Assert.Single(DataRules.Of("q", s_same with { Modules = [] }, [Server()]));
         var change = Consent.Next("", ["b"]);
         var again = Consent.Next(Consent.Next(change, ["a"]), ["b"]);
@@ -188,7 +233,13 @@ public sealed class DataRulesTests
     }
 
     private static RunningServer Server(Holdings? holds = null, bool isMaster = true, bool isSaved = true) =>
-        With(new ServerData.Redis("", 0) { Holdings = holds ?? s_holds, IsMaster = isMaster, IsSaved = isSaved });
+        With(new ServerData.Redis("", 0)
+        {
+            Holdings = holds ?? s_holds,
+            IsMaster = isMaster,
+            IsSaved = isSaved,
+            IsLogged = true,
+        });
 
     private static RunningServer With(ServerData data) =>
         new(new PodData("q-0", IsEphemeral: false, WasReady: true, data), Durability.Volume, 256 * Mi, 160 * Mi);

@@ -104,7 +104,8 @@ public sealed class ClusterTopologyTests
         var line = Assert.Single(_engine.Lines);
         Assert.Equal((LogSeverity.Info, s_urn), (line.Severity, line.Urn));
         Assert.Equal("unknown until deployed; when the members are new, will form 3 masters and 3 replicas: "
-            + "slots 0-5460 on cache-0-0, slots 5461-10921 on cache-1-0, slots 10922-16383 on cache-2-0", line.Message);
+            + "slots 0-5460 on cache-0-0, slots 5461-10921 on cache-1-0, slots 10922-16383 on cache-2-0 [effect: data]",
+            line.Message);
         Assert.Equal("prod/cache", created.Id);
         Assert.True(created.Outputs!["nodes"].IsComputed && created.Outputs["adopted"].IsComputed);
         Assert.Equal(new PropertyValue(16384), created.Outputs["slotsAssigned"]);

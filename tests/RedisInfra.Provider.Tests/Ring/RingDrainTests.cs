@@ -52,7 +52,7 @@ public sealed class RingDrainTests : IDisposable
         Assert.All(_engine.Lines, line => Assert.Equal(
             $"RI3462 pool \"cache/alpha\": {what}, but about {percent} % of its keys will belong to other shards, and "
             + "they aren't moved there. Nothing has to be done for a cache: they are written again. Set onRingChange "
-            + "to move to keep them.",
+            + "to move to keep them. [effect: data-loss]",
             line.Message));
     }
 

@@ -138,7 +138,7 @@ public sealed class RolloutTests
         await UpdateAsync(preview: true);
 
         Assert.Contains(
-            _engine.Lines, line => line.Message == "restart order: cache-1-1, cache-1-0 (master)");
+            _engine.Lines, line => line.Message == "restart order: cache-1-1, cache-1-0 (master) [effect: restart]");
         Assert.Empty(_restarted);
     }
 

@@ -86,7 +86,7 @@ public sealed class SentinelTopologyTests : IDisposable
             new CreateRequest(s_topology, Set(), TimeSpan.Zero, preview: true), CancellationToken.None);
 
         Assert.Equal("unknown until deployed; when all are new, cache-0 is the master of 2 replicas, and 3 Sentinels "
-            + "watch it with quorum 2", Assert.Single(_engine.Lines).Message);
+            + "watch it with quorum 2 [effect: data]", Assert.Single(_engine.Lines).Message);
         Assert.True(created.Outputs!["master"].IsComputed);
     }
 
@@ -102,9 +102,10 @@ public sealed class SentinelTopologyTests : IDisposable
 
         Assert.Equal(
         [
-            "cache-3, cache-sentinel-3, cache-sentinel-4 leave; the steps before that are unknown until deployed",
+            "cache-3, cache-sentinel-3, cache-sentinel-4 leave; the steps before that are unknown until deployed"
+                + " [effect: data]",
             "Sentinel set \"cache\": when cache-3, cache-sentinel-3, cache-sentinel-4 have left, the Sentinels forget "
-                + "them, one after the other; then the set is verified",
+                + "them, one after the other; then the set is verified [effect: data]",
         ], _engine.Lines.Select(line => line.Message).Except(_engine.Unchecked));
         Assert.Equal(2, _engine.Unchecked.Count());
     }

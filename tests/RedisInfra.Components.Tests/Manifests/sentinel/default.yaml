@@ -37,7 +37,8 @@ hasReplicas: true
 kubernetes: {namespace: default, deployment: cache}
 masters: 1
 modules: []
-onVolume: true
+onNfs: false
+persists: true
 pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
 settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
 subject: RedisSentinel "cache"
@@ -277,6 +278,7 @@ files:
     maxmemory 188543951
     maxmemory-clients 53687091
     client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+    proto-max-bulk-len 188543951
     repl-backlog-size 16777216
 
     # Persistence.

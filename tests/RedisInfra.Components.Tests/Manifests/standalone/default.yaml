@@ -20,7 +20,8 @@ hasReplicas: false
 kubernetes: {namespace: default, deployment: cache}
 masters: 1
 modules: []
-onVolume: true
+onNfs: false
+persists: true
 pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
 settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
 subject: RedisStandalone "cache"
@@ -116,6 +117,7 @@ files:
     maxmemory 188543951
     maxmemory-clients 53687091
     client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+    proto-max-bulk-len 188543951
     repl-backlog-size 16777216
 
     # Persistence.

@@ -19,7 +19,8 @@ hasReplicas: false
 kubernetes: {namespace: default, deployment: cache}
 masters: 3
 modules: []
-onVolume: true
+onNfs: false
+persists: true
 pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis,redisinfra.io/pool=main
 settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
 subject: TwemproxyPool "cache"
@@ -246,6 +247,7 @@ files:
     maxmemory 188543951
     maxmemory-clients 53687091
     client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+    proto-max-bulk-len 188543951
     repl-backlog-size 16777216
 
     # Persistence.

@@ -40,7 +40,8 @@ allowDataLoss: ""
 hasReplicas: true
 kubernetes: {namespace: default, deployment: zk}
 modules: []
-onVolume: true
+onNfs: false
+persists: true
 pods: app.kubernetes.io/component=server,app.kubernetes.io/instance=zk,app.kubernetes.io/name=zookeeper
 settings: {}
 subject: ZookeeperEnsemble "zk"

@@ -1,0 +1,49 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Changes;
+
+/// <summary>The restart that a change needs, as <see cref="RestartReview"/> has found it. Pure.</summary>
+/// <param name="Inputs">What is declared.</param>
+/// <param name="Old">What was declared before; null if that isn't known.</param>
+/// <param name="Pods">The pods that restart.</param>
+internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IReadOnlyList<JsonObject> Pods)
+{
+    /// <summary>All servers that share the keys.</summary>
+    public IReadOnlyList<RunningServer> Servers { get; init; } = [];
+
+    /// <summary>The reasons to refuse it that can be found without creating anything.</summary>
+    public IReadOnlyList<Risk> Risks { get; init; } = [];
+
+    /// <summary>What couldn't be checked.</summary>
+    public IReadOnlyList<Unchecked> Gaps { get; init; } = [];
+
+    /// <summary>
+    /// Whether a server is started on trial first. It is when servers stop for an image that never ran here or is
+    /// pulled in another way, or for other modules; and when the only copy stops for another redis.conf.
+    /// </summary>
+    public bool NeedsTrial => Pods.Any(PodDiagnosis.IsReady) && (HasNewImage || HasOtherPull || HasOtherModules
+        || (Inputs is { Pod.IsRedis: true, Servers.HasReplicas: false } && Pods.Any(HasOtherFiles)));
+
+    /// <summary>What only a trial can tell; null for nothing.</summary>
+    public string? Open => !NeedsTrial || !Inputs.Pod.IsRedis ? null
+        : HasNewImage && Inputs.Servers.Version is null ? "whether the new image can read the data, because its name "
+            + "doesn't tell its version"
+        : Old?.Modules.Except(Inputs.Modules).Any() is true ? "whether the data needs a module that is removed" : null;
+
+    private bool HasNewImage => !Pods.Any(
+        pod => PodDiagnosis.IsReady(pod) && DeclaredPod.ImageOf(pod["spec"]) == DeclaredPod.ImageOf(Inputs.Pod.Spec));
+
+    private bool HasOtherPull => Old is not null && Pull(Old.Pod) != Pull(Inputs.Pod);
+
+    private bool HasOtherModules => Old is not null && !Old.Modules.SequenceEqual(Inputs.Modules);
+
+    private bool HasOtherFiles(JsonObject pod) => (string?)pod["metadata"]?["annotations"]?[TemplateAnnotation.FilesKey]
+        != (string?)Inputs.Pod.Annotations[TemplateAnnotation.FilesKey];
+
+    private static string Pull(DeclaredPod pod) =>
+        $"{DeclaredPod.ServerOf(pod.Spec)["imagePullPolicy"]} {pod.Spec["imagePullSecrets"]}";
+}

@@ -1,0 +1,98 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Tests.Changes;
+
+/// <summary>An update was interrupted after the check: the state has the new inputs, but the old pod runs.</summary>
+public sealed class DataCheckTests
+{
+    private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:DataCheck::cache-data-check");
+    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "apps/v1/StatefulSet", "v1/ResourceQuota" } };
+    private readonly FakeEngine _engine = new();
+    private readonly RedisInfraProvider _provider;
+    private string _info = "aof_enabled:1\naof_last_write_status:ok\ndb0:keys=5";
+
+    public DataCheckTests()
+    {
+        var pods = new FakePods { Exec = (_, _) => (0, $"role:master\n{_info}\nend\n") };
+        _provider = new(
+            _engine,
+            new ProviderEnvironment(TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(pods), default)
+            {
+                OpenObjects = (_, _) => _cluster.IsThere
+                    ? Task.FromResult<IKubernetesObjects>(_cluster) : throw new IOException("nobody answers"),
+            });
+        Runs("old");
+        var pod = _cluster.Add("Pod", "cache-0");
+        pod["spec"] = JsonNode.Parse("""{ "containers": [{ "name": "redis", "image": "redis:8.8" }] }""");
+        pod["status"] = JsonNode.Parse("""
+            { "phase": "Running", "conditions": [{ "type": "Ready", "status": "True" }],
+              "containerStatuses": [{ "name": "redis", "state": { "running": {} } }] }
+            """);
+    }
+
+    [Fact]
+    public async Task Diff_UntilThePodHasRestarted_IsAnUpdate()
+    {
+        var interrupted = await CheckAsync(Inputs());
+        Assert.True(await DiffersAsync(interrupted, await CheckAsync(interrupted)));
+
+        Runs("new");
+
+        Assert.False(await DiffersAsync(interrupted, await CheckAsync(interrupted)));
+    }
+
+    [Fact]
+    public async Task Update_ClusterDoesNotAnswer_Fails()
+    {
+        var interrupted = await CheckAsync(Inputs());
+        _cluster.IsThere = false;
+
+        var again = await CheckAsync(interrupted);
+
+        Assert.Equal(EffectKind.Unknown, Effect.In(Assert.Single(_engine.Lines).Message)?.Kind);
+        Assert.True(await DiffersAsync(interrupted, again));
+        await Assert.ThrowsAsync<IOException>(() => _provider.Update(
+            new UpdateRequest(s_urn, "cache", interrupted, again, TimeSpan.Zero, [], false, interrupted), default));
+    }
+
+    [Fact]
+    public async Task Check_AllowedLoss_IsAnEffect()
+    {
+        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
+
+        await CheckAsync(Inputs(), "always");
+
+        var effect = Effect.In(Assert.Single(_engine.Lines).Message)!;
+        Assert.Equal(EffectKind.DataLoss, effect.Kind);
+        Assert.StartsWith("cache-0 must restart, but 5 keys", effect.Text);
+    }
+
+    private void Runs(string digest) => _cluster.Add("StatefulSet", "cache")["metadata"]!["annotations"] =
+        new JsonObject { [TemplateAnnotation.Key] = $"cache@{digest}" };
+
+    private async Task<ImmutableDictionary<string, PropertyValue>> CheckAsync(
+        ImmutableDictionary<string, PropertyValue> old, string allowed = "")
+    {
+        var answer = await _provider.Check(
+            new CheckRequest(s_urn, old, Inputs().SetItem("allowDataLoss", new(allowed)), []), default);
+        Assert.Empty(answer.Failures!.Select(failure => failure.Reason));
+        return answer.Inputs!.ToImmutableDictionary();
+    }
+
+    private async Task<bool> DiffersAsync(
+        ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs) =>
+        (await _provider.Diff(new DiffRequest(s_urn, "cache", old, inputs, [], old), default)).Changes is true;
+
+    private static ImmutableDictionary<string, PropertyValue> Inputs() => Bags.Of(
+        ("subject", new("cache")), ("kubernetes", Bags.Deployment()), ("pods", new("app.kubernetes.io/instance=cache")),
+        ("kind", new("StatefulSet")), ("workloads", Bags.List(new PropertyValue("cache@new"))), ("persists", new(true)),
+        ("template", Bags.Map(("spec", Bags.Map(
+            ("containers", Bags.List(Bags.Map(("name", new("redis")), ("image", new("redis:8.8"))))))))));
+}
