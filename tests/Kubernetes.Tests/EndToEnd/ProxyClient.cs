@@ -88,7 +88,7 @@ internal sealed class ProxyClient(string address, int port, string password, str
     public async ValueTask DisposeAsync() => await CloseAsync();
 
     /// <summary>A connection that broke takes what was sent with it; the next command makes another.</summary>
-    private async Task<RespValue[]> SendAsync(RespCommand[] commands)
+    public async Task<RespValue[]> SendAsync(RespCommand[] commands)
     {
         if (_connection is not { IsOpen: true })
         {
