@@ -27,12 +27,22 @@ internal sealed partial class StackFileDocument
         [typeof(IReadOnlyDictionary<int, int>)] = "map of whole numbers",
     };
 
+    private static readonly Dictionary<ChangeKind, string> s_changes = new()
+    {
+        [ChangeKind.Nothing] = "nothing",
+        [ChangeKind.Live] = "live",
+        [ChangeKind.Restart] = "restart",
+        [ChangeKind.MovesData] = "moves data",
+        [ChangeKind.LosesData] = "loses data",
+        [ChangeKind.Refused] = "can't be changed",
+    };
+
     private readonly Dictionary<string, XElement> _documentation = XDocument
         .Load(Path.ChangeExtension(typeof(RedisClusterArgs).Assembly.Location, ".xml"))
         .Descendants("member").ToDictionary(member => member.Attribute("name")!.Value);
 
     private readonly List<(string Row, string Topology)> _deploymentKeys = [];
-    private readonly List<(Type Type, string Title)> _groups = [];
+    private readonly List<(Type Type, string Title, PropertyInfo Argument)> _groups = [];
     private readonly List<string> _choices = [];
 
     /// <summary>The tables, as Markdown.</summary>
@@ -49,7 +59,7 @@ internal sealed partial class StackFileDocument
         {
             var rows = Keys.ArgumentsOf(_groups[i].Type).Select(argument => (Key: Keys.Of(argument), argument))
                 .Where(row => !row.Key.StartsWith('/')).Select(row => Row(row.argument, _groups[i].Title));
-            groups.Add(Table($"## {_groups[i].Title}", "key | meaning | value | default", rows));
+            groups.Add(Table($"## {_groups[i].Title}", "key | meaning | value | default | a change", rows));
         }
 
         var keys = _deploymentKeys.GroupBy(key => key.Row, key => key.Topology)
@@ -58,7 +68,7 @@ internal sealed partial class StackFileDocument
         return string.Join(
             '\n',
             [
-                Table("## A deployment", "key | meaning | value | default | topologies", keys), .. groups,
+                Table("## A deployment", "key | meaning | value | default | a change | topologies", keys), .. groups,
                 Table("## Choices", "key | value | meaning", _choices),
             ]);
     }
@@ -76,8 +86,25 @@ internal sealed partial class StackFileDocument
             initial = "must be set";
         if (range.Length > 0)
             type += $": {range}";
-        return $"| `{key}` | {Documentation(argument, "summary")} | {type} | {initial} |";
+        return $"| `{key}` | {Documentation(argument, "summary")} | {type} | {initial} | {ChangeOf(argument)} |";
     }
+
+    /// <summary>Keys that declare nothing have what their list or group declares; groups have that of their keys.
+    /// </summary>
+    private string ChangeOf(PropertyInfo argument)
+    {
+        if (KindsOf(argument) is not { } kinds)
+        {
+            return _groups.Exists(group => group.Type == argument.PropertyType)
+                ? "see its keys" : throw new InvalidOperationException($"{argument.Name} has no [OnChange]");
+        }
+
+        return string.Join(", ", s_changes.Where(word => kinds.HasFlag(word.Key)).Select(word => word.Value));
+    }
+
+    private ChangeKind? KindsOf(PropertyInfo argument) => argument.GetCustomAttribute<OnChangeAttribute>()?.Kinds
+        ?? (_groups.Find(group => group.Type == argument.DeclaringType).Argument is { } owner
+            && !argument.PropertyType.IsSubclassOf(typeof(ResourceArgs)) ? KindsOf(owner) : null);
 
     /// <summary>"10 to 90; 75 unless set, 65 with a file. More." has the range "10 to 90. More" and the default "75, 65
     /// with a file".</summary>
@@ -109,21 +136,21 @@ internal sealed partial class StackFileDocument
         if (type == typeof(RedisStorage))
         {
             return "one of " + string.Join(", ", typeof(RedisStorage).GetNestedTypes().Select(
-                kind => Group(kind, $"storage.{Keys.InCamelCase(kind.Name)}", owner)));
+                kind => Group(argument, kind, $"storage.{Keys.InCamelCase(kind.Name)}", owner)));
         }
 
-        return type.IsGenericType
-            ? $"{(key == "pools" ? "map of" : "list of")} {Group(type.GetGenericArguments()[0], key, owner)}"
-            : Group(type, key, owner);
+        return type.GenericTypeArguments is [var item]
+            ? $"{(key == "pools" ? "map of" : "list of")} {Group(argument, item, key, owner)}"
+            : Group(argument, type, key, owner);
     }
 
-    private string Group(Type type, string key, string owner)
+    private string Group(PropertyInfo group, Type type, string key, string owner)
     {
-        var title = _groups.Find(group => group.Type == type).Title;
+        var title = _groups.Find(known => known.Type == type).Title;
         if (title is null)
         {
-            title = _groups.Exists(group => group.Title == key) ? $"{key} of {owner}" : key;
-            _groups.Add((type, title));
+            title = _groups.Exists(known => known.Title == key) ? $"{key} of {owner}" : key;
+            _groups.Add((type, title, group));
             foreach (var argument in Keys.ArgumentsOf(type).Where(argument => Keys.Of(argument).StartsWith('/')))
                 _deploymentKeys.Add((Row(argument, owner), owner));
         }

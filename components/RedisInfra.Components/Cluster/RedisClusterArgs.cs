@@ -7,30 +7,37 @@ public sealed class RedisClusterArgs : RedisServerArgs
 {
     /// <summary>The number of masters. The 16384 slots are distributed evenly over them.</summary>
     /// <value>3 or more, because fewer can't elect a new master; 3 unless set. At most 1000 members in total.</value>
+    [OnChange(ChangeKind.MovesData)]
     public int Shards { get; set; } = RedisClusterDefaults.MinShards;
 
     /// <summary>The number of replicas of each master.</summary>
     /// <value>0 to 5; 1 unless set. With 0, the keys of a shard can't be reached while its pod is unavailable.</value>
+    [OnChange(ChangeKind.Live)]
     public int ReplicasPerShard { get; set; } = 1;
 
     /// <summary>Whether each shard has its own StatefulSet. It can't be changed later.</summary>
     /// <value><see cref="RedisWorkload.PerShard"/> unless set.</value>
+    [OnChange(ChangeKind.Refused)]
     public RedisWorkload Workload { get; set; } = RedisWorkload.PerShard;
 
     /// <summary>Whether members of the same shard may share a node or zone.</summary>
     /// <value><see cref="RedisSpread.Preferred"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public RedisSpread Spread { get; set; } = RedisSpread.Preferred;
 
     /// <summary>The node label over whose values the pods are spread.</summary>
     /// <value>For example topology.kubernetes.io/zone; kubernetes.io/hostname unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
 
     /// <summary>The kind of address in redirects to clients.</summary>
     /// <value><see cref="RedisEndpointType.Ip"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public RedisEndpointType EndpointType { get; set; } = RedisEndpointType.Ip;
 
     /// <summary>The time without an answer after which a node counts as failed (cluster-node-timeout).</summary>
     /// <value>1 s to 60 s; 15 s unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<TimeSpan> NodeTimeout { get; set; } = RedisClusterDefaults.NodeTimeout;
 
     /// <summary>The Service for clients.</summary>
@@ -42,9 +49,11 @@ public sealed class RedisClusterArgs : RedisServerArgs
     /// inside then also use the external addresses.
     /// </summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisExternalArgs? External { get; set; }
 
     /// <summary>The DNS domain of the Kubernetes cluster.</summary>
     /// <value>cluster.local unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> ClusterDomain { get; set; } = "cluster.local";
 }

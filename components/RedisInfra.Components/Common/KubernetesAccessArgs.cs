@@ -10,9 +10,11 @@ public sealed class KubernetesAccessArgs : ResourceArgs
 {
     /// <summary>The context of the kubeconfig.</summary>
     /// <value>A name; the current context unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
     public Input<string>? Context { get; set; }
 
     /// <summary>The kubeconfig.</summary>
     /// <value>A path or the text, which is stored as a secret; KUBECONFIG or ~/.kube/config unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
     public Input<string>? Kubeconfig { get; set; }
 }

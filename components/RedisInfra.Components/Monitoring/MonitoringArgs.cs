@@ -10,6 +10,7 @@ public sealed class MonitoringArgs : ResourceArgs
 {
     /// <summary>The image of redis_exporter, or of an exporter with the same environment variables.</summary>
     /// <value>repository:tag, never latest; <see cref="Images.RedisExporter"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.RedisExporter;
 
     /// <summary>Memory and CPU of each exporter.</summary>
@@ -22,35 +23,43 @@ public sealed class MonitoringArgs : ResourceArgs
 
     /// <summary>The namespace of the ServiceMonitor and the PrometheusRule. It must exist.</summary>
     /// <value>A DNS label; the component's own unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<string>? Namespace { get; set; }
 
     /// <summary>
     /// Labels of the ServiceMonitor and the PrometheusRule. Many Prometheus servers select these objects by a label.
     /// </summary>
     /// <value>For kube-prometheus-stack, release: NAME; only the component's own labels unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public InputMap<string> Labels { get; set; } = new();
 
     /// <summary>The interval at which Prometheus reads the metrics.</summary>
     /// <value>Whole seconds, 5 s to 2 min; 30 s unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<TimeSpan> Interval { get; set; } = MonitoringDefaults.Interval;
 
     /// <summary>Whether alerts are created.</summary>
     /// <value>true unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public bool Alerts { get; set; } = true;
 
     /// <summary>Whether a Grafana dashboard is created, as a ConfigMap for Grafana's sidecar.</summary>
     /// <value>true unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public bool Dashboard { get; set; } = true;
 
     /// <summary>The namespace of the dashboard's ConfigMap. It must exist.</summary>
     /// <value>A DNS label; the component's own unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<string>? DashboardNamespace { get; set; }
 
     /// <summary>Labels of the dashboard's ConfigMap, by which Grafana's sidecar finds it.</summary>
     /// <value>grafana_dashboard: "1" unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public InputMap<string> DashboardLabels { get; set; } = new() { ["grafana_dashboard"] = "1" };
 
     /// <summary>Whether the deployment is refused if the Prometheus operator isn't installed.</summary>
     /// <value>false unless set: everything that doesn't need the operator is created.</value>
+    [OnChange(ChangeKind.Live)]
     public bool Required { get; set; }
 }

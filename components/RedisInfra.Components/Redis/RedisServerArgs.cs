@@ -10,10 +10,12 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// DNS names of servers again when their addresses change.
     /// </summary>
     /// <value>repository:tag, never latest; <see cref="Images.Redis"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.Redis;
 
     /// <summary>The storage of the data.</summary>
     /// <value>8Gi claims of the default storage class unless set.</value>
+    [OnChange(ChangeKind.Refused)]
     public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
 
     /// <summary>
@@ -21,6 +23,7 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// changes.
     /// </summary>
     /// <value>An append-only file, synced every second, and snapshots unless set.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public RedisPersistence Persistence { get; set; } = new();
 
     /// <summary>Memory and CPU of each server.</summary>
@@ -29,10 +32,12 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
 
     /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
     /// <value>Percent, 10 to 90; the share in the memory budget unless set, 35 for 512Mi.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public Input<int>? MaxMemoryPercent { get; set; }
 
     /// <summary>The policy when maxmemory is reached (maxmemory-policy).</summary>
     /// <value>A policy of redis.conf; noeviction unless set: writes fail, and no key is evicted.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<string> MaxMemoryPolicy { get; set; } = "noeviction";
 
     /// <summary>
@@ -40,10 +45,12 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// exactly that change. <c>always</c> allows all of them, for a cache.
     /// </summary>
     /// <value>Codes or always, separated by commas; none unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
     public string? AllowDataLoss { get; set; }
 
     /// <summary>The password of the default user. It is always treated as a secret.</summary>
     /// <value>16 or more characters, printable ASCII without space and comma; 32 random characters unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<string>? Password { get; set; }
 
     /// <summary>
@@ -51,6 +58,7 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// <see cref="Password"/>, and remove it when all applications use the new one.
     /// </summary>
     /// <value>None unless set: the old password is refused at the end of the update.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<string>? PreviousPassword { get; set; }
 
     /// <summary>
@@ -58,10 +66,12 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// <see cref="Users"/>, and the connection string contains the first of them.
     /// </summary>
     /// <value>true unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public bool DefaultUser { get; set; } = true;
 
     /// <summary>ACL users. Changes of users, passwords and rules restart nothing.</summary>
     /// <value>At most 100; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public IReadOnlyList<RedisUserArgs> Users { get; set; } = [];
 
     /// <summary>
@@ -69,6 +79,7 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// passwords, for example because one has leaked. Nothing restarts.
     /// </summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public string? OwnUsersRevision { get; set; }
 
     /// <summary>
@@ -76,6 +87,7 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// then servers use the new one among themselves, and at last the old one is closed.
     /// </summary>
     /// <value>None unless set: connections aren't encrypted.</value>
+    [OnChange(ChangeKind.Live | ChangeKind.Restart)]
     public RedisTlsArgs? Tls { get; set; }
 
     /// <summary>
@@ -83,13 +95,16 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// are refused.
     /// </summary>
     /// <value>Directives with their values; none unless set.</value>
+    [OnChange(ChangeKind.Live | ChangeKind.Restart)]
     public InputMap<string> Config { get; set; } = new();
 
     /// <summary>Redis modules to load.</summary>
     /// <value>None unless set, except the modules in the official images of Redis 8.</value>
+    [OnChange(ChangeKind.Restart)]
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 
     /// <summary>Metrics, alerts and a dashboard.</summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public MonitoringArgs? Monitoring { get; set; }
 }

@@ -7,10 +7,12 @@ public sealed class RedisSentinelArgs : RedisServerArgs
 {
     /// <summary>The number of Redis servers: one master and its replicas.</summary>
     /// <value>2 to 20; 3 unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public int Members { get; set; } = SentinelDefaults.Members;
 
     /// <summary>The number of Sentinels.</summary>
     /// <value>3, 5, 7 or 9; 3 unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public int Sentinels { get; set; } = SentinelDefaults.Sentinels;
 
     /// <summary>
@@ -19,16 +21,19 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// <value>
     /// 2 to <see cref="Sentinels"/> - 1, so that a Sentinel can fail together with the master; a majority unless set.
     /// </value>
+    [OnChange(ChangeKind.Restart)]
     public int? Quorum { get; set; }
 
     /// <summary>The time without an answer after which a Sentinel considers the master failed.</summary>
     /// <value>1 s to 60 s; 5 s unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public TimeSpan DownAfter { get; set; } = SentinelDefaults.DownAfter;
 
     /// <summary>
     /// The maximum duration of a failover. Twice this time after it started, another failover can be tried.
     /// </summary>
     /// <value>10 s to 10 min; 60 s unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public TimeSpan FailoverTimeout { get; set; } = SentinelDefaults.FailoverTimeout;
 
     /// <summary>
@@ -36,16 +41,19 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// min-replicas-max-lag 10). So a master that is cut off stops accepting writes, which would be lost.
     /// </summary>
     /// <value>0 to <see cref="Members"/> - 1; 1 unless set, and 0 with 2 members.</value>
+    [OnChange(ChangeKind.Restart)]
     public int? MinReplicasToWrite { get; set; }
 
     /// <summary>
     /// Whether an even distribution over nodes or zones is required, separately for members, Sentinels and proxies.
     /// </summary>
     /// <value><see cref="RedisSpread.Preferred"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public RedisSpread Spread { get; set; } = RedisSpread.Preferred;
 
     /// <summary>The node label over whose values the pods are spread.</summary>
     /// <value>For example topology.kubernetes.io/zone; kubernetes.io/hostname unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
 
     /// <summary>Memory and CPU of each Sentinel.</summary>
@@ -61,6 +69,7 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// members.
     /// </summary>
     /// <value>Like <see cref="RedisServerArgs.Password"/>; the members' password unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<string>? SentinelPassword { get; set; }
 
     /// <summary>
@@ -71,12 +80,14 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// At most 100; none unless set. A user that also exists in <see cref="RedisServerArgs.Users"/> has the same
     /// password unless it declares another.
     /// </value>
+    [OnChange(ChangeKind.Live)]
     public IReadOnlyList<RedisUserArgs> SentinelUsers { get; set; } = [];
 
     /// <summary>
     /// The proxies (HAProxy) for writes and reads. They follow failovers, so clients need no support for Sentinel.
     /// </summary>
     /// <value>2 proxies unless set. With null there are none, and clients must support Sentinel.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisSentinelProxyArgs? Proxy { get; set; } = new();
 
     /// <summary>
@@ -88,10 +99,12 @@ public sealed class RedisSentinelArgs : RedisServerArgs
 
     /// <summary>Access to the master for clients outside of the Kubernetes cluster, through the proxies.</summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisExternalArgs? External { get; set; }
 
     /// <summary>The DNS domain of the Kubernetes cluster.</summary>
     /// <value>cluster.local unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> ClusterDomain { get; set; } = "cluster.local";
 
     /// <summary>

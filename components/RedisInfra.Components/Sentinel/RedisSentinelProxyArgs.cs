@@ -7,10 +7,12 @@ public sealed class RedisSentinelProxyArgs : ResourceArgs
 {
     /// <summary>The number of proxies.</summary>
     /// <value>2 to 100; 2 unless set. A single proxy would be a single point of failure.</value>
+    [OnChange(ChangeKind.Live)]
     public int Replicas { get; set; } = SentinelDefaults.MinProxies;
 
     /// <summary>The image, with HAProxy 2.4 or newer, sh and sleep.</summary>
     /// <value>repository:tag, never latest; <see cref="Images.HaProxy"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.HaProxy;
 
     /// <summary>Memory and CPU of each proxy.</summary>

@@ -12,10 +12,12 @@ public sealed class RedisExternalArgs : ResourceArgs
 {
     /// <summary>The type of the Services.</summary>
     /// <value><see cref="RedisExternalType.LoadBalancer"/> unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisExternalType Type { get; set; } = RedisExternalType.LoadBalancer;
 
     /// <summary>Annotations of the Services, for example for a load balancer.</summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public InputMap<string> Annotations { get; set; } = new();
 
     /// <summary>
@@ -23,6 +25,7 @@ public sealed class RedisExternalArgs : ResourceArgs
     /// creates them. They override <see cref="Annotations"/>.
     /// </summary>
     /// <value><see cref="RedisInternalLoadBalancer.None"/> unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisInternalLoadBalancer InternalLoadBalancer { get; set; }
 
     /// <summary>
@@ -30,6 +33,7 @@ public sealed class RedisExternalArgs : ResourceArgs
     /// with <see cref="RedisExternalType.NodePort"/>.
     /// </summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Nothing | ChangeKind.Live)]
     public Input<string>? Host { get; set; }
 
     /// <summary>
@@ -37,6 +41,7 @@ public sealed class RedisExternalArgs : ResourceArgs
     /// ports, so that it can get more replicas. Required with <see cref="RedisExternalType.NodePort"/>.
     /// </summary>
     /// <value>30000 to 32767; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public int? FirstNodePort { get; set; }
 
     internal RedisServiceType ServiceType =>

@@ -9,10 +9,12 @@ public sealed class RedisServiceArgs : ResourceArgs
 
     /// <summary>The type of the Service.</summary>
     /// <value><see cref="RedisServiceType.ClusterIP"/> unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisServiceType Type { get; set; } = RedisServiceType.ClusterIP;
 
     /// <summary>Annotations, for example for a load balancer.</summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public InputMap<string> Annotations
     {
         get => _annotations ??= new InputMap<string>();
@@ -33,23 +35,27 @@ public sealed class RedisServiceArgs : ResourceArgs
     /// creates it. They override <see cref="Annotations"/>. Requires <see cref="RedisServiceType.LoadBalancer"/>.
     /// </summary>
     /// <value><see cref="RedisInternalLoadBalancer.None"/> unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisInternalLoadBalancer InternalLoadBalancer { get; set; }
 
     /// <summary>
     /// The node port. Requires <see cref="RedisServiceType.NodePort"/> or <see cref="RedisServiceType.LoadBalancer"/>.
     /// </summary>
     /// <value>30000 to 32767; chosen by Kubernetes unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<int>? NodePort { get; set; }
 
     /// <summary>
     /// Whether the Service has IPv4 and IPv6 addresses. The DNS names of its pods have the same families.
     /// </summary>
     /// <value>Chosen by Kubernetes unless set, usually one address.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisIpFamilyPolicy? IpFamilyPolicy { get; set; }
 
     /// <summary>
     /// The time for which new connections from one client address go to the same pod (sessionAffinity ClientIP).
     /// </summary>
     /// <value>1 s to 24 h; none unless set: any pod gets the connection. Kubernetes itself uses 3 h.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<TimeSpan>? ClientAffinity { get; set; }
 }

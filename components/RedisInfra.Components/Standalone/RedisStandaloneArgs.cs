@@ -7,6 +7,7 @@ public sealed class RedisStandaloneArgs : RedisServerArgs
     /// <value>
     /// <see cref="RedisStandaloneWorkload.StatefulSet"/> unless set. Each kind uses its own folder on the volume.
     /// </value>
+    [OnChange(ChangeKind.Refused)]
     public RedisStandaloneWorkload Workload { get; set; } = RedisStandaloneWorkload.StatefulSet;
 
     /// <summary>The Service for clients.</summary>

@@ -18,16 +18,19 @@ public abstract record RedisStorage
         /// <value>
         /// Bytes, preferably twice the memory limit or more, for rewrites of the append-only file; 8Gi unless set.
         /// </value>
+        [OnChange(ChangeKind.Live | ChangeKind.Refused)]
         public Input<Quantity> Size { get; init; } = Quantity.Gibibytes(8);
 
         /// <summary>The name of the storage class.</summary>
         /// <value>The Kubernetes cluster's default class unless set.</value>
+        [OnChange(ChangeKind.Refused)]
         public Input<string>? StorageClass { get; init; }
 
         /// <summary>
         /// Whether the claims and their data are kept when members are removed or the deployment is destroyed.
         /// </summary>
         /// <value><see cref="ClaimDeletion.Keep"/> unless set.</value>
+        [OnChange(ChangeKind.Nothing)]
         public ClaimDeletion OnDelete { get; init; } = ClaimDeletion.Keep;
     }
 
@@ -41,20 +44,24 @@ public abstract record RedisStorage
     {
         /// <summary>The NFS server.</summary>
         /// <value>A host name or address.</value>
+        [OnChange(ChangeKind.Refused)]
         public required Input<string> Server { get; init; }
 
         /// <summary>The exported folder, or the folder that contains the members' exports.</summary>
         /// <value>An absolute path on the server.</value>
+        [OnChange(ChangeKind.Refused)]
         public required Input<string> Path { get; init; }
 
         /// <summary>Whether all members use one export or each member has its own.</summary>
         /// <value><see cref="NfsExports.Shared"/> unless set.</value>
+        [OnChange(ChangeKind.Refused)]
         public NfsExports Exports { get; init; } = NfsExports.Shared;
 
         /// <summary>
         /// The size that Kubernetes shows for each volume. NFS doesn't enforce it, so it can be changed at any time.
         /// </summary>
         /// <value>Bytes; 8Gi unless set.</value>
+        [OnChange(ChangeKind.Live)]
         public Input<Quantity> Size { get; init; } = Quantity.Gibibytes(8);
 
         /// <summary>The mount options.</summary>
@@ -62,6 +69,7 @@ public abstract record RedisStorage
         /// <c>hard</c> unless set. <c>soft</c> is refused because it loses writes when the server is slow, and
         /// <c>ro</c> because Redis must write.
         /// </value>
+        [OnChange(ChangeKind.Live)]
         public InputList<string> MountOptions { get; init; } = new() { "hard" };
     }
 
@@ -70,6 +78,7 @@ public abstract record RedisStorage
     {
         /// <summary>The amount that a pod can write before Kubernetes evicts it.</summary>
         /// <value>Bytes; no limit unless set.</value>
+        [OnChange(ChangeKind.Restart)]
         public Input<Quantity>? SizeLimit { get; init; }
     }
 }

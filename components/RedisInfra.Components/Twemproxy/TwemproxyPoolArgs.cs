@@ -7,6 +7,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
 {
     /// <summary>The pools of shards. All use the same proxies, each with its own port.</summary>
     /// <value>1 or more, with different names and ports; one with 3 shards unless set.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public IReadOnlyList<TwemproxyRingArgs> Pools { get; set; } = [new()];
 
     /// <summary>The settings of the proxies.</summary>
@@ -18,18 +19,22 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     /// pool.
     /// </summary>
     /// <value><see cref="RedisSpread.Preferred"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public RedisSpread Spread { get; set; } = RedisSpread.Preferred;
 
     /// <summary>The node label over whose values the pods are spread.</summary>
     /// <value>For example topology.kubernetes.io/zone; kubernetes.io/hostname unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
 
     /// <summary>The image of the shards, with Redis 7.0 or newer and sh.</summary>
     /// <value>repository:tag, never latest; <see cref="Images.Redis"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.Redis;
 
     /// <summary>The password of the proxies and the shards. It is always treated as a secret.</summary>
     /// <value>16 or more characters, printable ASCII without space and comma; 32 random characters unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<string>? Password { get; set; }
 
     /// <summary>
@@ -37,6 +42,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     /// it when all applications use the new one.
     /// </summary>
     /// <value>None unless set: the old password is refused at the end of the update.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<string>? PreviousPassword { get; set; }
 
     /// <summary>
@@ -44,6 +50,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     /// passwords, for example because one has leaked. Nothing restarts.
     /// </summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public string? OwnUsersRevision { get; set; }
 
     /// <summary>
@@ -51,6 +58,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     /// in front of it, and connections from proxies to shards aren't encrypted.
     /// </summary>
     /// <value>None unless set: connections aren't encrypted.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisTlsArgs? Tls { get; set; }
 
     /// <summary>The Service for clients, with a port for each pool.</summary>
@@ -61,9 +69,11 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     /// Metrics, alerts and a dashboard. The exporter of the proxies uses their image, which must contain perl.
     /// </summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public MonitoringArgs? Monitoring { get; set; }
 
     /// <summary>The DNS domain of the Kubernetes cluster.</summary>
     /// <value>cluster.local unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> ClusterDomain { get; set; } = "cluster.local";
 }

@@ -7,6 +7,7 @@ public sealed class TwemproxyProxyArgs : ResourceArgs
 {
     /// <summary>The number of proxies.</summary>
     /// <value>2 to 100; 2 unless set. A single proxy would be a single point of failure.</value>
+    [OnChange(ChangeKind.Live)]
     public int Replicas { get; set; } = TwemproxyDefaults.MinProxies;
 
     /// <summary>
@@ -17,6 +18,7 @@ public sealed class TwemproxyProxyArgs : ResourceArgs
     /// repository:tag, never latest. It must be set, because no suitable image is published: build it from
     /// infra/images/twemproxy/Dockerfile.
     /// </value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string>? Image { get; set; }
 
     /// <summary>Memory and CPU of each proxy.</summary>
@@ -27,9 +29,11 @@ public sealed class TwemproxyProxyArgs : ResourceArgs
     /// The size of nutcracker's buffers (-m). Smaller buffers allow more clients with the same memory.
     /// </summary>
     /// <value>Bytes, 512 to 16777216; 16384 unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public int MbufBytes { get; set; } = TwemproxyDefaults.MbufBytes;
 
     /// <summary>The port for nutcracker's metrics (-s) on each proxy.</summary>
     /// <value>1024 to 65535, different from the ports of the pools; 22222 unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public int StatsPort { get; set; } = TwemproxyDefaults.StatsPort;
 }

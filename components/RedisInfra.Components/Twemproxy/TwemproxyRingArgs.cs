@@ -14,14 +14,17 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// The name of the pool. It is used in nutcracker's configuration, for the pods and for the port of the Service.
     /// </summary>
     /// <value>1 to 15 lower-case letters and digits, starting with a letter; main unless set.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public string Name { get; set; } = "main";
 
     /// <summary>The port for clients, on the proxies and on the Service.</summary>
     /// <value>1024 to 65535, different for each pool; 22121 unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public int Port { get; set; } = TwemproxyDefaults.Port;
 
     /// <summary>The number of shards.</summary>
     /// <value>1 to 1000; 3 unless set.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.MovesData | ChangeKind.LosesData)]
     public int Shards { get; set; } = DefaultShards;
 
     /// <summary>
@@ -32,24 +35,29 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// 0 to 4; 0 unless set. It can't be changed from or to 0 later. With 1, a master that is cut off continues to
     /// accept writes, which are lost; with 2 or more, it stops accepting them.
     /// </value>
+    [OnChange(ChangeKind.Restart | ChangeKind.Refused)]
     public int Replicas { get; set; }
 
     /// <summary>The hash function for keys.</summary>
     /// <value><see cref="TwemproxyHash.Fnv1a64"/> unless set.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.MovesData | ChangeKind.LosesData)]
     public TwemproxyHash Hash { get; set; } = TwemproxyHash.Fnv1a64;
 
     /// <summary>The method that selects a shard by the hash of a key.</summary>
     /// <value><see cref="TwemproxyDistribution.Ketama"/> unless set.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.MovesData | ChangeKind.LosesData)]
     public TwemproxyDistribution Distribution { get; set; } = TwemproxyDistribution.Ketama;
 
     /// <summary>
     /// The two characters around the part of a key that is hashed. Keys with the same part are on the same shard.
     /// </summary>
     /// <value>Two printable characters; {} unless set, null for none.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.MovesData | ChangeKind.LosesData)]
     public string? HashTag { get; set; } = "{}";
 
     /// <summary>The weights of shards that store more keys than the others.</summary>
     /// <value>Shard numbers from 0, each with a weight of 1 to 1000; 1 unless set.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.MovesData | ChangeKind.LosesData)]
     public IReadOnlyDictionary<int, int> Weights { get; set; } = new Dictionary<int, int>();
 
     /// <summary>
@@ -57,18 +65,22 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// <see cref="HashTag"/> or <see cref="Distribution"/>, after which keys belong to other shards.
     /// </summary>
     /// <value><see cref="TwemproxyRingChange.Move"/> unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
     public TwemproxyRingChange OnRingChange { get; set; } = TwemproxyRingChange.Move;
 
     /// <summary>The time that a proxy waits for a connection to a shard, or for its answer.</summary>
     /// <value>1 ms to 60 s; 400 ms unless set. With null, it waits forever, and the preview warns about this.</value>
+    [OnChange(ChangeKind.Restart)]
     public TimeSpan? Timeout { get; set; } = TwemproxyDefaults.Timeout;
 
     /// <summary>Whether a failing shard is removed from the ring for some time. Only for caches.</summary>
     /// <value>Never unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public TwemproxyEjection? Ejection { get; set; }
 
     /// <summary>Whether proxies connect to all shards when they start, instead of with the first request.</summary>
     /// <value>false unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public bool Preconnect { get; set; }
 
     /// <summary>
@@ -76,12 +88,14 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// connection.
     /// </summary>
     /// <value>For example MGET; none unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
     public IReadOnlyList<string> ClientCommands { get; set; } = [];
 
     /// <summary>
     /// The storage of the data. On a shared NFS export, each shard has a folder with the name of its pod.
     /// </summary>
     /// <value>8Gi claims of the default storage class unless set.</value>
+    [OnChange(ChangeKind.Refused)]
     public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
 
     /// <summary>
@@ -89,6 +103,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// changes.
     /// </summary>
     /// <value>An append-only file, synced every second, and snapshots unless set.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public RedisPersistence Persistence { get; set; } = new();
 
     /// <summary>Memory and CPU of each shard.</summary>
@@ -97,10 +112,12 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
 
     /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
     /// <value>Percent, 10 to 90; the share in the memory budget unless set, 35 for 512Mi.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public Input<int>? MaxMemoryPercent { get; set; }
 
     /// <summary>The policy when maxmemory is reached (maxmemory-policy).</summary>
     /// <value>A policy of redis.conf; noeviction unless set: writes fail, and no key is evicted.</value>
+    [OnChange(ChangeKind.Live)]
     public Input<string> MaxMemoryPolicy { get; set; } = "noeviction";
 
     /// <summary>
@@ -108,6 +125,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// exactly that change. <c>always</c> allows all of them, for a cache.
     /// </summary>
     /// <value>Codes or always, separated by commas; none unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
     public string? AllowDataLoss { get; set; }
 
     /// <summary>
@@ -115,9 +133,11 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// are refused.
     /// </summary>
     /// <value>Directives with their values; none unless set.</value>
+    [OnChange(ChangeKind.Live | ChangeKind.Restart)]
     public InputMap<string> Config { get; set; } = new();
 
     /// <summary>Redis modules to load.</summary>
     /// <value>None unless set, except the modules in the official images of Redis 8.</value>
+    [OnChange(ChangeKind.Restart)]
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 }

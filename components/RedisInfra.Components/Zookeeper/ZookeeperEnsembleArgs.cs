@@ -7,16 +7,19 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
 {
     /// <summary>The number of servers that vote. It is changed one server at a time.</summary>
     /// <value>1, 3, 5, 7 or 9; 3 unless set, which tolerates one failure.</value>
+    [OnChange(ChangeKind.Live)]
     public int Servers { get; set; } = ZookeeperDefaults.Servers;
 
     /// <summary>The storage of each server's snapshots and configuration.</summary>
     /// <value>8Gi claims of the default storage class unless set.</value>
+    [OnChange(ChangeKind.Refused)]
     public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
 
     /// <summary>The storage of each server's transaction log. Every write waits for this disk.</summary>
     /// <value>
     /// A separate volume like <see cref="Storage"/> unless set. On a shared NFS export, it is a separate folder.
     /// </value>
+    [OnChange(ChangeKind.Refused)]
     public RedisStorage? LogStorage { get; set; }
 
     /// <summary>
@@ -24,14 +27,17 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// exactly that change. <c>always</c> allows all of them.
     /// </summary>
     /// <value>Codes or always, separated by commas; none unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
     public string? AllowDataLoss { get; set; }
 
     /// <summary>Whether servers may share a node or zone.</summary>
     /// <value><see cref="RedisSpread.Preferred"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public RedisSpread Spread { get; set; } = RedisSpread.Preferred;
 
     /// <summary>The node label over whose values the pods are spread.</summary>
     /// <value>For example topology.kubernetes.io/zone; kubernetes.io/hostname unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
 
     /// <summary>
@@ -39,6 +45,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// PATH, like in the official image, or CLASSPATH must be set.
     /// </summary>
     /// <value>repository:tag, never latest; <see cref="Images.Zookeeper"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.Zookeeper;
 
     /// <summary>Memory and CPU of each server.</summary>
@@ -47,6 +54,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
 
     /// <summary>The percentage of the memory limit for the Java heap, which contains all nodes.</summary>
     /// <value>Percent, 20 to 80; 60 unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<int> HeapPercent { get; set; } = ZookeeperDefaults.HeapPercent;
 
     /// <summary>
@@ -54,6 +62,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// treated as a secret.
     /// </summary>
     /// <value>16 or more characters, printable ASCII without space and comma; 32 random characters unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public Input<string>? Password { get; set; }
 
     /// <summary>
@@ -62,14 +71,17 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// one another, but don't use it yet: set it first when you switch TLS on or off.
     /// </summary>
     /// <value>None unless set: connections aren't encrypted.</value>
+    [OnChange(ChangeKind.Restart)]
     public RedisTlsArgs? Tls { get; set; }
 
     /// <summary>Additional settings of zoo.cfg. Settings that the component makes itself are refused.</summary>
     /// <value>Keys with their values; none unless set.</value>
+    [OnChange(ChangeKind.Restart)]
     public InputMap<string> Config { get; set; } = new();
 
     /// <summary>Whether each server provides metrics for Prometheus on port 7000.</summary>
     /// <value>false unless set. The image must contain ZooKeeper's Prometheus provider, like the official one.</value>
+    [OnChange(ChangeKind.Restart)]
     public bool Metrics { get; set; }
 
     /// <summary>
@@ -77,6 +89,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// and resources have no effect.
     /// </summary>
     /// <value>None unless set. It also enables <see cref="Metrics"/>.</value>
+    [OnChange(ChangeKind.Restart)]
     public MonitoringArgs? Monitoring { get; set; }
 
     /// <summary>The Service for clients.</summary>
@@ -87,10 +100,12 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// The type of an additional Service for each server, for clients that need the addresses of all servers.
     /// </summary>
     /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public RedisServiceType? ServerServices { get; set; }
 
     /// <summary>The node ports of these Services, server 1 first.</summary>
     /// <value>One for each server, 30000 to 32767; chosen by Kubernetes unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public IReadOnlyList<int> ServerNodePorts { get; set; } = [];
 
     /// <summary>
@@ -98,5 +113,6 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// DNS names.
     /// </summary>
     /// <value>cluster.local unless set.</value>
+    [OnChange(ChangeKind.Refused)]
     public Input<string> ClusterDomain { get; set; } = "cluster.local";
 }

@@ -7,7 +7,7 @@ namespace RedisInfra.Components.Tests.Cluster;
 /// </summary>
 public sealed class ArgsTests
 {
-    private static readonly Dictionary<string, Action<RedisClusterArgs>> s_changes = new(
+    internal static Dictionary<string, Action<RedisClusterArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfServers<RedisClusterArgs>(),
         .. ArgsChanges.Of("Resources", (RedisClusterArgs args) => args.Resources),
@@ -28,12 +28,12 @@ public sealed class ArgsTests
         ["ClusterDomain"] = args => args.ClusterDomain = "example.internal",
     };
 
-    public static TheoryData<string> Names => [.. s_changes.Keys];
+    public static TheoryData<string> Names => [.. Changes.Keys];
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(
         ArgsChanges.Paths(typeof(RedisClusterArgs)).Order(StringComparer.Ordinal),
-        s_changes.Keys.Order(StringComparer.Ordinal));
+        Changes.Keys.Order(StringComparer.Ordinal));
 
     /// <summary>Whatever rolls the pods has the topology verified again.</summary>
     [Theory]
@@ -41,7 +41,7 @@ public sealed class ArgsTests
     public async Task Args_OneChanged_ChangesWhatIsDeclared(string name)
     {
         var changed = new RedisClusterArgs();
-        s_changes[name](changed);
+        Changes[name](changed);
 
         var (before, after) = (await ClusterRun.OfAsync(new RedisClusterArgs()), await ClusterRun.OfAsync(changed));
         Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));

@@ -37,7 +37,7 @@ internal static class ArgsChanges
         ["GroupId"] = pod => pod.GroupId = 1001,
     };
 
-    private static readonly Dictionary<string, RedisTlsArgs> s_tls = new()
+    private static Dictionary<string, RedisTlsArgs> Tls => new()
     {
         ["Secret"] = new() { Secret = "certificates" },
         ["PlainText"] = new() { PlainText = true },
@@ -95,7 +95,7 @@ internal static class ArgsChanges
 
     /// <summary>A change of each TLS setting, by its path.</summary>
     public static IEnumerable<KeyValuePair<string, Action<T>>> OfTls<T>(Action<T, RedisTlsArgs> set) =>
-        s_tls.Select(one => new KeyValuePair<string, Action<T>>($"Tls.{one.Key}", args => set(args, one.Value)));
+        Tls.Keys.Select(key => new KeyValuePair<string, Action<T>>($"Tls.{key}", args => set(args, Tls[key])));
 
     /// <summary>A change of each argument of a group that several components have, by its path.</summary>
     public static IEnumerable<KeyValuePair<string, Action<T>>> Of<T>(string path, Func<T, RedisResourcesArgs> group) =>

@@ -9,7 +9,7 @@ namespace RedisInfra.Components.Tests.Monitoring;
 /// </summary>
 public sealed class ArgsTests
 {
-    private static readonly Dictionary<string, Action<MonitoringArgs>> s_changes = new()
+    internal static Dictionary<string, Action<MonitoringArgs>> Changes { get; } = new()
     {
         ["Image"] = args => args.Image = "registry.example/redis_exporter:v1.92.1",
         ["Resources"] = args => args.Resources.Memory = Quantity.Mebibytes(32),
@@ -23,20 +23,20 @@ public sealed class ArgsTests
         ["Required"] = args => args.Required = true,
     };
 
-    public static TheoryData<string> Names => [.. s_changes.Keys];
+    public static TheoryData<string> Names => [.. Changes.Keys];
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(
         typeof(MonitoringArgs).GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
             .Select(property => property.Name).Order(StringComparer.Ordinal),
-        s_changes.Keys.Order(StringComparer.Ordinal));
+        Changes.Keys.Order(StringComparer.Ordinal));
 
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Args_OneChanged_ChangesWhatIsDeclared(string name)
     {
         var changed = new MonitoringArgs();
-        s_changes[name](changed);
+        Changes[name](changed);
 
         var (before, after) = (await RunAsync(new MonitoringArgs()), await RunAsync(changed));
         Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));

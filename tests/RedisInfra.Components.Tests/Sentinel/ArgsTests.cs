@@ -7,7 +7,7 @@ namespace RedisInfra.Components.Tests.Sentinel;
 /// </summary>
 public sealed class ArgsTests
 {
-    private static readonly Dictionary<string, Action<RedisSentinelArgs>> s_changes = new(
+    internal static Dictionary<string, Action<RedisSentinelArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfServers<RedisSentinelArgs>(),
         .. ArgsChanges.Of("Resources", (RedisSentinelArgs args) => args.Resources),
@@ -38,13 +38,13 @@ public sealed class ArgsTests
         ["Proxy.Image"] = args => args.Proxy!.Image = "haproxy:1",
     };
 
-    public static TheoryData<string> Names => [.. s_changes.Keys];
+    public static TheoryData<string> Names => [.. Changes.Keys];
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(
         // One that can be left out: that it is, is a change of its own.
         ArgsChanges.Paths(typeof(RedisSentinelArgs)).Append("Proxy").Order(StringComparer.Ordinal),
-        s_changes.Keys.Order(StringComparer.Ordinal));
+        Changes.Keys.Order(StringComparer.Ordinal));
 
     /// <summary>Whatever rolls the pods has the topology verified again.</summary>
     [Theory]
@@ -52,7 +52,7 @@ public sealed class ArgsTests
     public async Task Args_OneChanged_ChangesWhatIsDeclared(string name)
     {
         var changed = new RedisSentinelArgs();
-        s_changes[name](changed);
+        Changes[name](changed);
 
         var (before, after) = (await RunAsync(new RedisSentinelArgs()), await RunAsync(changed));
         Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));

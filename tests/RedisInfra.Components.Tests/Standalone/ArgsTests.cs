@@ -7,7 +7,7 @@ namespace RedisInfra.Components.Tests.Standalone;
 /// </summary>
 public sealed class ArgsTests
 {
-    private static readonly Dictionary<string, Action<RedisStandaloneArgs>> s_changes = new(
+    internal static Dictionary<string, Action<RedisStandaloneArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfServers<RedisStandaloneArgs>(),
         .. ArgsChanges.Of("Resources", (RedisStandaloneArgs args) => args.Resources),
@@ -20,19 +20,19 @@ public sealed class ArgsTests
         ["Persistence"] = args => args.Persistence = RedisPersistence.Aof(AofSync.BySystem),
     };
 
-    public static TheoryData<string> Names => [.. s_changes.Keys];
+    public static TheoryData<string> Names => [.. Changes.Keys];
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(
         ArgsChanges.Paths(typeof(RedisStandaloneArgs)).Order(StringComparer.Ordinal),
-        s_changes.Keys.Order(StringComparer.Ordinal));
+        Changes.Keys.Order(StringComparer.Ordinal));
 
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Args_OneChanged_ChangesWhatIsDeclared(string name)
     {
         var changed = new RedisStandaloneArgs();
-        s_changes[name](changed);
+        Changes[name](changed);
 
         var (before, after) = (await ServerRun.OfAsync(new RedisStandaloneArgs()), await ServerRun.OfAsync(changed));
         Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));

@@ -8,7 +8,7 @@ namespace RedisInfra.Components.Tests.Twemproxy;
 /// </summary>
 public sealed class ArgsTests
 {
-    private static readonly Dictionary<string, Action<TwemproxyPoolArgs>> s_changes = new(
+    internal static Dictionary<string, Action<TwemproxyPoolArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfComponents<TwemproxyPoolArgs>(),
         .. ArgsChanges.OfTls<TwemproxyPoolArgs>((args, tls) => args.Tls = tls),
@@ -59,13 +59,13 @@ public sealed class ArgsTests
     /// <summary>It makes a preview warn, and nothing else.</summary>
     private const string WarnsOnly = "Pool.ClientCommands";
 
-    public static TheoryData<string> Names => [.. s_changes.Keys];
+    public static TheoryData<string> Names => [.. Changes.Keys];
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(
         ArgsChanges.Paths(typeof(TwemproxyPoolArgs)).Concat(ArgsChanges.Paths(typeof(TwemproxyRingArgs), "Pool."))
             .Order(StringComparer.Ordinal),
-        s_changes.Keys.Append(WarnsOnly).Order(StringComparer.Ordinal));
+        Changes.Keys.Append(WarnsOnly).Order(StringComparer.Ordinal));
 
     /// <summary>Whatever rolls the pods has the topology verified again.</summary>
     [Theory]
@@ -73,7 +73,7 @@ public sealed class ArgsTests
     public async Task Args_OneChanged_ChangesWhatIsDeclared(string name)
     {
         var changed = Variants.Default();
-        s_changes[name](changed);
+        Changes[name](changed);
 
         var (before, after) = (await ProxyRun.OfAsync(Variants.Default()), await ProxyRun.OfAsync(changed));
         Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));

@@ -8,7 +8,7 @@ namespace RedisInfra.Components.Tests.Zookeeper;
 /// </summary>
 public sealed class ArgsTests
 {
-    private static readonly Dictionary<string, Action<ZookeeperEnsembleArgs>> s_changes = new(
+    internal static Dictionary<string, Action<ZookeeperEnsembleArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfComponents<ZookeeperEnsembleArgs>(),
         .. ArgsChanges.OfTls<ZookeeperEnsembleArgs>((args, tls) => args.Tls = tls),
@@ -39,12 +39,12 @@ public sealed class ArgsTests
         ["Access.Kubeconfig"] = args => args.Access.Kubeconfig = "/another",
     };
 
-    public static TheoryData<string> Names => [.. s_changes.Keys];
+    public static TheoryData<string> Names => [.. Changes.Keys];
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(
         ArgsChanges.Paths(typeof(ZookeeperEnsembleArgs)).Order(StringComparer.Ordinal),
-        s_changes.Keys.Order(StringComparer.Ordinal));
+        Changes.Keys.Order(StringComparer.Ordinal));
 
     /// <summary>Whatever rolls the pods has the topology verified again.</summary>
     [Theory]
@@ -52,7 +52,7 @@ public sealed class ArgsTests
     public async Task Args_OneChanged_ChangesWhatIsDeclared(string name)
     {
         var changed = new ZookeeperEnsembleArgs();
-        s_changes[name](changed);
+        Changes[name](changed);
 
         var (before, after) = (await Variants.RunAsync(new ZookeeperEnsembleArgs()), await Variants.RunAsync(changed));
         Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));

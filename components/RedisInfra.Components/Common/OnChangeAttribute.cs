@@ -1,0 +1,11 @@
+namespace RedisInfra.Components;
+
+/// <summary>
+/// Declares what changing an argument can do, in any topology. The reference has it as a column, and a test compares it
+/// with previews. The items of a list have that of their list.
+/// </summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class OnChangeAttribute(ChangeKind kinds) : Attribute
+{
+    public ChangeKind Kinds => kinds;
+}

@@ -1,0 +1,122 @@
+using System.Collections;
+using System.Collections.Immutable;
+using Moq;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using Pulumi.Testing;
+using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Provider;
+using RedisInfra.Provider.Preflight;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Volumes;
+
+namespace RedisInfra.Components.Tests.Changes;
+
+/// <summary>What a preview finds out from two declarations, with the provider's checks but without a cluster.</summary>
+internal static class ChangePreview
+{
+    /// <summary>Resources that only check, or that act because of others.</summary>
+    private static readonly string[] s_passive =
+        ["Preflight", "SameCluster", "DataCheck", "RingDrain", "RingTopology", "VolumeExpansion"];
+
+    public static async Task<ChangeKind> OfAsync(ClusterRun before, ClusterRun after)
+    {
+        var now = after.Mocks.Requests.ToDictionary(one => (one.Type, one.Name));
+        var kinds = before.Mocks.Requests.Count == now.Count ? ChangeKind.Nothing : ChangeKind.Live;
+        foreach (var old in before.Mocks.Requests)
+        {
+            var young = now.GetValueOrDefault((old.Type, old.Name));
+            if (young is not null && Same(old.Inputs, young.Inputs))
+                continue;
+            if (young is not null && await IsRefusedAsync(old, young))
+                return ChangeKind.Refused;
+            kinds |= Of(old, young);
+        }
+
+        var heavy = kinds & ~(ChangeKind.Nothing | ChangeKind.Live);
+        return heavy != 0 ? heavy : kinds.HasFlag(ChangeKind.Live) ? ChangeKind.Live : ChangeKind.Nothing;
+    }
+
+    private static ChangeKind Of(MockResourceArgs old, MockResourceArgs? young) => (KindOf(old), young) switch
+    {
+        ("RingDrain", null) => ChangeKind.LosesData,
+        (_, null) => ChangeKind.Live,
+        ("StatefulSet" or "Deployment", _)
+            when !Same(At(old, "spec", "template"), At(young, "spec", "template")) => ChangeKind.Restart,
+        ("RingDrain", _) when Ring(old) != Ring(young) =>
+            At(young, "onChange") is "remap" ? ChangeKind.LosesData : ChangeKind.MovesData,
+        ("ClusterDrain", _) when Shards(old) != Shards(young) => ChangeKind.MovesData,
+        ("DataCheck", _) when MaxMemory(young) < MaxMemory(old)
+            || (At(old, "persists"), At(young, "persists")) is (true, false) => ChangeKind.LosesData,
+        // The input "kubernetes" only says how the provider gets there.
+        _ => s_passive.Contains(KindOf(old)) || Same(old.Inputs.Remove("kubernetes"), young.Inputs.Remove("kubernetes"))
+            ? ChangeKind.Nothing : ChangeKind.Live,
+    };
+
+    private static async Task<bool> IsRefusedAsync(MockResourceArgs old, MockResourceArgs young)
+    {
+        if (KindOf(old) is not ("Preflight" or "VolumeExpansion") && !KindOf(old).EndsWith("Drain"))
+            return false;
+        var urn = new Urn($"urn:pulumi:dev::shop::{old.Type}::{old.Name}");
+        var answer = await Provider(old).Check(new CheckRequest(urn, Bag(old.Inputs), Bag(young.Inputs), []), default);
+        return answer.Failures is { Count: > 0 };
+    }
+
+    /// <summary>A provider that only finds claims: those that <paramref name="old"/> has declared.</summary>
+    private static RedisInfraProvider Provider(MockResourceArgs old)
+    {
+        var storageClass = Items(old, "claims").Select(claim => At(claim, "storageClass")).FirstOrDefault() as string;
+        var claims = new Mock<IVolumeClaims>();
+        claims.Setup(all => all.FindAsync(It.IsAny<IReadOnlyCollection<string>>(), It.IsAny<CancellationToken>()))
+            .ReturnsAsync((IReadOnlyCollection<string> names, CancellationToken _) =>
+                [.. names.Select(name => new VolumeClaim(name, storageClass ?? "usual", true, "8Gi", "8Gi"))]);
+        claims.SetReturnsDefault(Task.FromResult<IReadOnlyList<string>>([]));
+        claims.SetReturnsDefault(Task.FromResult<IReadOnlyList<VolumeClass>?>([new("usual", true, IsDefault: true)]));
+        return new(
+            Mock.Of<IEngine>(),
+            new ProviderEnvironment(TimeProvider.System, (_, _) => throw new IOException("no cluster"), default)
+            {
+                OpenObjects = (_, _) => throw new IOException("no cluster"),
+            },
+            (_, _, _) => Task.FromResult(new PreflightFacts()), (_, _) => Task.FromResult(claims.Object));
+    }
+
+    /// <summary>Everything that decides where keys are: the servers without their hosts, and how keys are hashed.
+    /// </summary>
+    private static string Ring(MockResourceArgs drain) => string.Join(
+        ' ',
+        Items(drain, "servers").Select(server => $"{server}".Split(':', 2)[1])
+            .Concat([At(drain, "hash"), At(drain, "hashTag"), At(drain, "distribution")]));
+
+    private static int Shards(MockResourceArgs drain) =>
+        Items(drain, "members").DistinctBy(member => At(member, "shard")).Count();
+
+    private static string KindOf(MockResourceArgs resource) => resource.Type!.Split(':')[^1];
+
+    private static long MaxMemory(MockResourceArgs check) =>
+        long.TryParse(At(check, "settings", "maxmemory") as string, out var bytes) ? bytes : 0;
+
+    private static bool Same(object? one, object? other) => PropertyValues.Same(Value(one), Value(other));
+
+    private static IEnumerable<object> Items(MockResourceArgs resource, string name) =>
+        At(resource, name) as IEnumerable<object> ?? [];
+
+    private static object? At(MockResourceArgs resource, params string[] path) => At(resource.Inputs, path);
+
+    private static object? At(object inputs, params string[] path) => path.Aggregate<string, object?>(
+        inputs, (map, key) => (map as IReadOnlyDictionary<string, object>)?.GetValueOrDefault(key));
+
+    private static ImmutableDictionary<string, PropertyValue> Bag(IReadOnlyDictionary<string, object> map) =>
+        map.ToImmutableDictionary(entry => entry.Key, entry => Value(entry.Value));
+
+    private static PropertyValue Value(object? value) => value switch
+    {
+        null => PropertyValue.Null,
+        string text => new(text),
+        bool flag => new(flag),
+        IReadOnlyDictionary<string, object> map => new(Bag(map)),
+        IEnumerable items => PropertyValues.List(items.Cast<object>().Select(Value)),
+        _ => new(Convert.ToDouble(value, null)),
+    };
+}
