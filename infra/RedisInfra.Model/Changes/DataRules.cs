@@ -22,13 +22,15 @@ public static class DataRules
     {
         var restarting = servers.Where(server => server.Restarts).OrderBy(server => server.Pod.Name).ToList();
         var emptied = restarting.Where(server => StartsEmpty(declared, server)).ToList();
-        var loading = restarting.Except(emptied).ToList();
+        // A server whose persistence is switched off still loads the files that it has.
+        var loading = restarting.Where(server => !emptied.Contains(server)
+            || server.Pod is { IsEphemeral: false, Server: Redis { IsSaved: true } }).ToList();
         Risk?[] risks =
         [
             Emptied(subject, declared, emptied), Memory(subject, declared, loading, servers),
             Unmeasured(subject, declared, loading), Format(subject, declared, loading),
             Databases(subject, declared, loading), Modules(subject, declared, loading),
-            Folder(subject, declared, loading),
+            Folder(subject, declared, loading), OldSnapshot(subject, declared, restarting),
         ];
         return [.. risks.OfType<Risk>()];
     }
@@ -59,7 +61,7 @@ public static class DataRules
 
     /// <summary>The history has deleted keys, databases that are empty now, and commands of this version.</summary>
     private static bool CannotReplay(DeclaredServers declared, Answer one) =>
-        (declared.Limit < one.Server.Limit && one.Holds.ReplayBytes > MemoryBudget.Of(declared.Limit).Data)
+        (declared.Limit < one.Server.Limit && one.Holds.PeakBytes > MemoryBudget.Of(declared.Limit).Data)
         || declared.Databases < one.Holds.Databases
         || (declared.Modules is { } kept && one.Holds.Modules.Except(kept).Any())
         || ((declared.Version, one.Holds.Version) is ({ } next, { } now)
@@ -205,6 +207,20 @@ public static class DataRules
             $"sizeLimit is {Amounts.Bytes(declared.Folder!.Value)}: above it, Kubernetes evicts all pods, and all "
             + "keys are lost",
             "Declare a larger sizeLimit"))).FirstOrDefault();
+
+    /// <summary>A server without persistence loads the same snapshot at every start, whatever it holds now.</summary>
+    private static Risk? OldSnapshot(string subject, DeclaredServers declared, IEnumerable<RunningServer> servers) => (
+        from one in Answered(servers)
+        where !declared.Persists
+            && one is { Server.Pod.IsEphemeral: false, Data.IsSaved: false, Holds.HasSnapshot: true }
+        let room = declared.HasReplicas ? MemoryBudget.Loadable(declared.Limit) : declared.MaxMemory
+        where (declared.MaxMemory < one.Holds.MaxMemory && one.Holds.PeakBytes > room)
+            || (one.Holds.Version is { } writer && declared.Version?.CanRead(writer) is false)
+        select new Risk(RiskKind.Doubt, new(
+            "RI4817", subject,
+            $"{one.Server.Pod.Name} would load an old snapshot of up to {Amounts.Bytes(one.Holds.PeakBytes)}",
+            "that may not fit its new memory or version",
+            "If you don't need these old keys, delete /data/dump.rdb in the pod"))).FirstOrDefault();
 
     private static string Keys(Redis[] servers)
     {

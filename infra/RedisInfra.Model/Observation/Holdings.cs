@@ -18,10 +18,13 @@ public sealed record Holdings
     public long Bytes { get; init; }
 
     /// <summary>
-    /// The most memory that loading its append-only file may take, in bytes; 0 without one. The file also has the keys
-    /// that were deleted since its last rewrite.
+    /// The most memory that it has used, in bytes. Loading its files may take as much: an append-only file also has the
+    /// keys that were deleted since its last rewrite.
     /// </summary>
-    public long ReplayBytes { get; init; }
+    public long PeakBytes { get; init; }
+
+    /// <summary>Whether it has loaded keys from a snapshot, which then is on its volume.</summary>
+    public bool HasSnapshot { get; init; }
 
     /// <summary>Its maxmemory in bytes; 0 for no limit.</summary>
     public long MaxMemory { get; init; }
@@ -50,7 +53,8 @@ public sealed record Holdings
             ExpiringKeys = info.ExpiringKeyCount,
             Bytes = info.Number("used_memory") - info.Number("mem_clients_normal")
                 - info.Number("mem_total_replication_buffers") - info.Number("mem_aof_buffer"),
-            ReplayBytes = info.Number("aof_enabled") * info.Number("used_memory_peak"),
+            PeakBytes = info.Number("used_memory_peak"),
+            HasSnapshot = info.Number("rdb_last_load_keys_loaded") > 0,
             MaxMemory = info.Number("maxmemory"),
             Backlog = info.Number("repl_backlog_size"),
             Databases = int.TryParse(lines.SkipWhile(line => line != "databases").ElementAtOrDefault(1), out var count)

@@ -64,17 +64,18 @@ public sealed partial class RandomChangeTests(LabCluster lab)
             var (key, values) = choices.ElementAt(random.Next(choices.Count));
             var others = values.Except([declared[key]]).ToList();
             var next = new Dictionary<string, string>(declared) { [key] = others[random.Next(others.Count)] };
+            Console.WriteLine($"{topology} {number}: {key}: {next[key]}");
             var outcome = await ChangeAsync(project, application, topology, next);
-            if (outcome is { Result.Exit: 2, Surprises: [] } && outcome.Result.Output.Contains("give these keys up"))
+            if (outcome is { Result.Exit: 2, Surprises: [] }
+                && Consent().Match(outcome.Result.Output) is { Success: true } consent)
             {
-                next["allowDataLoss"] = outcome.Result.Consent;
+                next["allowDataLoss"] = consent.Groups[1].Value;
                 outcome = await ChangeAsync(project, application, topology, next);
             }
 
-            var line = $"{topology} {number}: {key}: {next[key]}: {outcome}";
-            Console.WriteLine(line);
+            Console.WriteLine($"    {outcome}");
             if (outcome.Surprises is not [])
-                wrong.Add($"{line}\n{outcome.Result.Output}");
+                wrong.Add($"change {number}: {outcome}\n{outcome.Result.Output}");
             declared = outcome.Result.Exit == 0 ? next : declared;
         }
 
@@ -154,6 +155,9 @@ public sealed partial class RandomChangeTests(LabCluster lab)
             _ => servers,
         });
     }
+
+    [GeneratedRegex(@"To give these keys up, add (\S+)")]
+    private static partial Regex Consent();
 
     [GeneratedRegex(@"^q(-q)?(-\d)+$")]
     private static partial Regex Server();

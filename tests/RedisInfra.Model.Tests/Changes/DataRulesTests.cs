@@ -43,7 +43,7 @@ public sealed class DataRulesTests
     [InlineData(128, 150, true)]
     public void MustRewrite_LessMemoryThanTheFileOnceHeld_NamesTheServer(long limit, long peak, bool must) =>
         Assert.Equal(must, DataRules.MustRewrite(
-            s_same with { Limit = limit * Mi }, [Server(s_holds with { Bytes = Mi, ReplayBytes = peak * Mi })]).Any());
+            s_same with { Limit = limit * Mi }, [Server(s_holds with { Bytes = Mi, PeakBytes = peak * Mi })]).Any());
 
     /// <summary>After a failed SELECT, the commands that follow it in the file run in database 0.</summary>
     [Fact]
@@ -55,6 +55,19 @@ public sealed class DataRulesTests
         Assert.Single(DataRules.MustRewrite(s_same with { Modules = [] }, servers));
         Assert.Single(DataRules.MustRewrite(s_same with { Version = ServerVersion.Of("7.2") }, servers));
         Assert.Empty(DataRules.MustRewrite(s_same with { Version = ServerVersion.Of("8.8") }, servers));
+    }
+
+    [Theory]
+    [InlineData(true, false, "RI4801 RI4804")]
+    [InlineData(false, true, "RI4801 RI4817")]
+    [InlineData(false, false, "RI4801")]
+    public void Of_LessMemoryWithoutPersistence_CountsTheFilesThatStay(bool isSaved, bool hasSnapshot, string codes)
+    {
+        var server = Server(s_holds with { HasSnapshot = hasSnapshot, PeakBytes = 120 * Mi }, isSaved: isSaved);
+
+        var risks = DataRules.Of("q", s_same with { Persists = false, MaxMemory = 50 * Mi }, [server]);
+
+        Assert.Equal(codes, string.Join(' ', risks.Select(risk => risk.Finding.Code)));
     }
 
     [Fact]
