@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Globalization;
 
 namespace RedisInfra.Model.Observation;
@@ -8,9 +7,9 @@ namespace RedisInfra.Model.Observation;
 /// </summary>
 public sealed class InfoText
 {
-    private readonly FrozenDictionary<string, string> _fields;
+    private readonly Dictionary<string, string> _fields;
 
-    private InfoText(FrozenDictionary<string, string> fields) => _fields = fields;
+    private InfoText(Dictionary<string, string> fields) => _fields = fields;
 
     /// <summary>Number of keys in all databases, from the lines <c>db0:keys=…</c>.</summary>
     public long KeyCount => _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, "keys"));
@@ -42,7 +41,7 @@ public sealed class InfoText
             if (line[0] != '#' && colon > 0)
                 fields[line[..colon]] = line[(colon + 1)..];
         }
-        return new InfoText(fields.ToFrozenDictionary(StringComparer.Ordinal));
+        return new InfoText(fields);
     }
 
     /// <summary>A field's text, or "" if the server doesn't have it.</summary>

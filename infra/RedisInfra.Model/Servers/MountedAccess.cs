@@ -1,0 +1,17 @@
+namespace RedisInfra.Model.Servers;
+
+/// <summary>One version of the files that change while a pod runs.</summary>
+/// <param name="Version">Differs whenever the kubelet has written the files again.</param>
+/// <param name="Revision">The revision of the deployment's Secret. Certificates may come from another one.</param>
+/// <param name="Users">The users, as lines of redis.conf.</param>
+/// <param name="Settings">The declared <see cref="LiveDirectives"/>, as lines of redis.conf.</param>
+/// <param name="Ports">"plain", "tls" or both, and "mutual" if clients need a certificate.</param>
+/// <param name="AdminPassword">The password of the deployment's administrator.</param>
+/// <param name="Certificates">Null without TLS.</param>
+public sealed record MountedAccess(
+    string Version, string Revision, string Users, string Settings, IReadOnlyList<string> Ports, string AdminPassword,
+    Certificates? Certificates)
+{
+    /// <summary>The revision, never a password.</summary>
+    public override string ToString() => Revision;
+}

@@ -1,0 +1,45 @@
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Model.Servers;
+
+/// <summary>
+/// The users and settings that a server reports. Its notation isn't the declared one, so changes by hand are found by
+/// comparing two reports.
+/// </summary>
+/// <param name="Users">The lines of ACL LIST by name.</param>
+/// <param name="Settings">The values of CONFIG GET by name.</param>
+public sealed record ServerSetup(
+    IReadOnlyDictionary<string, string> Users, IReadOnlyDictionary<string, string> Settings)
+{
+    /// <summary>Old names, the password of the default user, and what RedisInfra changes while it works.</summary>
+    private static readonly string[] s_ignored =
+    [
+        "slave", "ziplist", "lua-time-limit", "requirepass", "replicaof", "replica-priority", "min-replicas-",
+        "repl-diskless-sync-delay",
+    ];
+
+    /// <summary>The settings of this report that have other values <paramref name="now"/>.</summary>
+    public Dictionary<string, string> ChangedIn(ServerSetup now) => Settings
+        .Where(setting => now.Settings.GetValueOrDefault(setting.Key) != setting.Value)
+        .Where(setting => !s_ignored.Any(setting.Key.Contains)).ToDictionary();
+
+    /// <summary>What is different <paramref name="now"/>.</summary>
+    public IReadOnlyList<ManualChange> Drift(ServerSetup now) =>
+    [
+        .. from name in Users.Keys.Union(now.Users.Keys)
+           where Users.GetValueOrDefault(name) != now.Users.GetValueOrDefault(name)
+           select new ManualChange(IsUser: true, name),
+        .. from setting in ChangedIn(now)
+           select new ManualChange(IsUser: false, setting.Key, IsSafe(setting) ? null : setting.Value),
+    ];
+
+    /// <summary>
+    /// Whether a running server can be given this value. Others could evict keys, or leave an old append-only file that
+    /// the next start would load.
+    /// </summary>
+    public static bool IsSafe(KeyValuePair<string, string> setting) => (setting.Key, setting.Value)
+        is not (("maxmemory", _) or ("maxmemory-policy", not "noeviction") or ("appendonly", "no"));
+
+    /// <summary>Never a password.</summary>
+    public override string ToString() => $"{Users.Count} users, {Settings.Count} settings";
+}

@@ -1,0 +1,41 @@
+namespace RedisInfra.Model.Servers;
+
+/// <summary>What an agent does next.</summary>
+public enum ServerStep
+{
+    /// <summary>Nothing: the server serves.</summary>
+    Serve,
+
+    /// <summary>Nothing: something else has to happen first.</summary>
+    Wait,
+
+    /// <summary>Reads the server's files, to find out whether they are damaged.</summary>
+    CheckFiles,
+
+    /// <summary>Moves the append-only file away, so that the snapshot is loaded.</summary>
+    SetLogAside,
+
+    /// <summary>Writes the configuration for the server that waits.</summary>
+    Prepare,
+
+    /// <summary>Lets the server start.</summary>
+    Start,
+
+    /// <summary>Has the server write an append-only file.</summary>
+    EnableLog,
+
+    /// <summary>Has the server write a snapshot.</summary>
+    Snapshot,
+
+    /// <summary>Has the server close its append-only file.</summary>
+    DisableLog,
+
+    /// <summary>Deletes the append-only file.</summary>
+    DeleteLog,
+
+    /// <summary>Ends the conversion of the files, so that the ports open.</summary>
+    Open,
+
+    /// <summary>Kills the server. The kubelet starts it again.</summary>
+    Kill,
+}

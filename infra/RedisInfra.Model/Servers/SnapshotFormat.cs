@@ -1,0 +1,53 @@
+using System.Buffers.Binary;
+
+namespace RedisInfra.Model.Servers;
+
+/// <summary>Checks a snapshot (RDB) of any version by its first and last bytes.</summary>
+public static class SnapshotFormat
+{
+    private const int ChecksumBytes = 8;
+    private const byte End = 0xFF;
+
+    /// <summary>The table of CRC-64/Jones, reflected.</summary>
+    private static readonly ulong[] s_table =
+    [
+        .. Enumerable.Range(0, 256).Select(value => Enumerable.Range(0, 8).Aggregate(
+            (ulong)value, (crc, _) => (crc >> 1) ^ ((crc & 1) * 0x95AC9329AC4BC9B5))),
+    ];
+
+    /// <summary>Whether the file begins like a snapshot of Redis or Valkey.</summary>
+    public static bool IsSnapshot(Stream file)
+    {
+        Span<byte> head = stackalloc byte[6];
+        file.Position = 0;
+        file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
+        file.Position = 0;
+        return head.StartsWith("REDIS"u8) || head.StartsWith("VALKEY"u8);
+    }
+
+    /// <summary>Whether it is whole and has the right checksum, or was written without one.</summary>
+    public static bool IsIntact(Stream file)
+    {
+        if (file.Length <= ChecksumBytes || !IsSnapshot(file))
+            return false;
+        var (buffer, crc, last) = (new byte[16 * 1024], 0UL, (byte)0);
+        for (var left = file.Length - ChecksumBytes; left > 0; left -= buffer.Length)
+        {
+            var part = buffer.AsSpan(0, (int)Math.Min(left, buffer.Length));
+            file.ReadExactly(part);
+            (crc, last) = (Checksum(part, crc), part[^1]);
+        }
+
+        file.ReadExactly(buffer, 0, ChecksumBytes);
+        var written = BinaryPrimitives.ReadUInt64LittleEndian(buffer);
+        return last == End && (written == crc || written == 0);
+    }
+
+    /// <summary>The checksum of these bytes, after others whose checksum is <paramref name="crc"/>.</summary>
+    public static ulong Checksum(ReadOnlySpan<byte> bytes, ulong crc = 0)
+    {
+        foreach (var value in bytes)
+            crc = s_table[(byte)crc ^ value] ^ (crc >> 8);
+        return crc;
+    }
+}

@@ -1,0 +1,39 @@
+using System.Text;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Model.Tests.Servers;
+
+public sealed class LogFormatTests
+{
+    private const string Set = "*3|$3|SET|$1|k|$1|v|", Multi = "*1|$5|MULTI|", Exec = "*1|$4|exec|";
+
+    [Theory]
+    [InlineData($"#TS:1|{Set}{Multi}{Set}{Exec}", "", false)]
+    [InlineData(Set, "*3|$3|SE", false)]
+    [InlineData(Set, Multi + Set, false)]
+    [InlineData(Set, $"?{Set}", true)]
+    [InlineData(Set, $"*0|{Set}", true)]
+    [InlineData(Set, $"*1|$2|abc|{Set}", true)]
+    [InlineData(Set, $"{Multi}{Set}*x|{Exec}", true)]
+    public void Check_LastPart_IsCutAfterTheLastWholeCommandOrTransaction(string good, string rest, bool isDamaged)
+    {
+        (string, long)? cut = rest == "" ? null : ("2", Bytes(good).Length);
+
+        Assert.Equal(isDamaged ? cut : null, Check(Set, good + rest).Cut);
+        Assert.Equal(cut, Check(Set, good + rest, loadsTruncated: false).Cut);
+    }
+
+    [Fact]
+    public void Check_EarlierPartOrManifest_CannotBeRepaired()
+    {
+        Assert.Equal(new FileCheck("4 of 31 bytes of 1 can't be read"), Check($"{Set}*3|", Set));
+        Assert.Equal(new FileCheck("1 is missing"), Check(null, Set));
+        Assert.StartsWith("the manifest", LogFormat.Check("file 1 se", _ => null, true).Damage);
+    }
+
+    private static FileCheck Check(string? first, string last, bool loadsTruncated = true) => LogFormat.Check(
+        "file 1 seq 1 type b\nfile 0 seq 1 type h\nfile 2 seq 2 type i\n",
+        name => (name == "2" ? last : first) is { } text ? new MemoryStream(Bytes(text)) : null, loadsTruncated);
+
+    private static byte[] Bytes(string text) => Encoding.ASCII.GetBytes(text.Replace("|", "\r\n"));
+}
