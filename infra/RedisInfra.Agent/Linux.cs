@@ -1,0 +1,61 @@
+using System.ComponentModel;
+using System.Runtime.InteropServices;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The system calls that .NET doesn't offer.</summary>
+internal static class Linux
+{
+    private const int OwnerOnly = 0x180, WriteWithoutWaiting = 0x801, NoReader = 6, Exists = 17, Sigkill = 9;
+
+    public static uint UserId => getuid();
+
+    /// <summary>Creates a named pipe, unless it exists.</summary>
+    public static void CreatePipe(string path)
+    {
+        if (mkfifo(path, OwnerOnly) != 0 && Marshal.GetLastPInvokeError() is not Exists and var error)
+            throw Failure(path, error);
+    }
+
+    /// <summary>Lets a process that reads a named pipe find its end. Without such a process, nothing happens.</summary>
+    public static void EndPipe(string path)
+    {
+        if (open(path, WriteWithoutWaiting) is >= 0 and var descriptor)
+            _ = close(descriptor);
+        else if (Marshal.GetLastPInvokeError() is not NoReader and var error)
+            throw Failure(path, error);
+    }
+
+    public static void Kill(int process)
+    {
+        if (kill(process, Sigkill) != 0)
+            throw Failure($"process {process}", Marshal.GetLastPInvokeError());
+    }
+
+    /// <summary>Runs another program in this process. It only returns by throwing.</summary>
+    public static void Become(string program, params string[] arguments)
+    {
+        _ = execv(program, [program, .. arguments, null]);
+        throw Failure(program, Marshal.GetLastPInvokeError());
+    }
+
+    private static IOException Failure(string what, int error) => new($"{what}: {new Win32Exception(error).Message}");
+
+    [DllImport("libc", SetLastError = true)]
+    private static extern int mkfifo(string path, int mode);
+
+    [DllImport("libc", SetLastError = true)]
+    private static extern int open(string path, int flags);
+
+    [DllImport("libc")]
+    private static extern int close(int descriptor);
+
+    [DllImport("libc", SetLastError = true)]
+    private static extern int kill(int process, int signal);
+
+    [DllImport("libc", SetLastError = true)]
+    private static extern int execv(string program, string?[] arguments);
+
+    [DllImport("libc")]
+    private static extern uint getuid();
+}

@@ -1,0 +1,152 @@
+using System.Net.Sockets;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The agent's one connection to the server in its pod.</summary>
+internal sealed class LocalServer(Pod pod)
+{
+    private const string AdminUser = "redisinfra-admin";
+    private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(5);
+    private readonly SemaphoreSlim _connecting = new(1, 1);
+    private RespConnection? _connection;
+    private long? _silentSince;
+
+    /// <summary>Whether a failure to connect means that nothing listens.</summary>
+    public static bool IsClosed(RedisConnectionException failure) => failure.InnerException is SocketException
+    {
+        SocketErrorCode: SocketError.ConnectionRefused or SocketError.AddressNotAvailable,
+    };
+
+    public async Task<ServerSighting> LookAsync()
+    {
+        var wasConnected = _connection is { IsOpen: true };
+        var since = _silentSince ?? TimeProvider.System.GetTimestamp();
+        _silentSince = null;
+        try
+        {
+            return new ServerSighting.Answering(await InfoAsync("persistence"));
+        }
+        catch (RedisErrorException refusal)
+        {
+            return new ServerSighting.Refusing(refusal.Error);
+        }
+        catch (RedisConnectionException failure) when (IsClosed(failure))
+        {
+            // In this order, because a server that passes the gate meanwhile must not look absent.
+            return Processes.FindWaiting(pod.PathOf(PodLayout.Config)) is { } waiting
+                ? new ServerSighting.Waiting(waiting)
+                : Processes.Runs(pod.State.Process) ? new ServerSighting.Closed() : new ServerSighting.Absent();
+        }
+        catch (RedisConnectionException failure) when (failure.Failure is not
+            (ConnectionFailure.TimedOut or ConnectionFailure.Connect))
+        {
+            // A server with too many clients closes new connections, sometimes before its error can be read.
+            return wasConnected ? await LookAsync() : Processes.Runs(pod.State.Process)
+                ? new ServerSighting.Refusing(ServerPlanner.TooManyClients) : new ServerSighting.Closed();
+        }
+        catch (RedisConnectionException)
+        {
+            _silentSince = since;
+            return new ServerSighting.Silent(
+                TimeProvider.System.GetElapsedTime(since),
+                IsSaving: Processes.HasOpen(pod.State.Process, ".rdb") ?? true,
+                HasLogOpen: Processes.HasOpen(pod.State.Process, ".aof") ?? false);
+        }
+    }
+
+    public async Task<InfoText> InfoAsync(string section) => InfoText.Parse((await SendAsync("INFO", section)).Text);
+
+    public async Task<ServerSetup> ReadSetupAsync() => new(
+        (await SendAsync("ACL", "LIST")).Items.ToDictionary(user => user.Text.Split(' ')[1], user => user.Text),
+        await SettingsAsync("*"));
+
+    public async Task<Dictionary<string, string>> SettingsAsync(params string[] names)
+    {
+        var settings = new Dictionary<string, string>();
+        foreach (var pair in (await SendAsync(["CONFIG", "GET", .. names])).Items.Chunk(2))
+            settings[pair[0].Text] = pair[1].Text;
+        return settings;
+    }
+
+    /// <summary>Changes all of these settings, or none.</summary>
+    public Task SetAsync(IEnumerable<KeyValuePair<string, string>> settings) =>
+        settings.SelectMany(one => new[] { one.Key, one.Value }).ToList() is [_, ..] words
+            ? SendAsync(["CONFIG", "SET", .. words]) : Task.CompletedTask;
+
+    /// <exception cref="RedisErrorException">The server answered with an error.</exception>
+    /// <exception cref="RedisConnectionException">It didn't answer.</exception>
+    public async Task<RespValue> SendAsync(params string[] words)
+    {
+        var connection = await ConnectAsync();
+        try
+        {
+            return await connection.ExecuteAsync(RespCommand.Of(words));
+        }
+        catch (RedisErrorException refusal) when (refusal.Code == "NOPERM")
+        {
+            await RestoreUserAsync();
+            return await (await ConnectAsync()).ExecuteAsync(RespCommand.Of(words));
+        }
+    }
+
+    private async Task<RespConnection> ConnectAsync()
+    {
+        await _connecting.WaitAsync();
+        try
+        {
+            if (_connection is { IsOpen: true })
+                return _connection;
+            try
+            {
+                _connection = await OpenAsync(ServerConfiguration.AgentUser, pod.State.Password);
+            }
+            catch (RedisErrorException refusal) when (refusal.Code == "WRONGPASS")
+            {
+                await RestoreUserAsync();
+                _connection = await OpenAsync(ServerConfiguration.AgentUser, pod.State.Password);
+            }
+
+            await _connection.ExecuteManyAsync([RespCommand.Of("CLIENT", "NO-EVICT", "on")]);
+            return _connection;
+        }
+        finally
+        {
+            _connecting.Release();
+        }
+    }
+
+    /// <summary>Applications that may do everything can also change or delete the agent's user.</summary>
+    private async Task RestoreUserAsync()
+    {
+        await using var admin = await OpenAsync(AdminUser, pod.Access.AdminPassword);
+        await admin.ExecuteAsync(RespCommand.Of(ServerConfiguration.SetAgentUser(pod.State)));
+        Log.Write("restore-user", $"somebody has changed the user {ServerConfiguration.AgentUser}");
+    }
+
+    private Task<RespConnection> OpenAsync(string user, string password) => RespConnection.ConnectAsync(new()
+    {
+        Name = "the server",
+        User = user,
+        Password = password,
+        ConnectTimeout = s_answerWithin,
+        CommandTimeout = s_answerWithin,
+        Connect = async token =>
+        {
+            var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+            try
+            {
+                await socket.ConnectAsync(new UnixDomainSocketEndPoint(pod.PathOf(PodLayout.Socket)), token);
+                return new NetworkStream(socket, ownsSocket: true);
+            }
+            catch
+            {
+                socket.Dispose();
+                throw;
+            }
+        },
+    });
+}

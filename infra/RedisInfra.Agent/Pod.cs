@@ -1,0 +1,98 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The files of the pod: those that it mounts, and those that the agent writes into memory.</summary>
+internal sealed partial class Pod
+{
+    private const string StateFile = $"{PodLayout.RunFolder}/agent.json";
+    private readonly bool _isTrial;
+    private MountedAccess? _access;
+
+    public Pod(string root, bool isTrial)
+    {
+        (Root, _isTrial) = (root, isTrial);
+        Config = File.ReadAllText(PathOf(PodLayout.Config));
+        Data = new DataFolder(PathOf(PodLayout.DataFolder));
+        // Guids come from the kernel's random source, and need no library for cryptography.
+        State = ReadState() ?? new ServerState($"{Guid.NewGuid():N}{Guid.NewGuid():N}");
+        Directory.CreateDirectory(PathOf(PodLayout.TlsFolder));
+        Linux.CreatePipe(PathOf(PodLayout.Gate));
+    }
+
+    public string Root { get; }
+
+    /// <summary>The text of redis.conf.</summary>
+    public string Config { get; }
+
+    public DataFolder Data { get; }
+
+    public ServerState State { get; private set; }
+
+    /// <summary>The files that are mounted now, all of one version: the kubelet replaces a link to them.</summary>
+    public MountedAccess Access
+    {
+        get
+        {
+            var folder = PathOf(PodLayout.AccessFolder);
+            var version = new FileInfo($"{folder}/..data").LinkTarget ?? throw new IOException($"{folder} is empty");
+            return _access is { } known && known.Version == version ? known : _access = new MountedAccess(
+                version, Read("revision").Trim(), Read("users"), Read("settings"), Read("ports").Split(' '),
+                Read(PodLayout.Credential),
+                Read("tls.crt") is { Length: > 0 } own ? new(own, Read("tls.key"), Read("ca.crt")) : null);
+
+            string Read(string file) => File.ReadAllText($"{folder}/{version}/{file}");
+        }
+    }
+
+    public string PathOf(string path) => Root + path;
+
+    /// <summary>What a server in this state should have now.</summary>
+    public ServerConfiguration Configure(ServerState state)
+    {
+        var access = Access;
+        var certificates =
+            CertificateRotation.Next(state.Certificates, access.Certificates, TimeProvider.System.GetUtcNow());
+        return new(Config, access, state with { Certificates = certificates }) { Root = Root, IsTrial = _isTrial };
+    }
+
+    public void Save(ServerState state)
+    {
+        if (state != State)
+            Write(PathOf(StateFile), JsonSerializer.Serialize(state, StateJson.Default.ServerState));
+        State = state;
+    }
+
+    /// <summary>Replaces a file at once, so that nobody reads half of it.</summary>
+    public static void Write(string path, string text)
+    {
+        FileStreamOptions secret = new()
+        {
+            Mode = FileMode.Create,
+            Access = FileAccess.Write,
+            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+        };
+        using (var file = new StreamWriter($"{path}.new", secret))
+            file.Write(text);
+        File.Move($"{path}.new", path, overwrite: true);
+    }
+
+    private ServerState? ReadState()
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(File.ReadAllBytes(PathOf(StateFile)), StateJson.Default.ServerState);
+        }
+        catch (FileNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    [JsonSourceGenerationOptions(UseStringEnumConverter = true, GenerationMode = JsonSourceGenerationMode.Metadata)]
+    [JsonSerializable(typeof(ServerState))]
+    private sealed partial class StateJson : JsonSerializerContext;
+}
