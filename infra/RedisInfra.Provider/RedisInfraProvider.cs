@@ -1,6 +1,7 @@
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Addresses;
+using RedisInfra.Provider.Agents;
 using RedisInfra.Provider.Certificates;
 using RedisInfra.Provider.Changes;
 using RedisInfra.Provider.Cluster;
@@ -54,6 +55,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new PreflightResource(environment, log, readFacts),
             new SameClusterResource(environment),
             new PodFilesResource(environment, log),
+            new AgentFilesResource(environment, log),
             new PodSecretResource(environment, log),
             new GeneratedPasswordResource(copies, log),
             new ServerCertificateResource(environment, log, copies),

@@ -22,6 +22,7 @@ TWEMPROXY_IMAGE=docker.io/lab/twemproxy:0.5-debian12
 HAPROXY_IMAGE=docker.io/lab/haproxy:3.0-debian13
 EXPORTER_IMAGE=docker.io/lab/redis-exporter:1.69-debian13
 ZOOKEEPER_IMAGE=docker.io/lab/zookeeper:3.9-debian13
+AGENT_IMAGE=docker.io/lab/dotnet:10.0-debian12
 IMPOSSIBLE=3 # exit code: this machine can't run a lab
 export CONTAINERD_ADDRESS=$L/run/containerd.sock
 
@@ -84,4 +85,13 @@ rootfs_with_redis() {
   micromamba create -y -q -p "$2/usr/local" -c conda-forge "redis-server=$1" > /dev/null
   cp "$L/rootfs-servers.tar" "$2/rootfs.tar"
   (cd "$2" && tar -rf rootfs.tar ./usr/local/bin/redis-* ./usr/local/lib/*.so*)
+}
+
+# rootfs_with_programs FILE PATH...: writes a tar archive with these programs and folders of this machine, and with the
+# libraries that the programs need.
+rootfs_with_programs() {
+  local out=$1
+  shift
+  { printf '%s\n' "$@"; ldd "$@" 2> /dev/null | grep -oP '/\S+(?= \(0x)'; } | sort -u \
+    | tar -chf "$out" --hard-dereference -T - 2> /dev/null
 }

@@ -6,7 +6,7 @@ set -eu
 . "$(dirname "$0")/common.sh"
 "$HERE/check.sh"
 lock
-STAGES=10
+STAGES=11
 mkdir -p "$L"/{log,etc,pki,run,img,nfs,sbin,cni/net.d}
 cd "$L"
 
@@ -112,6 +112,16 @@ make_zookeeper_image() {
     "CLASSPATH='$jars/zookeeper.jar:$jars/slf4j-log4j12.jar:$jars/log4j-1.2.jar:$netty'"]}' "$ZOOKEEPER_IMAGE"
 }
 
+# Like Microsoft's chiseled image: the .NET runtime of this machine and the libraries that it needs, without a shell.
+make_agent_image() {
+  has_image agent "$AGENT_IMAGE" && return 0
+  local dotnet runtime
+  dotnet=$(readlink -f "$(command -v dotnet || echo "${DOTNET_ROOT:-$HOME/.dotnet}/dotnet")")
+  runtime=$(find "${dotnet%/*}/shared/Microsoft.NETCore.App" -maxdepth 1 -name '10.*' | sort -V | tail -1)
+  rootfs_with_programs rootfs.tar "$dotnet" "${dotnet%/*}/host" "$runtime" "$runtime/libcoreclr.so"
+  make_image img/agent.tar rootfs.tar '{"User":"1654", "Env":["PATH='"${dotnet%/*}"'"]}' "$AGENT_IMAGE"
+}
+
 build_nfs_client() {
   [ -x nfs/fnfs ] && [ nfs/fnfs -nt "$HERE/nfs/fnfs.c" ] && return 0
   # shellcheck disable=SC2046 # pkg-config prints several words
@@ -145,6 +155,8 @@ stage "image $EXPORTER_IMAGE"
 make_exporter_image
 stage "image $ZOOKEEPER_IMAGE"
 make_zookeeper_image
+stage "image $AGENT_IMAGE"
+make_agent_image
 rm -f rootfs.tar
 stage "NFS client"
 build_nfs_client

@@ -1,3 +1,5 @@
+using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Model.Agents;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests;
@@ -15,6 +17,17 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
 
     /// <summary>The exit code and output of a command in a pod.</summary>
     public Func<string, IReadOnlyList<string>, (int Code, string Said)>? Exec { get; set; }
+
+    /// <summary>The reply of the agent in a pod that has one.</summary>
+    public Func<string, AgentCall, AgentReply>? Agent { get; set; }
+
+    public async Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken)
+    {
+        if (agent.Secret is not null)
+            return Agent?.Invoke(agent.Pod, call) ?? throw new IOException($"pod {agent.Pod} isn't there");
+        var (code, said) = await ExecAsync(agent.Pod, agent.Container, ScriptCalls.Command(call), cancellationToken);
+        return ScriptCalls.Reply(call, code, said);
+    }
 
     public Task<Stream> TunnelAsync(string pod, int port, CancellationToken cancellationToken) =>
         throw new IOException($"pod {pod} isn't there");

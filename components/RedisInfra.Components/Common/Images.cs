@@ -10,6 +10,9 @@ public static class Images
     /// <summary>Redis: at least 7.0, for <c>cluster-announce-hostname</c> and <c>shutdown-timeout</c>.</summary>
     public const string Redis = "docker.io/library/redis:8.8.2";
 
+    /// <summary>The .NET runtime for the agent, without a shell or a package manager.</summary>
+    public const string Agent = "mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled";
+
     /// <summary>HAProxy: the long-term branch 3.0.</summary>
     public const string HaProxy = "docker.io/library/haproxy:3.0.26";
 

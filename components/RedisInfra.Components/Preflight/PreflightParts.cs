@@ -154,11 +154,18 @@ internal static class PreflightParts
         });
     }
 
-    /// <summary>Adds the permissions to give new users and passwords to running pods.</summary>
+    /// <summary>Adds the permissions to give new users and passwords to running pods with scripts.</summary>
     public static void AddLogins(PreflightArgs needs)
     {
         needs.Rules.Add(Rule("", ["pods"], ["patch"]));
         needs.Rules.Add(Streams("exec"));
+    }
+
+    /// <summary>Adds the agent's image, and the permissions to call it.</summary>
+    public static void AddAgent(PreflightArgs needs, RedisAgentArgs agent)
+    {
+        needs.Images.Add(Image("Agent.Image", agent.Image));
+        needs.Rules.Add(Streams("portforward"));
     }
 
     /// <summary>Adds the permissions for static volumes and their claims. Volumes have no namespace.</summary>

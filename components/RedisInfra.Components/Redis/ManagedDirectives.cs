@@ -18,9 +18,9 @@ internal sealed class ManagedDirectives
     [
         ("bind port", "Services, probes and other pods use the default", LeaveOut),
         ("tls-port", "Services, probes and other pods connect without TLS", LeaveOut),
-        ("unixsocket", "nothing outside the container can use it", LeaveOut),
+        ("unixsocket", "only the pod's agent can use one", LeaveOut),
         ("protected-mode", "every client needs the password anyway", LeaveOut),
-        ("daemonize supervised", "start.sh runs the server as its child process", LeaveOut),
+        ("daemonize supervised", "the container must end when the server ends", LeaveOut),
         ("include", "the file could contain directives that are refused here", "Declare its directives instead"),
         ("dir", "the volume is mounted at /data", LeaveOut),
         ("dbfilename appenddirname appendfilename", "scripts find the data by its default name", LeaveOut),

@@ -6,8 +6,8 @@ namespace RedisInfra.Components;
 public abstract class RedisServerArgs : ComponentArgs, IRedisServer
 {
     /// <summary>
-    /// The image, with Redis 7.0 or newer, sh and coreutils. Sentinel needs Redis 7.0.6 or newer, which resolves the
-    /// DNS names of servers again when their addresses change.
+    /// The image, with Redis 7.0 or newer. Clusters and Sentinel sets also need sh and coreutils. Sentinel needs Redis
+    /// 7.0.6 or newer, which resolves the DNS names of servers again when their addresses change.
     /// </summary>
     /// <value>repository:tag, never latest; <see cref="Images.Redis"/> unless set.</value>
     [OnChange(ChangeKind.Restart)]

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components;
@@ -15,10 +16,8 @@ internal sealed record ServerConfigValues(
 /// <summary>The redis.conf of a server without replication.</summary>
 internal static class ServerConfig
 {
-    /// <summary>The scripts of the server's pod, by file name.</summary>
-    public static IReadOnlyDictionary<string, string> Scripts { get; } =
-        PodScripts.Of(
-            "Pods/scripts/common.sh", "Pods/scripts/cli.sh", "Redis/scripts", "Redis/scripts/alone");
+    /// <summary>The other files of the server's pod, by name. Only people run this script.</summary>
+    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Of("Pods/scripts/cli.sh");
 
     public static string Render(RedisStorage storage, RedisPersistence persistence, ServerConfigValues values)
     {
@@ -27,8 +26,9 @@ internal static class ServerConfig
         conf.Memory(values);
         conf.Persistence(storage, persistence);
         conf.Declared(values.Extra, values.Modules);
-        conf.Section("The password, in a file that start.sh writes into memory.");
-        conf.Line("include", "/run/redisinfra/node.conf");
+        conf.Section("The server waits here until the agent has written the next file, with users and ports.");
+        conf.Line("include", PodLayout.Gate);
+        conf.Line("include", PodLayout.NodeConfig);
         return conf.ToString();
     }
 

@@ -3,7 +3,7 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
 namespace RedisInfra.Components;
 
-/// <summary>The container of a Redis server without replication.</summary>
+/// <summary>The container of a Redis server.</summary>
 internal static class ServerContainer
 {
     public const string Name = "redis";

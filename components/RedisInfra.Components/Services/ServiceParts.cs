@@ -53,16 +53,23 @@ internal static class ServiceParts
     public static Dictionary<string, string> SelectPod(Dictionary<string, string> selector, string pod) =>
         new(selector, StringComparer.Ordinal) { [PodName] = pod };
 
-    /// <summary>The Service for clients.</summary>
+    /// <summary>The Service for clients. It leads to the pods that are ready.</summary>
     public static ServiceArgs Client(
         RedisServiceArgs args, ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector,
-        params IEnumerable<ServicePortArgs> ports)
+        params IEnumerable<ServicePortArgs> ports) => Client(args, metadata, selector, ports, isAlwaysOpen: false);
+
+    /// <summary>The same, but with <paramref name="isAlwaysOpen"/> it also leads to pods that aren't ready.</summary>
+    public static ServiceArgs Client(
+        RedisServiceArgs args, ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector,
+        IEnumerable<ServicePortArgs> ports, bool isAlwaysOpen)
     {
         if (LoadBalancerParts.Annotations(args) is { } annotations)
             metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, annotations);
         var spec = new ServiceSpecArgs { Type = args.Type.ToString(), Selector = Inputs.Map(selector) };
         if (args.IpFamilyPolicy is { } families)
             spec.IpFamilyPolicy = families.ToString();
+        if (isAlwaysOpen)
+            spec.PublishNotReadyAddresses = true;
         if (args.IsEarly)
         {
             metadata.NotAwaited();

@@ -49,13 +49,7 @@ public sealed class RedisStandalone : ComponentResource
         network.Declare(
             "policy", name, Labels.Of(name, "policy"), Labels.Selector(name),
             network.Clients([args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports));
-        // The Service depends on the server, because it is only ready when it has an endpoint.
-        var service = new Service(
-            scope.ChildName("service"),
-            ServiceParts.Client(
-                args.Service, scope.Meta(spec.ServiceName, Labels.Of(name, "service")), spec.Selector,
-                scope.Logins.Ports.OfService()),
-            scope.Child(server));
+        var service = ServiceOf(scope, server);
         // The pod of a Deployment has no DNS name, so the exporter uses the Service.
         MonitoringWatch.OfServers(
             scope, args, new Monitored(1, IsCluster: false, HasReplicas: false, !spec.Persistence.IsNone),
@@ -74,6 +68,18 @@ public sealed class RedisStandalone : ComponentResource
         DataLoss = Output.Create(loss);
         ClusterChecks.Last(scope);
         RegisterOutputs();
+    }
+
+    /// <summary>The Service depends on the server, because it is only ready when it has an endpoint.</summary>
+    private static Service ServiceOf(RedisStandaloneScope scope, Resource server)
+    {
+        var spec = scope.Spec;
+        var args = ServiceParts.Client(
+            scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Of(scope.Name, "service")), spec.Selector,
+            scope.Logins.Ports.OfService(),
+            // There is no other server, so clients don't depend on the agent. A Deployment may have two pods.
+            isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
+        return new Service(scope.ChildName("service"), args, scope.Child(server));
     }
 
     /// <summary>
@@ -112,7 +118,7 @@ public sealed class RedisStandalone : ComponentResource
     public Output<string> CaCertificate { get; private set; }
 
     /// <summary>
-    /// The name of the ConfigMap with redis.conf and the scripts. It ends with a digest of the files.
+    /// The name of the ConfigMap with redis.conf. It ends with a digest of the files.
     /// </summary>
     [Output("configMapName")]
     public Output<string> ConfigMapName { get; private set; }

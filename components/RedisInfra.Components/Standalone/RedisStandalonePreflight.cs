@@ -20,7 +20,7 @@ internal static class RedisStandalonePreflight
             "apps", scope.Spec.Workload == RedisStandaloneWorkload.Deployment ? "deployments" : "statefulsets"));
         if (scope.Spec.Workload == RedisStandaloneWorkload.StatefulSet)
             PreflightParts.AddSize(needs, scope.Name, 1);
-        PreflightParts.AddLogins(needs);
+        PreflightParts.AddAgent(needs, args.Agent);
         if (args.Monitoring is not null)
             needs.Rules.Add(PreflightParts.Made("apps", "deployments"));
         PreflightParts.AddCertificate(needs, scope, args.Tls, "cluster.local", scope.Spec.ServiceName);

@@ -25,7 +25,7 @@ internal static class RedisStandaloneWorkloads
         { Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone };
         var check = ServerConfig.CheckOf(scope.Namespace, scope.Args);
         check.Kind = $"{spec.Workload}";
-        Resource[] before = [config.Files, scope.Logins.Secret, .. dependsOn];
+        Resource[] before = [config.Files, AgentFiles.Of(scope), scope.Logins.Secret, .. dependsOn];
         var options = scope.Child([DataCheck.Of("data-check", [set], check, before), .. before]);
         return spec.Workload == RedisStandaloneWorkload.Deployment
             ? OfDeployment(scope, set, options) : OfStatefulSet(scope, set, options);
@@ -85,12 +85,9 @@ internal static class RedisStandaloneWorkloads
     private static PodTemplateSpecArgs Template(RedisStandaloneScope scope, VersionedConfig config)
     {
         var args = scope.Args;
-        var server = ServerContainer.Of(
-            args.Image, args.ImagePullPolicy, args.Resources, RedisStandaloneVolumes.Mount(scope));
-        var spec = PodParts.Spec(
-            scope, args, GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, volumes: [],
-            server);
-        NfsFolder.AddTo(spec, scope.Spec.Storage, server, args.Pod.UserId, scope.Spec.Folder);
+        var spec = new AgentPod(scope, args, args.Agent, args.Image, args).Spec(
+            GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, RedisStandaloneVolumes.Mount(scope),
+            scope.Spec.Folder);
         spec.Volumes.Add(scope.Logins.OfServers(OwnUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));
         return PodParts.Template(args.Pod, scope.Spec.PodLabels, config.Annotations(), spec);

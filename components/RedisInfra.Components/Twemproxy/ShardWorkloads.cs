@@ -9,11 +9,11 @@ internal static class ShardWorkloads
     public static ServerSet Of(TwemproxyScope scope, RingLayout ring, VersionedConfig config)
     {
         var (args, data) = (scope.Args, scope.DataOf(ring));
-        var server = ServerContainer.Of(
-            args.Image, args.ImagePullPolicy, scope.ArgsOf(ring).Resources, data.Mount);
-        var spec = PodParts.Spec(
-            scope, args, TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(Selector(scope, ring)), config, [data],
-            server);
+        var spec = new AgentPod(scope, args, args.Agent, args.Image, scope.ArgsOf(ring)).Spec(
+            TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(Selector(scope, ring)), config, data.Mount,
+            data.Folder);
+        if (data.PodVolume is { } volume)
+            spec.Volumes.Add(volume);
         spec.Volumes.Add((scope.Logins with { Settings = TwemproxyUsers.SettingsOf(ring) }).OfServers(OwnUser.Admin));
         var labels = Labels.Of(scope.Name, Labels.NodeComponent, pool: ring.Spec.Name);
         return new ServerSet(

@@ -8,7 +8,7 @@ internal static class TwemproxyConfiguration
         scope, "proxy-config", scope.Layout.ProxyName, Labels.OfProxy(scope.Name), "nutcracker.yml",
         scope.Domain.Apply(domain => NutcrackerConfig.Render(scope.Layout, domain)), NutcrackerConfig.Scripts);
 
-    /// <summary>The files of a ring's shards: redis.conf and scripts.</summary>
+    /// <summary>The files of a ring's shards: redis.conf.</summary>
     public static VersionedConfig OfShards(TwemproxyScope scope, RingLayout ring) => VersionedConfig.Of(
         scope, $"{ring.Spec.Name}-config", ring.WorkloadName, Labels.Of(scope.Name, "config", pool: ring.Spec.Name),
         "redis.conf", ServerConfig.Render(scope.Namespace, scope.ArgsOf(ring)), ServerConfig.Scripts);

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
 
 namespace RedisInfra.Components;
 
@@ -32,7 +31,8 @@ public sealed class TwemproxyPool : ComponentResource
         scope = scope with { Logins = TwemproxyUsers.Of(scope, auth) };
         var account = PodParts.Account(scope, Labels.Of(name, "account"));
         var names = ProxyServices.Shards(scope);
-        var shards = scope.Layout.Rings.Select(ring => Ring(scope, ring, auth, account, names)).ToList();
+        Resource[] ofPods = scope.Layout.Rings.All(ring => ring.HasReplicas) ? [] : [account, AgentFiles.Of(scope)];
+        var shards = scope.Layout.Rings.Select(ring => Ring(scope, ring, auth, [names, .. ofPods])).ToList();
         var config = TwemproxyConfiguration.OfProxies(scope);
         // The proxies depend on the rings, because the shards tell a proxy which ring to use, and it is only ready when
         // it reaches one of them.
@@ -113,8 +113,7 @@ public sealed class TwemproxyPool : ComponentResource
         : scope.Domain.Apply(domain => ring.Shards.Select(shard => $"{shard.Pod}.{domain}:{ShardPort}")
             .ToImmutableArray());
 
-    private static Resource Ring(
-        TwemproxyScope scope, RingLayout ring, RedisAuth auth, ServiceAccount account, Service names)
+    private static Resource Ring(TwemproxyScope scope, RingLayout ring, RedisAuth auth, Resource[] ofPods)
     {
         var drain = new RingDrain(
             scope.ChildName($"{ring.Spec.Name}-drain"), RingActions.Args(scope, ring),
@@ -132,9 +131,10 @@ public sealed class TwemproxyPool : ComponentResource
             args.Workloads.Add(set.Digest);
             var check = DataCheck.Of(
                 $"{ring.Spec.Name}-data-check", [set],
-                ServerConfig.CheckOf(scope.Namespace, scope.ArgsOf(ring), ring.Shards.Length), drain, config.Files);
+                ServerConfig.CheckOf(scope.Namespace, scope.ArgsOf(ring), ring.Shards.Length),
+                [drain, config.Files, .. ofPods]);
             var servers = ShardWorkloads.Declare(
-                scope, ring, set, drain, [check, config.Files, scope.Logins.Secret, account, names]);
+                scope, ring, set, drain, [check, config.Files, scope.Logins.Secret, .. ofPods]);
             shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", [set], servers)];
         }
 

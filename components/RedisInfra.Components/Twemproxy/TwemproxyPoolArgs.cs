@@ -27,10 +27,14 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     [OnChange(ChangeKind.Restart)]
     public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
 
-    /// <summary>The image of the shards, with Redis 7.0 or newer and sh.</summary>
+    /// <summary>The image of the shards, with Redis 7.0 or newer. Shards with replicas also need sh.</summary>
     /// <value>repository:tag, never latest; <see cref="Images.Redis"/> unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.Redis;
+
+    /// <summary>The agent beside each shard. Shards with replicas have none yet.</summary>
+    /// <value>Microsoft's image of the .NET runtime with 64Mi unless set.</value>
+    public RedisAgentArgs Agent { get; set; } = new();
 
     /// <summary>The password of the proxies and the shards. It is always treated as a secret.</summary>
     /// <value>16 or more characters, printable ASCII without space and comma; 32 random characters unless set.</value>

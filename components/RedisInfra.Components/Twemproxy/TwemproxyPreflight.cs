@@ -27,6 +27,7 @@ internal static class TwemproxyPreflight
         foreach (var ring in scope.Spec.Rings)
             AddPlaces($"shards of pool \"{ring.Name}\"", ring.Shards, Labels.Selector(scope.Name, pool: ring.Name));
         PreflightParts.AddCertificate(needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName);
+        PreflightParts.AddAgent(needs, args.Agent);
         AddRules(needs, scope.Spec);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
@@ -54,8 +55,7 @@ internal static class TwemproxyPreflight
     {
         needs.Rules.Add(PreflightParts.Awaited("apps", "deployments", "statefulsets"));
         needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
-        needs.Rules.Add(PreflightParts.Streams("portforward"));
-        // When the ring changes, a script in the proxies' pods makes them use the new one, which needs the same.
+        // When the ring changes, a script in the proxies' pods makes them use the new one.
         PreflightParts.AddLogins(needs);
         if (!spec.Rings.Any(ring => ring.Storage is RedisStorage.Nfs))
             return;

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Cli.Status;
 
@@ -7,8 +6,4 @@ namespace RedisInfra.Cli.Status;
 internal static class PodFacts
 {
     public static string Name(JsonObject pod) => (string?)pod["metadata"]?["name"] ?? "";
-
-    /// <summary>The container that runs the pod's server; "" if it has none.</summary>
-    public static string Server(JsonObject pod) =>
-        ServerContainers.Among((pod["spec"]?["containers"] as JsonArray ?? []).Select(one => (string?)one?["name"]));
 }

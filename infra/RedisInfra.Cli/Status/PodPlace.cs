@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Cli.Status;
 
@@ -25,4 +27,24 @@ internal sealed record PodPlace(string Namespace, string? Context, string? Kubec
         new KubeTarget(Kubeconfig, Context, Namespace) { Identity = Identity }, cancellationToken: cancellationToken);
 
     private static string? Text(JsonNode? of, string name) => (of?[name] as JsonValue)?.ToString();
+
+    /// <summary>Asks the agent in a pod. If there is no answer, the reply says why.</summary>
+    public async Task<AgentReply> CallAsync(
+        KubeClient client, PodAgent agent, AgentCall call, CancellationToken cancellationToken)
+    {
+        // A repair copies all files first.
+        var limit = call is AgentCall.Repair ? TimeSpan.FromHours(1) : TimeSpan.FromSeconds(15);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(limit);
+        try
+        {
+            return await agent.CallAsync(client, Namespace, call, deadline.Token);
+        }
+        catch (Exception exception) when (exception is KubeException or IOException
+            || (exception is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+        {
+            var late = $"it gave no answer within {limit.TotalSeconds} s";
+            return new(AgentOutcome.Unavailable, deadline.IsCancellationRequested ? late : exception.Message);
+        }
+    }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Model.Observation;
 
@@ -41,11 +42,11 @@ public sealed record Holdings
     /// <summary>The names of its modules.</summary>
     public ImmutableArray<string> Modules { get; init; } = [];
 
-    /// <summary>Reads what redis-cli printed for INFO and CONFIG GET databases.</summary>
-    public static Holdings Parse(string text)
+    /// <summary>Reads what a server has reported.</summary>
+    public static Holdings Of(ServerReport report)
     {
         const string Module = "module:name=";
-        var (info, lines) = (InfoText.Parse(text), text.Split('\n', StringSplitOptions.TrimEntries));
+        var (info, lines) = (InfoText.Parse(report.Info), report.Info.Split('\n', StringSplitOptions.TrimEntries));
         return new Holdings
         {
             Version = ServerVersion.TextOf(info) is { Length: > 0 } version ? ServerVersion.Of(version) : null,
@@ -57,8 +58,7 @@ public sealed record Holdings
             HasSnapshot = info.Number("rdb_last_load_keys_loaded") > 0,
             MaxMemory = info.Number("maxmemory"),
             Backlog = info.Number("repl_backlog_size"),
-            Databases = int.TryParse(lines.SkipWhile(line => line != "databases").ElementAtOrDefault(1), out var count)
-                ? count : 0,
+            Databases = report.Databases,
             LastDatabase = info.Databases.DefaultIfEmpty().Max(),
             Modules =
             [

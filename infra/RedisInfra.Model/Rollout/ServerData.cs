@@ -1,3 +1,4 @@
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Observation;
 using RedisInfra.Model.Slots;
 
@@ -6,29 +7,23 @@ namespace RedisInfra.Model.Rollout;
 /// <summary>What the server in a pod has in its memory.</summary>
 public abstract record ServerData
 {
-    /// <summary>The commands whose output <see cref="Parse"/> reads, as lines for redis-cli.</summary>
-    public const string Commands = "INFO\nCLUSTER NODES\nCONFIG GET save\nCONFIG GET databases\nECHO end\n";
-
     private ServerData()
     {
     }
 
-    /// <summary>Reads what redis-cli printed for <see cref="Commands"/>.</summary>
-    public static ServerData Parse(string output)
+    /// <summary>Reads the reply to <see cref="AgentCall.Describe"/>.</summary>
+    public static ServerData Of(AgentReply reply)
     {
-        var (info, lines) = (InfoText.Parse(output), output.Split('\n', StringSplitOptions.TrimEntries).ToList());
-        if (info.Text("role") == "" || !lines.Contains("end"))
-        {
-            var first = lines.Find(line => line != "") ?? "no answer";
-            return info.Text("role") == "" && first.EndsWith("Connection refused", StringComparison.Ordinal)
-                ? new Stopped() : new Silent(first);
-        }
+        if (reply.Server is not { } report)
+            return reply.Outcome == AgentOutcome.NoServer ? new Stopped() : new Silent(reply.Message);
 
+        var info = InfoText.Parse(report.Info);
         var isMaster = info.Text("role") == "master";
-        var savesAtStop = lines.SkipWhile(line => line != "save").ElementAtOrDefault(1) is [>= '0' and <= '9', ..];
+        var self = report.ClusterNodes.Split('\n').FirstOrDefault(
+            line => line.Contains(" myself,", StringComparison.Ordinal));
         return new Redis(info.Text("master_replid"), info.Number("master_repl_offset"))
         {
-            Holdings = Holdings.Parse(output),
+            Holdings = Holdings.Of(report),
             IsMaster = isMaster,
             IsLinked = info.Text("master_link_status") == "up",
             FormerReplicationId = info.Text("master_replid2"),
@@ -37,9 +32,8 @@ public abstract record ServerData
             IsLogged = info.Number("aof_enabled") == 1,
             IsSaved = info.Number("aof_enabled") == 1
                 ? info.Text("aof_last_write_status") == "ok"
-                : savesAtStop && info.Text("rdb_last_bgsave_status") == "ok",
-            Slots = lines.Find(line => line.Contains(" myself,", StringComparison.Ordinal)) is { } self
-                ? ClusterNodesText.ParseLine(self).Slots
+                : report.SavesSnapshots && info.Text("rdb_last_bgsave_status") == "ok",
+            Slots = self is not null ? ClusterNodesText.ParseLine(self).Slots
                 : isMaster && info.Number("cluster_enabled") == 0 ? SlotSet.All : SlotSet.Empty,
         };
     }

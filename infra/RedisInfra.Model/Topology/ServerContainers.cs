@@ -21,10 +21,6 @@ public static class ServerContainers
     /// <summary>The reason why a pod without such a container can't be checked.</summary>
     public static string Missing => $"it has no container with one of the names {string.Join(", ", s_names)}";
 
-    /// <summary>The command that sends lines to the Redis server of the same container, as its administrator.</summary>
-    public static string[] Ask(string lines) =>
-        ["sh", "-c", "printf %s \"$0\" | timeout 8 sh /etc/redisinfra/cli.sh -h 127.0.0.1", lines];
-
     /// <summary>The one of a pod's containers that runs its server; "" if there is none.</summary>
     public static string Among(IEnumerable<string?> containers) => s_names.FirstOrDefault(containers.Contains) ?? "";
 }

@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Volumes;
 
@@ -20,7 +22,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
 
     /// <summary>The volumes with files that a server reads when it starts. All others have data, or places in it.
     /// </summary>
-    private static readonly string[] s_files = ["config", "access"];
+    private static readonly string[] s_files = ["config", PodLayout.Access, PodLayout.Agent];
 
     public bool IsRedis => (string?)ServerOf(Spec)["name"] == ServerContainers.Redis;
 
@@ -35,8 +37,11 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     public static string ImageOf(JsonNode? spec) => (string?)ServerOf(spec)["image"] ?? "";
 
     /// <summary>The server's requests or limits of memory in bytes, or of CPU in cores; 0 if it has none.</summary>
-    public static decimal Amount(JsonNode? spec, string side, string resource) =>
-        StorageSize.Amount((string?)ServerOf(spec)["resources"]?[side]?[resource]) ?? 0;
+    public static decimal Amount(JsonNode? spec, string side, string resource) => Of(ServerOf(spec), side, resource);
+
+    /// <summary>The same for the server and its agent together.</summary>
+    public static decimal Total(JsonNode? spec, string side, string resource) =>
+        Amount(spec, side, resource) + Of(PodAgent.ContainerIn(spec), side, resource);
 
     /// <summary>As <see cref="Model.Changes.DeclaredServers.Folder"/>; the smallest, if there are two.</summary>
     public static long? FolderOf(JsonNode? spec) => Items(spec?["volumes"])
@@ -60,16 +65,22 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         (labels["app.kubernetes.io/instance"], labels["app.kubernetes.io/component"]) = (name, "trial");
         (spec["restartPolicy"], spec["terminationGracePeriodSeconds"]) = ("Never", 0);
         spec["activeDeadlineSeconds"] = TrialSeconds;
+        var (server, agent) = (ServerOf(spec), PodAgent.ContainerIn(spec)?.DeepClone());
         Remove(spec, "initContainers", "affinity", "topologySpreadConstraints");
-
-        var server = ServerOf(spec);
-        Remove(server, "lifecycle", "ports", "startupProbe", "livenessProbe", "readinessProbe");
-        foreach (var mount in Items(server["volumeMounts"]))
+        Remove(server, "lifecycle", "ports", "startupProbe", "livenessProbe");
+        foreach (var mount in Items(server["volumeMounts"]).Concat(Items(agent?["volumeMounts"])))
             Remove(mount, "subPath", "subPathExpr");
         var (requests, limits) = (server["resources"]!["requests"]!, server["resources"]!["limits"]!);
         var memory = $"{Math.Min(TrialMemory, Amount(spec, "limits", "memory"))}";
         (requests["memory"], limits["memory"], requests["cpu"]) = (memory, memory, "10m");
         server["terminationMessagePolicy"] = "FallbackToLogsOnError";
+        if (agent is not null)
+        {
+            agent["args"] = new JsonArray(PodLayout.TrialCommand);
+            spec["initContainers"] = new JsonArray(agent);
+            return pod;
+        }
+
         // ZooKeeper needs the other servers, so only its image is tried. A pod that has ended well counts as ready.
         server["command"] = IsRedis ? new JsonArray("sh", "-c", TryRedis) : new JsonArray("perl", "-e", "1");
         server["readinessProbe"] = new JsonObject
@@ -106,6 +117,9 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
             ["spec"] = spec,
         };
     }
+
+    private static decimal Of(JsonObject? container, string side, string resource) =>
+        StorageSize.Amount((string?)container?["resources"]?[side]?[resource]) ?? 0;
 
     private static void Remove(JsonObject value, params string[] names) =>
         Array.ForEach(names, name => value.Remove(name));

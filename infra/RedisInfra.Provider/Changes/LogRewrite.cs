@@ -1,12 +1,13 @@
+using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Changes;
 
 /// <summary>Has a server write a new append-only file, which holds the keys and not their history.</summary>
-internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, string pod)
+internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, PodAgent agent)
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
@@ -18,9 +19,9 @@ internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, string
         // One that runs already may have begun before keys were deleted.
         var hasFile = (await IdleAsync()).Number("aof_enabled") == 1;
         // Nothing switches this off again by itself, and the next start converts the file if it has to.
-        var said = await AskAsync(hasFile ? "BGREWRITEAOF" : "CONFIG SET appendonly yes");
-        if (!said.StartsWith(hasFile ? "Background append only file rewriting" : "OK", StringComparison.Ordinal))
-            throw Failed($"it answers {said.Trim().TrimEnd('.')}");
+        var reply = await pods.CallAsync(agent, new AgentCall.RewriteLog(IsFirst: !hasFile), cancellationToken);
+        if (reply.Outcome != AgentOutcome.Done)
+            throw Failed($"it answers {reply.Message.TrimEnd('.')}");
         if ((await IdleAsync()).Text("aof_last_bgrewrite_status") != "ok")
             throw Failed("the rewrite has failed");
 
@@ -28,7 +29,8 @@ internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, string
         {
             while (time.GetElapsedTime(start) < s_limit)
             {
-                var info = InfoText.Parse(await AskAsync("INFO"));
+                var report = (await pods.CallAsync(agent, new AgentCall.Describe(), cancellationToken)).Server;
+                var info = InfoText.Parse(report?.Info ?? "");
                 if (info.Text("aof_rewrite_in_progress") == "0" && info.Text("aof_rewrite_scheduled") == "0")
                     return info;
                 await Task.Delay(s_lookAgain, time, cancellationToken);
@@ -36,12 +38,9 @@ internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, string
 
             throw Failed($"that hasn't ended after {s_limit.TotalMinutes} min");
         }
-
-        async Task<string> AskAsync(string command) => (await pods.ExecAsync(
-            pod, ServerContainers.Redis, ServerContainers.Ask(command), cancellationToken)).Said;
     }
 
     private DiagnosticException Failed(string why) => new(new Diagnostic(
-        "RI4814", pod, "it must write a new append-only file before it restarts", why,
+        "RI4814", agent.Pod, "it must write a new append-only file before it restarts", why,
         "No pod was restarted. Make room on its volume, and run up again"));
 }

@@ -56,7 +56,7 @@ internal static class PodRules
 
     /// <summary>Whether the new pod needs something of a node that the old one didn't.</summary>
     public static bool NeedsOtherNode(DeclaredPod declared, JsonObject pod) =>
-        s_resources.Any(name => Amount(declared.Spec, "requests", name) > Amount(pod["spec"], "requests", name))
+        s_resources.Any(name => Total(declared.Spec, "requests", name) > Total(pod["spec"], "requests", name))
         || !JsonNode.DeepEquals(declared.Spec["nodeSelector"], pod["spec"]?["nodeSelector"])
         // Kubernetes adds tolerations of its own.
         || Tolerations(pod["spec"]).Except(Tolerations(declared.Spec))
@@ -72,10 +72,10 @@ internal static class PodRules
             Tolerations = [.. Tolerations(declared.Spec)],
         };
         var usable = nodes.Where(node => PlaceRules.Takes(PreflightReader.Node(node), needs)).ToList();
-        if (usable.Any(node => s_resources.All(name => Size(node, name) >= Amount(declared.Spec, "requests", name))))
+        if (usable.Any(node => s_resources.All(name => Size(node, name) >= Total(declared.Spec, "requests", name))))
             return null;
         var why = usable.Count == 0 ? "no node takes them: none has their labels without a taint that keeps them away"
-            : $"each would need {Both(name => Amount(declared.Spec, "requests", name))}, and the largest node has "
+            : $"each would need {Both(name => Total(declared.Spec, "requests", name))}, and the largest node has "
                 + Both(name => usable.Max(node => Size(node, name)));
         return new(RiskKind.Doubt, new("RI4812", subject, What, why, "Add such a node first, or take the change back"));
 
@@ -90,7 +90,7 @@ internal static class PodRules
     private static decimal Use(JsonNode? spec, string name) => name.Split('.') switch
     {
         ["pods" or "count/pods"] => 1,
-        [("requests" or "limits") and var side, var resource] => Amount(spec, side, resource),
+        [("requests" or "limits") and var side, var resource] => Total(spec, side, resource),
         _ => 0,
     };
 

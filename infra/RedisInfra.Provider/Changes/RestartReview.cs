@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Rollout;
@@ -101,8 +102,12 @@ internal sealed class RestartReview(
     /// <summary>Makes the files fit for the restart, one server after another.</summary>
     public async Task PrepareAsync(Restart restart, CancellationToken cancellationToken)
     {
-        foreach (var pod in DataRules.MustRewrite(restart.Inputs.Servers, restart.Servers))
-            await new LogRewrite(environment.Time, pods, pod).RunAsync(cancellationToken);
+        foreach (var name in DataRules.MustRewrite(restart.Inputs.Servers, restart.Servers))
+        {
+            var pod = await objects.GetAsync(new("v1", "Pod", Namespace, name, ""), cancellationToken)
+                ?? throw new IOException($"{name} is being replaced. Run up again when it is ready");
+            await new LogRewrite(environment.Time, pods, PodAgent.Of(pod)).RunAsync(cancellationToken);
+        }
     }
 
     private async Task<Risk?> DryRunAsync(List<Unchecked> gaps, CancellationToken cancellationToken)

@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Changes;
@@ -27,9 +28,9 @@ internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjec
                 await objects.GetAsync(place, cancellationToken) ?? pod, s_readyWithin, progress, cancellationToken);
             if (!isRedis)
                 return (null, null);
-            var (_, said) = await pods.ExecAsync(
-                place.Name, ServerContainers.Redis, ["redis-cli", "INFO"], cancellationToken);
-            return Holdings.Parse(said) is { Version: not null } found ? (found, null) : (null, said.Trim());
+            var reply = await DescribeAsync(PodAgent.Of(pod), cancellationToken);
+            return reply.Server is { } report && Holdings.Of(report) is { Version: not null } found
+                ? (found, null) : (null, reply.Message);
         }
         catch (KubeException exception)
         {
@@ -43,6 +44,14 @@ internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjec
         {
             await DeleteAsync(place, CancellationToken.None);
         }
+    }
+
+    private async Task<AgentReply> DescribeAsync(PodAgent agent, CancellationToken cancellationToken)
+    {
+        if (agent.Secret is not null)
+            return await pods.CallAsync(agent, new AgentCall.Describe(), cancellationToken);
+        var (_, info) = await pods.ExecAsync(agent.Pod, agent.Container, ["redis-cli", "INFO"], cancellationToken);
+        return new AgentReply(AgentOutcome.Done, info.Trim()) { Server = new(info, "", false, 0) };
     }
 
     /// <summary>The end of the output of a server that has stopped.</summary>

@@ -71,6 +71,9 @@ internal sealed record PreflightFacts
     public Answer<IReadOnlyList<CertificateFact>> Certificates { get; init; } =
         Answer<IReadOnlyList<CertificateFact>>.NotAsked;
 
+    /// <summary>The version of Kubernetes, such as v1.34.1-eks.</summary>
+    public Answer<string> Version { get; init; } = Answer<string>.NotAsked;
+
     /// <summary>The API versions in which the cluster has PodDisruptionBudgets.</summary>
     public Answer<IReadOnlyList<string>> BudgetVersions { get; init; } = Answer<IReadOnlyList<string>>.NotAsked;
 
@@ -93,6 +96,8 @@ internal sealed record PreflightFacts
                 yield return ("node ports", ports);
             if (Certificates.Missing is { } certificates)
                 yield return ("certificates", certificates);
+            if (Version.Missing is { } version)
+                yield return ("the version of Kubernetes", version);
         }
     }
 }

@@ -90,9 +90,12 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
     /// <summary>Whether the version of PodDisruptionBudgets matters.</summary>
     public bool AsksBudgetVersions => Rules.Any(rule => rule.Group == "policy");
 
+    /// <summary>Whether pods have an agent, for which the version of Kubernetes matters.</summary>
+    public bool HasAgents => Images.Any(image => image.Argument == "Agent.Image");
+
     /// <summary>Whether the cluster has to be asked for more than whether the component exists.</summary>
     public bool AsksCluster => ClusterDomain is not null || Claims.Length > 0 || Places.Length > 0
-        || NodePorts.Length > 0 || Certificates.Length > 0 || Rules.Length > 0;
+        || NodePorts.Length > 0 || Certificates.Length > 0 || Rules.Length > 0 || HasAgents;
 
     /// <summary>Never null: when some inputs aren't known yet, the others are checked all the same.</summary>
     public static PreflightInputs Read(InputReader reader) => new()

@@ -36,6 +36,8 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
         var rights = AskAsync(needs.Rules.Length > 0, () => RightsAsync(needs.Rules, cancellationToken));
         var budgets = AskAsync(needs.AsksBudgetVersions, () => client.ServedVersionsAsync(
             PreflightRules.BudgetVersion, "PodDisruptionBudget", cancellationToken));
+        var version = AskAsync(
+            needs.HasAgents, async () => $"{(await client.GetVersionAsync(cancellationToken))["gitVersion"]}");
         var facts = new PreflightFacts
         {
             Context = client.Context.Name,
@@ -48,6 +50,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
             Certificates = await certificates,
             Rights = await rights,
             BudgetVersions = await budgets,
+            Version = await version,
         };
         return facts with
         {

@@ -7,6 +7,8 @@ namespace RedisInfra.Provider.Preflight;
 internal static class PreflightRules
 {
     public const string BudgetVersion = "policy/v1";
+
+    private const int FirstWithSidecars = 29;
     private const int ListedNames = 8;
     private const string Namespaces = "namespaces";
 
@@ -38,6 +40,13 @@ internal static class PreflightRules
             Add("RI4616", $"it creates a PodDisruptionBudget in {BudgetVersion}",
                 $"the cluster of context \"{facts.Context}\" doesn't have this version",
                 "Use Kubernetes 1.21 or newer");
+        }
+        if (facts.Version.TryGet(out var version) && version.Split('.') is ["v1", var minor, ..]
+            && int.TryParse(minor, out var number) && number < FirstWithSidecars)
+        {
+            Add("RI4618", "its pods have an agent, which is a native sidecar",
+                $"the cluster of context \"{facts.Context}\" has Kubernetes {version}",
+                $"Use Kubernetes 1.{FirstWithSidecars} or newer");
         }
         foreach (var places in needs.Places)
             PlaceRules.Check(places, facts, Add);

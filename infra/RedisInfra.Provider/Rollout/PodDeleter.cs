@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Topology;
@@ -22,8 +24,6 @@ internal sealed class PodDeleter(
     /// <summary>Containers with data come first, because somebody's sidecar may have one of these names too.</summary>
     private static readonly string[] s_servers =
         [ServerContainers.Redis, ServerContainers.Zookeeper, ServerContainers.Sentinel];
-
-    private static readonly string[] s_ask = ServerContainers.Ask(ServerData.Commands);
 
     /// <summary>Deletes a pod, unless data would be lost with it.</summary>
     /// <param name="pod">The pod.</param>
@@ -85,10 +85,11 @@ internal sealed class PodDeleter(
         if (!PodDiagnosis.IsRunning(pod, container))
             return new ServerData.Stopped();
         var why = "";
-        var output = await environment.AskAsync(
-            Timeouts.Read, async token => (await pods.ExecAsync(pod.Name(), container, s_ask, token)).Said,
+        var agent = PodAgent.Of(pod) with { Container = container };
+        var reply = await environment.AskAsync(
+            Timeouts.Read, token => pods.CallAsync(agent, new AgentCall.Describe(), token),
             reason => Task.FromResult(why = reason), cancellationToken);
-        var server = output is null ? new ServerData.Silent(why) : ServerData.Parse(output);
+        var server = reply is null ? new ServerData.Silent(why) : ServerData.Of(reply);
         // A ready pod has a server, even if the usual port is closed.
         return server is ServerData.Stopped && PodDiagnosis.IsReady(pod)
             ? new ServerData.Silent("it refuses the connection") : server;

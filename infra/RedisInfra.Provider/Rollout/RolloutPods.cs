@@ -68,7 +68,8 @@ internal sealed class RolloutPods : IAsyncDisposable
         IReadOnlyCollection<RolloutPod> outdated, CancellationToken cancellationToken)
     {
         var containers = (await _pods.PodsAsync(_inputs.Pods, cancellationToken))
-            .ToDictionary(pod => pod.Name, pod => pod.Container);
+            // So far, only servers without replicas have agents. They have no role.
+            .Where(pod => !pod.HasAgent).ToDictionary(pod => pod.Name, pod => pod.Container);
         var asked = new List<RolloutPod>();
         foreach (var some in outdated.Chunk(PodDeleter.MaxAtOnce))
             asked.AddRange(await Task.WhenAll(some.Select(AskAsync)));

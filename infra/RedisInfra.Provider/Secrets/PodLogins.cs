@@ -1,3 +1,4 @@
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Topology;
 using RedisInfra.Model.Users;
 using RedisInfra.Provider.Shared;
@@ -5,19 +6,18 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Secrets;
 
 /// <summary>
-/// Gives the users and passwords of a Secret to the running pods that mount it, all at the same time. Each has the
-/// script access.sh for this. Pods that start read the Secret by themselves.
+/// Gives the users and passwords of a Secret to the running pods that mount it, all at the same time. Pods that
+/// start read the Secret by themselves.
 /// </summary>
 internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods pods, PodSecretInputs inputs)
 {
-    private const string Script = "/etc/redisinfra/access.sh";
     private const int MaxAtOnce = 32;
 
     /// <summary>The time limit for one pod. Its kubelet may take almost two minutes to write a new Secret.</summary>
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(2);
 
-    /// <summary>The time limit for one script.</summary>
-    private static readonly TimeSpan s_scriptTimeout = TimeSpan.FromMinutes(1);
+    /// <summary>The time limit for one call.</summary>
+    private static readonly TimeSpan s_callTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
 
     /// <summary>A server that is just starting may have read the old files, so it gets this time to answer.</summary>
@@ -39,8 +39,11 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
             var container = file.StartsWith("sentinel", StringComparison.Ordinal)
                 ? ServerContainers.Sentinel : ServerContainers.Redis;
             var servers = running.Where(pod => rules != "" && pod.Container == container);
-            if (await RefusalAsync(servers, "check", rules, cancellationToken) is { } refusal)
-                return refusal.Code == PodAnswer.Refused ? refusal with { Said = $"user {refusal.Said}" } : refusal;
+            if (await RefusalAsync(servers, new AgentCall.CheckUsers(rules), cancellationToken) is { } refusal)
+            {
+                return refusal.IsRefused
+                    ? refusal with { Reply = refusal.Reply with { Message = $"user {refusal.Why}" } } : refusal;
+            }
         }
 
         foreach (var (file, lines) in inputs.Content.Files.Where(file => PodSecretContent.IsSettings(file.Key)))
@@ -48,7 +51,7 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
             var old = now.Files.GetValueOrDefault(file, "").Split('\n');
             var changed = string.Join('\n', lines.Split('\n').Except(old));
             var servers = running.Where(pod => changed != "" && pod.Container == ServerContainers.Redis);
-            if (await RefusalAsync(servers, "try", changed, cancellationToken) is { } refusal)
+            if (await RefusalAsync(servers, new AgentCall.CheckSettings(changed), cancellationToken) is { } refusal)
                 return refusal;
         }
 
@@ -56,14 +59,14 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
     }
 
     private async Task<PodAnswer?> RefusalAsync(
-        IEnumerable<PodState> servers, string verb, string lines, CancellationToken cancellationToken)
+        IEnumerable<PodState> servers, AgentCall check, CancellationToken cancellationToken)
     {
         PodAnswer? silence = null;
         foreach (var pod in servers)
         {
-            var answer = await RunAsync(pod, ["sh", Script, verb, lines], cancellationToken);
-            if (answer.Code is PodAnswer.Refused or PodAnswer.Done)
-                return answer.Code == PodAnswer.Done ? null : answer;
+            var answer = await CallAsync(pod, check, cancellationToken);
+            if (answer.IsDone || answer.IsRefused)
+                return answer.IsDone ? null : answer;
             if (answer.IsReady)
                 silence = answer;
         }
@@ -76,7 +79,7 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
         await AskAllAsync(
             (await RunningAsync(cancellationToken))
                 .Where(pod => pod.Container is ServerContainers.Redis or ServerContainers.Sentinel or ""),
-            pod => RunAsync(pod, ["sh", ServerDrift.Script], cancellationToken));
+            pod => CallAsync(pod, new AgentCall.FindDrift(), cancellationToken));
 
     /// <summary>Waits until all running pods use a revision of the Secret.</summary>
     /// <returns>The answers of pods that don't use it.</returns>
@@ -84,8 +87,8 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
     {
         var answers = await AskAllAsync(
             await RunningAsync(cancellationToken), pod => ConfirmAsync(pod, revision, cancellationToken));
-        answers.RemoveAll(answer => answer.Code == PodAnswer.Done);
-        _silent.UnionWith(answers.Where(answer => answer.Code != PodAnswer.Refused).Select(answer => answer.Pod));
+        answers.RemoveAll(answer => answer.IsDone);
+        _silent.UnionWith(answers.Where(answer => !answer.IsRefused).Select(answer => answer.Pod));
         return answers;
     }
 
@@ -104,13 +107,13 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
         var start = environment.Time.GetTimestamp();
         while (true)
         {
-            var answer = await RunAsync(pod, ["sh", Script, revision], cancellationToken, isRefreshed: true);
-            if (answer.Code is PodAnswer.Done or PodAnswer.Refused || pod.Container == "")
+            var answer = await CallAsync(pod, new AgentCall.Reload(revision), cancellationToken);
+            if (answer.IsDone || answer.IsRefused || pod.Container == "")
                 return answer;
             var now = (await RunningAsync(cancellationToken)).Find(other => other.Name == pod.Name);
             var waited = environment.Time.GetElapsedTime(start);
             if (now is null || (answer.HasNoServer && waited > s_startsWithin))
-                return answer with { Code = PodAnswer.Done };
+                return answer with { Reply = AgentReply.Done };
             if (waited > s_podTimeout)
                 return answer;
             pod = now;
@@ -118,25 +121,19 @@ internal sealed class PodLogins(ProviderEnvironment environment, IKubernetesPods
         }
     }
 
-    /// <param name="pod">The pod.</param>
-    /// <param name="command">The script with its arguments.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
-    /// <param name="isRefreshed">Whether the kubelet is first made to write the pod's files.</param>
-    private async Task<PodAnswer> RunAsync(
-        PodState pod, IReadOnlyList<string> command, CancellationToken cancellationToken, bool isRefreshed = false)
+    private async Task<PodAnswer> CallAsync(PodState pod, AgentCall call, CancellationToken cancellationToken)
     {
         var reason = ServerContainers.Missing;
-        var answer = pod.Container == "" ? null : await environment.AskAsync(
-            s_scriptTimeout,
+        var reply = pod.Container == "" ? null : await environment.AskAsync(
+            s_callTimeout,
             async token =>
             {
-                if (isRefreshed)
+                if (call is AgentCall.Reload)
                     await pods.RefreshAsync(pod.Name, $"{environment.Time.GetTimestamp()}", token);
-                var (code, said) = await pods.ExecAsync(pod.Name, pod.Container, command, token);
-                return PodAnswer.Of(pod, code, said);
+                return await pods.CallAsync(pod.Agent, call, token);
             },
             why => Task.FromResult(reason = why), cancellationToken);
-        return answer ?? new PodAnswer(pod.Name, PodAnswer.Silent, reason) { IsReady = pod.IsReady };
+        return new PodAnswer(pod.Name, pod.IsReady, reply ?? new AgentReply(AgentOutcome.Unavailable, reason));
     }
 
     /// <summary>The running pods that mount the Secret.</summary>

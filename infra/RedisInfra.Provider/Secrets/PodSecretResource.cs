@@ -105,9 +105,9 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
     {
         if (await logins.CheckAsync(now, cancellationToken) is not { } answer)
             return;
-        throw new DiagnosticException(answer.Code == PodAnswer.Refused
+        throw new DiagnosticException(answer.IsRefused
             ? new Diagnostic(
-                "RI4642", inputs.Where, $"Redis refuses {answer.Said}",
+                "RI4642", inputs.Where, $"Redis refuses {answer.Why}",
                 "servers wouldn't start with it", "Correct it. Nothing was changed")
             : new Diagnostic(
                 "RI4648", inputs.Where, "a running server must check new rules and settings",
@@ -123,15 +123,15 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
         var isKept = change.Old?.Content.Revision == change.Inputs.Content.Revision;
         // The first step of the way back still has what the pod refused.
         var mayRefuse = isKept && step == 1 && steps > 1;
-        if (!mayRefuse && failed.FirstOrDefault(answer => answer.Code == PodAnswer.Refused) is { } refusal)
+        if (!mayRefuse && failed.FirstOrDefault(answer => answer.IsRefused) is { } refusal)
         {
             throw new DiagnosticException(new Diagnostic(
                 "RI4642", change.Inputs.Where,
-                $"{refusal.Pod} refuses new users, certificates or settings: {refusal.Said}", "it keeps the old ones",
+                $"{refusal.Pod} refuses new users, certificates or settings: {refusal.Why}", "it keeps the old ones",
                 "Correct them, or set the change back, and run up again"));
         }
 
-        var silent = failed.Where(answer => answer.Code != PodAnswer.Refused).ToList();
+        var silent = failed.Where(answer => !answer.IsRefused).ToList();
         if (silent.All(answer => isKept && !answer.IsReady))
         {
             await log.UncheckedAsync(change.Urn, ServerDrift.Unseen(silent));

@@ -1,3 +1,6 @@
+using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Model.Agents;
+
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
@@ -13,6 +16,10 @@ internal interface IKubernetesPods : IAsyncDisposable
 
     /// <summary>The pods that the selector matches.</summary>
     Task<IReadOnlyList<PodState>> PodsAsync(string selector, CancellationToken cancellationToken);
+
+    /// <summary>Asks the agent in a pod.</summary>
+    /// <exception cref="IOException">It doesn't answer.</exception>
+    Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken);
 
     /// <summary>Runs a command in a pod's container and returns its exit code and output.</summary>
     /// <exception cref="IOException">The connection was lost.</exception>

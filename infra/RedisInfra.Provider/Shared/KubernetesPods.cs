@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -35,6 +36,9 @@ internal sealed class KubernetesPods : IKubernetesPods
             "v1", "Pod", _namespace, new KubeSelector(Labels: selector), cancellationToken);
         return [.. pods.Items.Select(Read)];
     }
+
+    public Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken) =>
+        agent.CallAsync(_client, _namespace, call, cancellationToken);
 
     public async Task<(int Code, string Said)> ExecAsync(
         string pod, string container, IReadOnlyList<string> command, CancellationToken cancellationToken)
@@ -88,7 +92,7 @@ internal sealed class KubernetesPods : IKubernetesPods
     internal static PodState Read(JsonObject pod)
     {
         var (spec, status) = (pod["spec"], pod["status"]);
-        var server = ServerContainers.Among(Items(spec?["containers"]).Select(one => (string?)one?["name"]));
+        var (_, server, secret) = PodAgent.Of(pod);
         return new PodState(
             Name(pod),
             // Without a container of that name, any other may run the server.
@@ -97,6 +101,7 @@ internal sealed class KubernetesPods : IKubernetesPods
             (string?)status?["phase"] is "Succeeded" or "Failed")
         {
             Container = server,
+            AgentSecret = secret,
             IsReady = server != "" && PodDiagnosis.IsReady(pod),
             Secrets =
             [

@@ -10,7 +10,7 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
 {
     /// <summary>The keys of <c>redis-infra:images</c>.</summary>
     public static IReadOnlyList<string> ImageKeys { get; } =
-        ["redis", "twemproxy", "haproxy", "redisExporter", "zookeeper"];
+        ["redis", "twemproxy", "haproxy", "redisExporter", "zookeeper", "agent"];
 
     /// <summary>The value of an argument that a deployment doesn't set; null: the component's default.</summary>
     public Input<string>? ValueOf(object args, string argument) => Optional(
@@ -20,6 +20,7 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
             ("Image", TwemproxyProxyArgs) => Images["twemproxy"],
             ("Image", ZookeeperEnsembleArgs) => Images["zookeeper"],
             ("Image", MonitoringArgs) => Images["redisExporter"],
+            ("Image", RedisAgentArgs) => Images["agent"],
             ("Image", _) => Images["redis"],
             ("Namespace", ComponentArgs) => Namespace,
             _ => null,

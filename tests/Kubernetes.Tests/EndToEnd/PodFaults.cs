@@ -106,19 +106,19 @@ internal sealed class PodFaults : IAsyncDisposable
 
     /// <summary>By its control group, which is named after the pod's uid. The one that answers probes is no server.
     /// </summary>
-    private static int FindProcess(string uid)
+    public static int FindProcess(string uid, string program = "redis-server")
     {
         foreach (var folder in Directory.EnumerateDirectories("/proc"))
         {
             if (int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id)
-                && Read(folder, "comm").Trim() == "redis-server" && !Read(folder, "cmdline").Contains(":6378")
+                && Read(folder, "comm").Trim() == program && !Read(folder, "cmdline").Contains(":6378")
                 && Read(folder, "cgroup").Contains($"/pod{uid}/"))
             {
                 return id;
             }
         }
 
-        throw new InvalidOperationException($"no redis-server of the pod {uid} runs");
+        throw new InvalidOperationException($"no {program} of the pod {uid} runs");
     }
 
     private static string Read(string folder, string file)

@@ -33,6 +33,6 @@ public sealed class PasswordSecretTests(LabCluster lab, LabNamespace place) : IC
         Assert.True(exit == 0, output);
         Assert.Contains($"RI1141 redis-infra:redis.alone.passwordSecret: the password has {password.Length}", output);
         Assert.Equal("PONG", await place.KubectlAsync(
-            "exec", "alone-0", "--", "redis-cli", "--no-auth-warning", "-a", password, "ping"));
+            "exec", "alone-0", "-c", "redis", "--", "redis-cli", "--no-auth-warning", "-a", password, "ping"));
     }
 }

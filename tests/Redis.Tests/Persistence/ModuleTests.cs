@@ -1,3 +1,4 @@
+using Redis.Tests.Agents;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
 
@@ -9,7 +10,7 @@ public sealed class ModuleTests : IAsyncLifetime
     private const string Search = "/usr/lib/redis/modules/redisearch.so";
 
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(60));
-    private readonly ServedFolder _server = new();
+    private readonly LocalPod _server = new();
 
     public Task InitializeAsync() => Task.CompletedTask;
 

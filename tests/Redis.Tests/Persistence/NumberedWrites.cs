@@ -5,7 +5,7 @@ using RedisInfra.Admin.Resp;
 namespace Redis.Tests.Persistence;
 
 /// <summary>Writes key after key, one at a time, and knows when each was acknowledged.</summary>
-internal sealed class NumberedWrites(ServedFolder server)
+internal sealed class NumberedWrites(IServer server)
 {
     private const int Batch = 500;
     private readonly Stopwatch _clock = Stopwatch.StartNew();

@@ -1,3 +1,4 @@
+using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
@@ -54,7 +55,7 @@ public sealed class RestoreTests : IDisposable
     {
         var persistence = s_all[name];
         var stated = DataLoss.Of(new RedisStorage.Claims(), persistence).WhenKilled!.Value;
-        await using var server = new ServedFolder();
+        await using var server = new LocalPod();
         await server.StartAsync(persistence, _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(TimeSpan.FromSeconds(seconds), _deadline.Token);
@@ -79,7 +80,7 @@ public sealed class RestoreTests : IDisposable
     {
         const int Changes = 100;
         var persistence = RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromSeconds(1), Changes));
-        await using var server = new ServedFolder();
+        await using var server = new LocalPod();
         await server.StartAsync(persistence, _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(Changes, _deadline.Token);
@@ -97,7 +98,7 @@ public sealed class RestoreTests : IDisposable
     public async Task Snapshots_ARuleOfOneChange_SavesTheLastWriteToo()
     {
         var persistence = RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromSeconds(1), 1));
-        await using var server = new ServedFolder();
+        await using var server = new LocalPod();
         await server.StartAsync(persistence, _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(7, _deadline.Token);
@@ -112,7 +113,7 @@ public sealed class RestoreTests : IDisposable
     [Fact]
     public async Task None_Killed_LosesEverything()
     {
-        await using var server = new ServedFolder();
+        await using var server = new LocalPod();
         await server.StartAsync(RedisPersistence.None, _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(100, _deadline.Token);
@@ -128,7 +129,7 @@ public sealed class RestoreTests : IDisposable
     [Fact]
     public async Task None_BetweenTwoTimesWithPersistence_KeepsWhatWasSavedByHand()
     {
-        await using var server = new ServedFolder();
+        await using var server = new LocalPod();
         await server.StartAsync(s_all["aof"], _deadline.Token);
         await server.StopAsync(_deadline.Token);
         await server.StartAsync(RedisPersistence.None, _deadline.Token);
@@ -150,7 +151,7 @@ public sealed class RestoreTests : IDisposable
     [InlineData("aof by the system")]
     public async Task Stopped_AnyPersistence_LosesNothing(string name)
     {
-        await using var server = new ServedFolder();
+        await using var server = new LocalPod();
         await server.StartAsync(s_all[name], _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(100, _deadline.Token);
@@ -165,11 +166,11 @@ public sealed class RestoreTests : IDisposable
     [Fact]
     public async Task Both_TheTwoDiffer_TheAppendOnlyFileWins()
     {
-        await using var other = new ServedFolder();
+        await using var other = new LocalPod();
         await other.StartAsync(s_all["rdb"], _deadline.Token);
         await other.SendAsync(_deadline.Token, RespCommand.Of("SET", "who", "the snapshot"));
         await other.StopAsync(_deadline.Token);
-        await using var server = new ServedFolder();
+        await using var server = new LocalPod();
         await server.StartAsync(s_all["both"], _deadline.Token);
         await server.SendAsync(_deadline.Token, RespCommand.Of("SET", "who", "the append-only file"));
         await server.KillAsync(_deadline.Token);
@@ -198,13 +199,13 @@ public sealed class RestoreTests : IDisposable
     [InlineData("both", "rdb")]
     public async Task Persistence_ChangeKilledAnywhere_KeepsEveryKey(string before, string after)
     {
-        await using var server = new ServedFolder();
+        await using var server = new LocalPod();
         await server.StartAsync(s_all[before], _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(200, _deadline.Token);
         await server.StopAsync(_deadline.Token);
 
-        foreach (var lines in new[] { 1, 4, 7, 10 })
+        foreach (var lines in new[] { 3, 8, 14, 17, 20, 23, 26 })
             await server.StartAndKillAsync(s_all[after], lines, _deadline.Token);
         await server.StartAsync(s_all[after], _deadline.Token);
 
@@ -217,7 +218,7 @@ public sealed class RestoreTests : IDisposable
     [InlineData("both", "rdb")]
     public async Task Persistence_ChangedInACluster_KeepsEveryKey(string before, string after)
     {
-        await using var server = new ServedFolder(isCluster: true);
+        await using var server = new ClusterNodeFolder();
         await server.StartAsync(s_all[before], _deadline.Token);
         await server.SendAsync(_deadline.Token, RespCommand.Of("CLUSTER", "ADDSLOTSRANGE", "0", "16383"));
         await UntilAsync(server, ["CLUSTER", "INFO"], "cluster_state:ok");
@@ -233,7 +234,7 @@ public sealed class RestoreTests : IDisposable
 
     private async Task ChangeAsync(string version, string before, string after)
     {
-        await using var server = new ServedFolder(version == NewerServers.System ? null : version);
+        await using var server = new LocalPod(version == NewerServers.System ? null : version);
         await server.StartAsync(s_all[before], _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(200, _deadline.Token);
@@ -252,10 +253,10 @@ public sealed class RestoreTests : IDisposable
         Assert.Equal(300, await writes.KeptAsync(_deadline.Token));
     }
 
-    private Task UntilSavedAsync(ServedFolder server) =>
+    private Task UntilSavedAsync(IServer server) =>
         UntilAsync(server, ["INFO", "persistence"], "rdb_changes_since_last_save:0\r");
 
-    private async Task UntilAsync(ServedFolder server, string[] command, string text)
+    private async Task UntilAsync(IServer server, string[] command, string text)
     {
         while (true)
         {

@@ -5,7 +5,7 @@ using RedisInfra.Components;
 
 namespace Redis.Tests.Scripts;
 
-/// <summary>Users that change while the pod of a single server runs.</summary>
+/// <summary>Users that change while a pod with scripts runs.</summary>
 public sealed class AccessScriptTests : IDisposable
 {
     private static readonly (string Name, string Password) s_app = ("app", "a-\"quoted\"-\\pass'word#$HOME");
@@ -256,7 +256,8 @@ public sealed class AccessScriptTests : IDisposable
             + "maxclients 77\nenable-debug-command yes\n"
             + "key-load-delay 2000\nloading-process-events-interval-bytes 1024\n";
         _pods.Start(
-            _pod, ServerConfig.Scripts.Append(new("redis.conf", conf)), ImmutableDictionary<string, string>.Empty);
+            _pod, ScriptPods.Shared.Append(new("redis.conf", ScriptPods.WithoutGate(conf))),
+            ImmutableDictionary<string, string>.Empty);
     }
 
     private Task<int> AccessAsync(string arguments) => _pods.RunAsync(

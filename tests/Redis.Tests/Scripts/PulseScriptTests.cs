@@ -78,7 +78,7 @@ public sealed class PulseScriptTests : IDisposable
         var info = await CliAsync("INFO", "server");
         var id = info.Split('\n').First(line => line.StartsWith("process_id:", StringComparison.Ordinal));
         var script = Path.Combine(_folder, "pulse.sh");
-        var text = WholeScript.Of(ServerConfig.Scripts, "pulse.sh")
+        var text = WholeScript.Of(ScriptPods.Shared, "pulse.sh")
             .Replace($"{ContainerParts.HealthPort}", $"{_pulsePort}")
             .Replace("sh /etc/redisinfra/cli.sh", "redis-cli")
             .Replace("sh /etc/redisinfra/drift.sh", "true") // AccessScriptTests runs it.

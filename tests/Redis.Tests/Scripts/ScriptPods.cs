@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
+using RedisInfra.Model.Agents;
 
 namespace Redis.Tests.Scripts;
 
@@ -11,6 +12,22 @@ namespace Redis.Tests.Scripts;
 internal sealed class ScriptPods : IDisposable
 {
     private readonly Dictionary<string, Process> _running = [];
+
+    /// <summary>The scripts that clusters and Sentinel sets share, and a start.sh that uses nothing else.</summary>
+    public static IReadOnlyDictionary<string, string> Shared { get; } =
+        new Dictionary<string, string>(PodScripts.Of("Pods/scripts/common.sh", "Pods/scripts/cli.sh", "Redis/scripts"))
+        {
+            ["start.sh"] = """
+                set -eu
+                . /etc/redisinfra/server.sh
+                common_conf > /run/redisinfra/node.conf
+                carry_over
+                serve "$conf"
+                """,
+        };
+
+    /// <summary>The redis.conf of a single server, for a pod without an agent.</summary>
+    public static string WithoutGate(string conf) => conf.Replace($"include {PodLayout.Gate}\n", "");
 
     /// <summary>For files that several pods read.</summary>
     public string Folder { get; } = ServerFolder.Create("redisinfra-pods-");

@@ -27,7 +27,6 @@ public sealed class TemporaryFileTests : IDisposable
     }
 
     [Theory]
-    [InlineData("Redis/scripts/alone")]
     [InlineData("Cluster/scripts")]
     [InlineData("Sentinel/scripts/member")]
     public async Task Start_RemovesThem_AndNothingElse(string topology)

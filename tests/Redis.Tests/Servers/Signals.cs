@@ -10,6 +10,10 @@ internal static class Signals
     [DllImport("libc", EntryPoint = "kill")]
     public static extern int Kill(int process, int signal);
 
+    /// <summary>rename(2), which also replaces a link to a folder at once. 0 when it was done.</summary>
+    [DllImport("libc", EntryPoint = "rename")]
+    public static extern int Rename(string from, string to);
+
     /// <summary>Kills all processes of the group that this one leads.</summary>
     public static void KillGroup(Process leader)
     {

@@ -1,5 +1,5 @@
 using Redis.Tests.Servers;
-using RedisInfra.Components;
+using RedisInfra.Model.Servers;
 
 namespace Redis.Tests.Versions;
 
@@ -11,7 +11,7 @@ public sealed class LiveSettingsTests
     [InlineData("8.0")]
     [InlineData("8.6")]
     [InlineData("valkey")]
-    public async Task Names_AreAcceptedByRunningServers(string version)
+    public async Task Names_AreAcceptedByRunningServers_AndHaveTheirDefaults(string version)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         var folder = ServerFolder.Create("redisinfra-settings-");
@@ -20,7 +20,7 @@ public sealed class LiveSettingsTests
         {
             await server.WaitUntilListeningAsync(deadline.Token);
             var known = 0;
-            foreach (var name in LiveSettings.Names)
+            foreach (var name in LiveDirectives.Names)
             {
                 var lines = (await RedisCli.RunAsync(deadline.Token, ["-p", $"{port}", "CONFIG", "GET", name]))
                     .TrimEnd('\n').Split('\n');
@@ -28,11 +28,12 @@ public sealed class LiveSettingsTests
                     continue;
                 known++;
                 var value = lines.Length > 1 ? lines[1] : "";
+                Assert.Equal((name, value), (name, LiveDirectives.DefaultOf(name, version == "valkey" ? "9.1" : "")));
                 var reply = await RedisCli.RunAsync(deadline.Token, ["-p", $"{port}", "CONFIG", "SET", name, value]);
                 Assert.Equal($"{name}: OK", $"{name}: {reply.Trim()}");
             }
 
-            Assert.InRange(known, LiveSettings.Names.Count - 3, LiveSettings.Names.Count);
+            Assert.InRange(known, LiveDirectives.Names.Count - 3, LiveDirectives.Names.Count);
         }
 
         Directory.Delete(folder, recursive: true);

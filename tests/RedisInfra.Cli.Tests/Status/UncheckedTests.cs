@@ -33,7 +33,7 @@ public sealed class UncheckedTests
         var records = StackRecords.Of([]) with { Groups = [new(new PodPlace("default", null, kubeconfig), "a=b")] };
         var output = new StringWriter();
 
-        var exit = await RepairCommands.RepairAsync(Terminal.Plain(output), records, yes: true, default);
+        var exit = await RepairCommands.RepairAsync(Terminal.Plain(output), records, null, yes: true, default);
 
         File.Delete(kubeconfig);
         Assert.Equal(why is null ? ExitCodes.Done : ExitCodes.Failed, exit);

@@ -109,6 +109,14 @@ internal static class ArgsChanges
     public static IEnumerable<KeyValuePair<string, Action<T>>> Of<T>(string path, Func<T, RedisPodArgs> group) =>
         Of(path, group, s_pods);
 
+    /// <summary>A change of each argument of the agent.</summary>
+    public static IEnumerable<KeyValuePair<string, Action<T>>> OfAgent<T>(Func<T, RedisAgentArgs> agent) =>
+    [
+        .. Of("Agent.Resources", (T args) => agent(args).Resources),
+        new("Agent.Image", args => agent(args).Image = "mirror.example/dotnet:10.0.1"),
+        new("Agent.HangTimeout", args => agent(args).HangTimeout = TimeSpan.FromMinutes(5)),
+    ];
+
     /// <summary>Every argument by its path: "Pod.Labels".</summary>
     public static IEnumerable<string> Paths(Type type, string prefix = "") => type
         .GetProperties(BindingFlags.Public | BindingFlags.Instance)

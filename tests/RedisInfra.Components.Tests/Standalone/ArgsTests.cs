@@ -12,6 +12,7 @@ public sealed class ArgsTests
         .. ArgsChanges.OfServers<RedisStandaloneArgs>(),
         .. ArgsChanges.Of("Resources", (RedisStandaloneArgs args) => args.Resources),
         .. ArgsChanges.Of("Service", (RedisStandaloneArgs args) => args.Service),
+        .. ArgsChanges.OfAgent((RedisStandaloneArgs args) => args.Agent),
         .. ArgsChanges.Of("Pod", (RedisStandaloneArgs args) => args.Pod),
     ])
     {

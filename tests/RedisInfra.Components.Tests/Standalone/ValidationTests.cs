@@ -42,6 +42,7 @@ public sealed class ValidationTests
                 MountOptions = "soft",
             },
             Pod = { UserId = 0 },
+            Agent = { Image = "dotnet", Resources = { Memory = Quantity.Mebibytes(8) }, HangTimeout = TimeSpan.Zero },
             Service = { NodePort = 80, ClientAffinity = TimeSpan.FromDays(2) },
         }).AllAsync()));
 

@@ -127,7 +127,7 @@ public sealed class NfsVolumesTests
         var mount = List(List(pod["containers"]).Single()["volumeMounts"]).Single(m => (string)m["name"]! == "data");
         Assert.Equal("/data", mount["mountPath"]);
         Assert.False(mount.Contains("subPath") || mount.Contains("subPathExpr"));
-        Assert.Equal("folder", List(pod["initContainers"]).Single()["name"]);
+        Assert.Equal("folder", List(pod["initContainers"])[0]["name"]);
     }
 
     private static IDictionary Map(object? value) => Assert.IsAssignableFrom<IDictionary>(value);

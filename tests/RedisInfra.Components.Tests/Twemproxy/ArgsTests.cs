@@ -15,6 +15,7 @@ public sealed class ArgsTests
         .. ArgsChanges.Of("Pool.Resources", (TwemproxyPoolArgs args) => args.Pools[0].Resources),
         .. ArgsChanges.Of("Proxy.Resources", (TwemproxyPoolArgs args) => args.Proxy.Resources),
         .. ArgsChanges.Of("Service", (TwemproxyPoolArgs args) => args.Service),
+        .. ArgsChanges.OfAgent((TwemproxyPoolArgs args) => args.Agent),
         .. ArgsChanges.Of("Pod", (TwemproxyPoolArgs args) => args.Pod),
     ])
     {

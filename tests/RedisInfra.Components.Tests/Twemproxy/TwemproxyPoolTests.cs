@@ -42,6 +42,7 @@ public sealed class TwemproxyPoolTests
                 "cache > kubernetes:policy/v1:PodDisruptionBudget cache-alpha-budget",
                 "cache > kubernetes:policy/v1:PodDisruptionBudget cache-proxy-budget",
                 "cache > random:index/randomPassword:RandomPassword cache-own-random",
+                "cache > redisinfra:index:AgentFiles cache-agent",
                 "cache > redisinfra:index:DataCheck cache-alpha-data-check",
                 "cache > redisinfra:index:GeneratedPassword cache-own-password",
                 "cache > redisinfra:index:PodFiles cache-alpha-config",

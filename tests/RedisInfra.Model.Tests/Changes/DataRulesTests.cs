@@ -211,12 +211,12 @@ public sealed class DataRulesTests
     }
 
     [Fact]
-    public void Parse_Info_HasWhatTheRulesNeed()
+    public void Holdings_Info_HasWhatTheRulesNeed()
     {
-        var holds = Holdings.Parse(
+        var holds = Holdings.Of(new(
             "redis_version:7.2.4\r\nvalkey_version:9.1.0\r\nused_memory:1000\r\nmem_aof_buffer:100\r\n"
             + "mem_clients_normal:50\r\nmaxmemory:5000\r\nmodule:name=lua,ver=1\r\nmodule:name=bf,ver=2\r\n"
-            + "db0:keys=3,expires=1\r\ndb12:keys=4,expires=2\r\n");
+            + "db0:keys=3,expires=1\r\ndb12:keys=4,expires=2\r\n", "", false, 16));
 
         Assert.Equal(
             ("Valkey 9.1", 7, 3, 850, 5000, 12, "lua bf"),

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Slots;
 using static RedisInfra.Model.Rollout.ServerData;
@@ -80,28 +81,26 @@ public sealed class PodDeletionTests
     [InlineData("aof_enabled:0\r\nrdb_last_bgsave_status:ok", "60 1", true)]
     [InlineData("aof_enabled:0\r\nrdb_last_bgsave_status:err", "60 1", false)]
     [InlineData("aof_enabled:0\r\nrdb_last_bgsave_status:ok", "", false)]
-    public void Parse_Persistence_IsSavedOnlyIfItWorks(string fields, string save, bool isSaved) =>
-        Assert.Equal(isSaved, Assert.IsType<Redis>(Parse($"role:master\r\n{fields}\r\n\nsave\n{save}\nend\n")).IsSaved);
+    public void Of_Persistence_IsSavedOnlyIfItWorks(string fields, string save, bool isSaved) =>
+        Assert.Equal(isSaved, Reported(fields, save != "").IsSaved);
 
     [Theory]
     [InlineData("", true)]
     [InlineData("db7:keys=1,expires=0", false)]
     [InlineData("number_of_libraries:1", false)]
-    public void Parse_KeysOfAnyDatabaseAndFunctions_AreData(string field, bool isEmpty) =>
-        Assert.Equal(isEmpty, Assert.IsType<Redis>(Parse($"role:master\r\n{field}\r\nend\n")).IsEmpty);
+    public void Of_KeysOfAnyDatabaseAndFunctions_AreData(string field, bool isEmpty) =>
+        Assert.Equal(isEmpty, Reported(field).IsEmpty);
 
     [Fact]
-    public void Parse_MemberOfACluster_HasItsOwnSlots() => Assert.Equal("0-99", $"{Assert.IsType<Redis>(Parse(
-        $"role:master\ncluster_enabled:1\n{new string('a', 40)} 10.0.0.1:6379@16379 myself,master - 0 0 1 "
-        + "connected 0-99\nend\n")).Slots}");
+    public void Of_MemberOfACluster_HasItsOwnSlots()
+    {
+        var self = $"{new string('a', 40)} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-99";
 
-    [Theory]
-    [InlineData("Could not connect to Redis at 127.0.0.1:6379: Connection refused", typeof(Stopped))]
-    [InlineData("NOAUTH Authentication required.", typeof(Silent))]
-    [InlineData("role:master\r\n", typeof(Silent))]
-    [InlineData("", typeof(Silent))]
-    public void Parse_NoWholeAnswer_IsStoppedOnlyIfNothingListens(string output, Type expected) =>
-        Assert.IsType(expected, Parse(output));
+        Assert.Equal("0-99", $"{Reported("cluster_enabled:1", nodes: self).Slots}");
+    }
+
+    private static Redis Reported(string fields, bool saves = false, string nodes = "") =>
+        Assert.IsType<Redis>(Of(AgentReply.Done with { Server = new($"role:master\r\n{fields}", nodes, saves, 16) }));
 
     private static bool IsAllowed(PodData pod, params string[] others) =>
         PodDeletion.IsAllowed(Durability.Replicas, pod, [.. others.Select(name => s_servers[name])]);

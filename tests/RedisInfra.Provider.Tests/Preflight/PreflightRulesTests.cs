@@ -76,6 +76,12 @@ public sealed class PreflightRulesTests
     public void Evaluate_BudgetVersion_MustBeServed(string? version, string codes) => Assert.Equal(codes, Codes(
         new(), s_active with { BudgetVersions = version is null ? new(null, "no answer") : Of(version) }));
 
+    [Theory]
+    [InlineData("v1.29.0", "")]
+    [InlineData("v1.28.15-eks-1", "RI4618")]
+    public void Evaluate_KubernetesOfPodsWithAgents_MustHaveSidecars(string version, string codes) =>
+        Assert.Equal(codes, Codes(new(), s_active with { Version = new(version, null) }));
+
     /// <summary>Few may ask a kubelet, and some have no domain.</summary>
     [Theory]
     [InlineData("cluster.local", "cluster.local", "")]

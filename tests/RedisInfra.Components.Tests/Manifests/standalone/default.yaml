@@ -1,3 +1,9 @@
+# AgentFiles cache-agent
+name: cache-agent
+kubernetes: {namespace: default, deployment: cache}
+labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+---
 # ConfigMap cache-mark
 apiVersion: v1
 kind: ConfigMap
@@ -38,14 +44,15 @@ template:
     automountServiceAccountToken: false
     containers:
     - name: redis
-      command: [sh, /etc/redisinfra/start.sh]
+      command: [redis-server, /etc/redisinfra/redis.conf]
       env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
       image: docker.io/library/redis:8.8.2
       imagePullPolicy: IfNotPresent
       ports: [{name: redis, containerPort: 6379, protocol: TCP}]
-      readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+      readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
       resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
       - {name: config, mountPath: /etc/redisinfra, readOnly: true}
       - {name: run, mountPath: /run/redisinfra}
@@ -53,13 +60,41 @@ template:
       - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
       - {name: data, mountPath: /data, subPath: cache-0}
     enableServiceLinks: false
+    initContainers:
+    - name: agent
+      args: [server]
+      command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+      env:
+      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+      - {name: DOTNET_EnableDiagnostics, value: "0"}
+      - {name: DOTNET_GCgen0size, value: "40000"}
+      - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+      - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+      - {name: MALLOC_ARENA_MAX, value: "1"}
+      image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+      imagePullPolicy: IfNotPresent
+      livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+      resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+      restartPolicy: Always
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+      terminationMessagePolicy: FallbackToLogsOnError
+      volumeMounts:
+      - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+      - {name: run, mountPath: /run/redisinfra}
+      - {name: tmp, mountPath: /tmp}
+      - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+      - {name: data, mountPath: /data, subPath: cache-0}
+      - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: cache
+    shareProcessNamespace: true
     terminationGracePeriodSeconds: 120
     volumes:
     - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+    - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
     - name: access
       secret:
         defaultMode: 288
@@ -102,11 +137,7 @@ spec:
 # PodFiles cache-config
 name: cache-config-(digest)
 files:
-  access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
-  common.sh: Pods/scripts/common.sh
-  drift.sh: Redis/scripts/drift.sh
-  pulse.sh: Redis/scripts/pulse.sh
   redis.conf: |
     # Network. Protected mode isn't necessary, because every client needs the password.
     bind * -::*
@@ -127,12 +158,9 @@ files:
     no-appendfsync-on-rewrite no
     save 3600 1 300 100 60 10000
 
-    # The password, in a file that start.sh writes into memory.
+    # The server waits here until the agent has written the next file, with users and ports.
+    include /run/redisinfra/gate
     include /run/redisinfra/node.conf
-  repair.sh: Redis/scripts/repair.sh
-  server.sh: Redis/scripts/server.sh
-  start.sh: Redis/scripts/alone/start.sh
-  tls.sh: Redis/scripts/tls.sh
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 workload: cache
@@ -160,7 +188,7 @@ users:
 # Preflight cache-preflight
 certificates: []
 claims: [{argument: Storage.StorageClass}]
-images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}]
+images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}]
 kubernetes: {namespace: default, deployment: cache}
 lasting: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
 namespaceDeclared: false
@@ -177,8 +205,7 @@ rules:
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
-- {resources: [pods], verbs: [patch]}
-- {resources: [pods/exec], verbs: [get, create]}
+- {resources: [pods/portforward], verbs: [get, create]}
 - {resources: [persistentvolumeclaims], verbs: [get, create, patch, list, watch]}
 service: cache
 sizes: {cache: "1"}
@@ -241,6 +268,7 @@ metadata:
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
+  publishNotReadyAddresses: true
   selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
   type: ClusterIP
 ---
@@ -285,14 +313,15 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: redis
-        command: [sh, /etc/redisinfra/start.sh]
+        command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
         image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
-        readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
         - {name: run, mountPath: /run/redisinfra}
@@ -300,13 +329,41 @@ spec:
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data, subPath: cache-0}
       enableServiceLinks: false
+      initContainers:
+      - name: agent
+        args: [server]
+        command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+        env:
+        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+        - {name: DOTNET_EnableDiagnostics, value: "0"}
+        - {name: DOTNET_GCgen0size, value: "40000"}
+        - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+        - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+        - {name: MALLOC_ARENA_MAX, value: "1"}
+        image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+        imagePullPolicy: IfNotPresent
+        livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        restartPolicy: Always
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: data, mountPath: /data, subPath: cache-0}
+        - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 120
       volumes:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
       - name: access
         secret:
           defaultMode: 288

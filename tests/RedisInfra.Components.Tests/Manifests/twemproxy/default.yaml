@@ -1,3 +1,9 @@
+# AgentFiles cache-agent
+name: cache-agent
+kubernetes: {namespace: default, deployment: cache}
+labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+---
 # ConfigMap cache-mark
 apiVersion: v1
 kind: ConfigMap
@@ -37,14 +43,15 @@ template:
     automountServiceAccountToken: false
     containers:
     - name: redis
-      command: [sh, /etc/redisinfra/start.sh]
+      command: [redis-server, /etc/redisinfra/redis.conf]
       env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
       image: docker.io/library/redis:8.8.2
       imagePullPolicy: IfNotPresent
       ports: [{name: redis, containerPort: 6379, protocol: TCP}]
-      readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+      readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
       resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
       - {name: config, mountPath: /etc/redisinfra, readOnly: true}
       - {name: run, mountPath: /run/redisinfra}
@@ -52,8 +59,35 @@ template:
       - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
       - {name: data, mountPath: /data}
     enableServiceLinks: false
+    initContainers:
+    - name: agent
+      args: [server]
+      command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+      env:
+      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+      - {name: DOTNET_EnableDiagnostics, value: "0"}
+      - {name: DOTNET_GCgen0size, value: "40000"}
+      - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+      - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+      - {name: MALLOC_ARENA_MAX, value: "1"}
+      image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+      imagePullPolicy: IfNotPresent
+      livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+      resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+      restartPolicy: Always
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+      terminationMessagePolicy: FallbackToLogsOnError
+      volumeMounts:
+      - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+      - {name: run, mountPath: /run/redisinfra}
+      - {name: tmp, mountPath: /tmp}
+      - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+      - {name: data, mountPath: /data}
+      - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: cache
+    shareProcessNamespace: true
     terminationGracePeriodSeconds: 60
     topologySpreadConstraints:
     - labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}}
@@ -64,6 +98,7 @@ template:
     - {name: config, configMap: {name: cache-main-config-(digest), defaultMode: 292}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+    - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
     - name: access
       secret:
         defaultMode: 288
@@ -232,11 +267,7 @@ spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: 
 # PodFiles cache-main-config
 name: cache-main-config-(digest)
 files:
-  access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
-  common.sh: Pods/scripts/common.sh
-  drift.sh: Redis/scripts/drift.sh
-  pulse.sh: Redis/scripts/pulse.sh
   redis.conf: |
     # Network. Protected mode isn't necessary, because every client needs the password.
     bind * -::*
@@ -257,12 +288,9 @@ files:
     no-appendfsync-on-rewrite no
     save 3600 1 300 100 60 10000
 
-    # The password, in a file that start.sh writes into memory.
+    # The server waits here until the agent has written the next file, with users and ports.
+    include /run/redisinfra/gate
     include /run/redisinfra/node.conf
-  repair.sh: Redis/scripts/repair.sh
-  server.sh: Redis/scripts/server.sh
-  start.sh: Redis/scripts/alone/start.sh
-  tls.sh: Redis/scripts/tls.sh
 kubernetes: {namespace: default, deployment: cache}
 labels:
   app.kubernetes.io/component: config
@@ -339,7 +367,10 @@ users:
 certificates: []
 claims: [{argument: 'Pools["main"].Storage.StorageClass'}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}]
+images:
+- {name: 'docker.io/library/redis:8.8.2', argument: Image}
+- {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}
+- {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
 kubernetes: {namespace: default, deployment: cache}
 lasting: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
 namespaceDeclared: false
@@ -355,9 +386,9 @@ rules:
 - {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
+- {resources: [pods/portforward], verbs: [get, create]}
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
-- {resources: [pods/portforward], verbs: [get, create]}
 - {resources: [pods], verbs: [patch]}
 - {resources: [pods/exec], verbs: [get, create]}
 service: cache
@@ -514,14 +545,15 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: redis
-        command: [sh, /etc/redisinfra/start.sh]
+        command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
         image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
-        readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
         - {name: run, mountPath: /run/redisinfra}
@@ -529,8 +561,35 @@ spec:
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
       enableServiceLinks: false
+      initContainers:
+      - name: agent
+        args: [server]
+        command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+        env:
+        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+        - {name: DOTNET_EnableDiagnostics, value: "0"}
+        - {name: DOTNET_GCgen0size, value: "40000"}
+        - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+        - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+        - {name: MALLOC_ARENA_MAX, value: "1"}
+        image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+        imagePullPolicy: IfNotPresent
+        livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        restartPolicy: Always
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: data, mountPath: /data}
+        - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
       - labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}}
@@ -541,6 +600,7 @@ spec:
       - {name: config, configMap: {name: cache-main-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
       - name: access
         secret:
           defaultMode: 288

@@ -8,10 +8,8 @@ using RedisInfra.Components;
 
 namespace Redis.Tests.Persistence;
 
-/// <summary>A pod's folders on this machine: start.sh and redis.conf as a ConfigMap has them, and the data.</summary>
-/// <param name="version">Of the server; null for the machine's own.</param>
-/// <param name="isCluster">Whether it is a node of a cluster, with that component's start.sh.</param>
-internal sealed class ServedFolder(string? version = null, bool isCluster = false) : IAsyncDisposable
+/// <summary>The folders of a cluster's only node on this machine: its scripts, redis.conf and data.</summary>
+internal sealed class ClusterNodeFolder : IServer, IAsyncDisposable
 {
     /// <summary>All that redis.conf and the shell have a meaning for.</summary>
     private const string Password = "a-\"quoted\"-\\pass'word#$HOME:{x}";
@@ -21,12 +19,6 @@ internal sealed class ServedFolder(string? version = null, bool isCluster = fals
     private readonly int _pulsePort = FreePorts.Next();
     private Process? _process;
     private RespConnection? _connection;
-
-    /// <summary>What the image has in its folder of modules.</summary>
-    public string ImageModules => Path.Combine(_folder, "modules");
-
-    /// <summary>Those that are declared.</summary>
-    public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 
     /// <summary>Where the data is.</summary>
     public string Store => Path.Combine(_folder, "store");
@@ -43,16 +35,6 @@ internal sealed class ServedFolder(string? version = null, bool isCluster = fals
         }
 
         await ConnectAsync(cancellationToken);
-    }
-
-    /// <summary>Starts, and kills all of it after so many lines of its log.</summary>
-    public async Task StartAndKillAsync(RedisPersistence persistence, int lines, CancellationToken cancellationToken)
-    {
-        Write(persistence);
-        Launch();
-        while (!_process!.HasExited && (await LogAsync(cancellationToken)).Count(c => c == '\n') < lines)
-            await Task.Delay(5, cancellationToken);
-        await KillAsync(cancellationToken);
     }
 
     public async Task<RespValue[]> SendAsync(CancellationToken cancellationToken, params RespCommand[] commands) =>
@@ -87,7 +69,7 @@ internal sealed class ServedFolder(string? version = null, bool isCluster = fals
 
     private void Write(RedisPersistence persistence)
     {
-        foreach (var folder in new[] { "etc", "run", "store", "bin" })
+        foreach (var folder in new[] { "etc", "run", "store" })
             Directory.CreateDirectory(Path.Combine(_folder, folder));
         AccessFiles.Write(
             Path.Combine(_folder, "access"), AccessFiles.Default(Password), [OwnUser.Admin, OwnUser.Replica]);
@@ -95,32 +77,21 @@ internal sealed class ServedFolder(string? version = null, bool isCluster = fals
             new RedisStorage.Claims(), persistence,
             new ServerConfigValues(
                 Quantity.Mebibytes(256), null,
-                ImmutableDictionary<string, string>.Empty, Modules));
-        if (isCluster)
-            conf += "cluster-enabled yes\n";
-        WriteLocal("redis.conf", conf.Replace("bind * -::*", "bind 127.0.0.1"));
-        var scripts = isCluster ? RedisClusterConfig.Scripts : ServerConfig.Scripts;
-        foreach (var (name, script) in scripts)
+                ImmutableDictionary<string, string>.Empty, []));
+        WriteLocal(
+            "redis.conf",
+            $"{ScriptPods.WithoutGate(conf)}cluster-enabled yes\n".Replace("bind * -::*", "bind 127.0.0.1"));
+        foreach (var (name, script) in RedisClusterConfig.Scripts)
             WriteLocal(name, script);
-        if (isCluster)
-        {
-            // There are no others.
-            foreach (var script in new[] { "recall.sh", "rejoin.sh" })
-                WriteLocal(script, "exit 0\n");
-        }
-        if (version is null)
-            return;
-        var program = Path.Combine(_folder, "bin", "redis-server");
-        File.WriteAllText(program, $"#!/bin/sh\nexec {NewerServers.Script} run {version} redis-server \"$@\"\n");
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        // There are no others.
+        foreach (var script in new[] { "recall.sh", "rejoin.sh" })
+            WriteLocal(script, "exit 0\n");
     }
 
     private void WriteLocal(string name, string text) => File.WriteAllText(
         Path.Combine(_folder, "etc", name),
         text.Replace("6379", $"{_port}").Replace($"{ContainerParts.HealthPort}", $"{_pulsePort}")
             .Replace("/data", Store)
-            .Replace("/usr/local/lib/redis/modules", ImageModules)
             .Replace(Logins.Folder, Path.Combine(_folder, "access"))
             .Replace("/etc/redisinfra", Path.Combine(_folder, "etc"))
             .Replace("/run/redisinfra", Path.Combine(_folder, "run")));
@@ -134,7 +105,6 @@ internal sealed class ServedFolder(string? version = null, bool isCluster = fals
         start.Environment["POD_IP"] = "127.0.0.1";
         start.Environment["POD_NAME"] = "orders-0-0";
         start.Environment["REDIS_DOMAIN"] = "orders.test.svc";
-        start.Environment["PATH"] = $"{Path.Combine(_folder, "bin")}:{Environment.GetEnvironmentVariable("PATH")}";
         _process = Process.Start(start)!;
     }
 

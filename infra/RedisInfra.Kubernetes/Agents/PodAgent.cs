@@ -1,0 +1,71 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Topology;
+
+namespace RedisInfra.Kubernetes.Agents;
+
+/// <summary>Who answers calls in a pod: its agent, or else its scripts.</summary>
+/// <param name="Pod">The pod's name.</param>
+/// <param name="Container">The container of its server; "" if it has none.</param>
+/// <param name="Secret">The Secret with the agent's credential; null if the pod has no agent.</param>
+public sealed record PodAgent(string Pod, string Container, string? Secret = null)
+{
+    /// <summary>Reads a pod's object.</summary>
+    public static PodAgent Of(JsonObject pod)
+    {
+        var access = pod.At("spec", "volumes").Items().FirstOrDefault(one => one["name"].Text() == PodLayout.Access);
+        var secret = access.At("secret", "secretName")
+            ?? access.At("projected", "sources").Items().FirstOrDefault().At("secret", "name");
+        return new(
+            pod.Name(), ServerContainers.Among(pod.At("spec", "containers").Items().Select(one => one["name"].Text())),
+            ContainerIn(pod["spec"]) is null ? null : secret.Text());
+    }
+
+    /// <summary>The agent's container in a pod's spec; null if there is none.</summary>
+    public static JsonObject? ContainerIn(JsonNode? spec) => spec.At("initContainers").Items().FirstOrDefault(
+        one => one["name"].Text() == PodLayout.Agent && one["command"] is JsonArray words
+            && words.Any(word => word.Text().EndsWith(PodLayout.AgentProgram, StringComparison.Ordinal)));
+
+    /// <summary>Sends a request over an open connection, and reads the reply.</summary>
+    /// <exception cref="IOException">There is none.</exception>
+    public static async Task<AgentReply> SendAsync(
+        Stream stream, AgentRequest request, CancellationToken cancellationToken)
+    {
+        var line = JsonSerializer.Serialize(request, AgentJson.Default.AgentRequest) + "\n";
+        await stream.WriteAsync(Encoding.UTF8.GetBytes(line), cancellationToken);
+        using var reader = new StreamReader(stream, leaveOpen: true);
+        try
+        {
+            return JsonSerializer.Deserialize(
+                await reader.ReadLineAsync(cancellationToken) ?? "", AgentJson.Default.AgentReply)!;
+        }
+        catch (JsonException exception)
+        {
+            throw new IOException("its agent doesn't answer", exception);
+        }
+    }
+
+    /// <summary>Makes a call in the client's namespace.</summary>
+    /// <exception cref="KubeException">The Kubernetes API refuses, for example because the pod is gone.</exception>
+    /// <exception cref="IOException">The pod doesn't answer.</exception>
+    public async Task<AgentReply> CallAsync(
+        KubeClient client, string @namespace, AgentCall call, CancellationToken cancellationToken)
+    {
+        if (Secret is null)
+        {
+            var result = await client.ExecAsync(
+                Pod, Container == "" ? throw new IOException(ServerContainers.Missing) : Container,
+                ScriptCalls.Command(call), null, @namespace, cancellationToken);
+            return ScriptCalls.Reply(call, result.ExitCode, result.Output + result.Error);
+        }
+
+        var secret = await client.GetAsync("v1", "Secret", @namespace, Secret, cancellationToken);
+        var credential = secret?.SecretTexts().FirstOrDefault(file => file.Key == PodLayout.Credential).Value
+            ?? throw new IOException($"the Secret {Secret} with the password of its agent is missing");
+        await using var tunnel = await client.PortForwardAsync(Pod, PodLayout.CallPort, @namespace, cancellationToken);
+        return await SendAsync(tunnel, new AgentRequest(credential, call), cancellationToken);
+    }
+}

@@ -1,0 +1,123 @@
+using System.Diagnostics;
+using System.Text;
+using Redis.Tests.Servers;
+using RedisInfra.Components;
+using RedisInfra.Model.Agents;
+using RedisInfra.Provider.Agents;
+
+namespace Redis.Tests.Agents;
+
+/// <summary>Whatever happens to the agent, the server and its clients don't notice.</summary>
+[Trait("Category", "Default")]
+public sealed class AgentFaultTests : AgentTest
+{
+    [Fact]
+    public async Task Agent_KilledOrReplaced_LeavesTheServerAlone()
+    {
+        await StartAsync(RedisPersistence.None);
+        await AskAsync("SET", "key", "1");
+
+        await Pod.StartAgentAsync(Deadline);
+        Assert.True(await Pod.IsReadyAsync(Deadline));
+
+        // Another build: the same program with another id.
+        var (old, other) = (Guid.Parse(AgentProgram.Build), Guid.NewGuid());
+        var program = AgentProgram.Files[PodLayout.AgentProgram].ToArray();
+        other.ToByteArray().CopyTo(program, program.AsSpan().IndexOf(old.ToByteArray()));
+        Replace(PodLayout.AgentProgram, program);
+        Replace(PodLayout.AgentBuild, Encoding.ASCII.GetBytes($"{other:N}"));
+        await Pod.UntilLoggedAsync($"this is build {other:N}", Deadline);
+        await Pod.UntilReadyAsync(true, Deadline);
+
+        Assert.False(Pod.Agent!.HasExited);
+        Assert.Equal("1", await AskAsync("GET", "key"));
+
+        void Replace(string name, byte[] content)
+        {
+            File.WriteAllBytes(Pod.PathOf("/new"), content);
+            File.Move(Pod.PathOf("/new"), Pod.PathOf($"{PodLayout.AgentFolder}/{name}"), overwrite: true);
+        }
+    }
+
+    [Fact]
+    public async Task Server_WithoutAnAgent_DoesNotStart()
+    {
+        await StartAsync();
+        Signals.KillGroup(Pod.Agent!);
+
+        Pod.StartServer();
+
+        await Pod.UntilAsync(
+            async () => await File.ReadAllTextAsync($"/proc/{Pod.Server!.Id}/comm", Deadline) == "redis-server\n",
+            Deadline);
+        await Assert.ThrowsAnyAsync<Exception>(() => AskAsync("PING"));
+        await Pod.StartAgentAsync(Deadline);
+        await Pod.UntilReadyAsync(true, Deadline);
+        Assert.Equal("PONG", await AskAsync("PING"));
+    }
+
+    [Theory]
+    [InlineData("cache-0", 0, "")]
+    [InlineData("file", 1, "cannot write to nfs.example:/export/file")]
+    public async Task Folder_OnAnExport_IsCreatedOrTheReasonIsSaid(string folder, int code, string said)
+    {
+        await StartAsync(RedisPersistence.None);
+        File.WriteAllText($"{Pod.Store}/file", "");
+        var program = Pod.PathOf($"{PodLayout.AgentFolder}/{PodLayout.AgentProgram}");
+
+        using var process = Process.Start(new ProcessStartInfo(
+            "dotnet", [program, PodLayout.FolderCommand, Pod.Store, folder, "nfs.example:/export"])
+        { RedirectStandardError = true })!;
+
+        Assert.Contains(said, await process.StandardError.ReadToEndAsync(Deadline));
+        await process.WaitForExitAsync(Deadline);
+        Assert.Equal((code, code == 0), (process.ExitCode, Directory.Exists($"{Pod.Store}/{folder}")));
+        Assert.Single(Directory.GetFiles(Pod.Store, "*", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public async Task Call_WithAnotherCredential_IsNotAnswered()
+    {
+        await StartAsync();
+
+        foreach (var credential in new[] { "", LocalPod.Password, "the-password-of-admiN" })
+        {
+            var reply = await Pod.CallAsync(new AgentCall.Describe(), Deadline, credential);
+            Assert.Equal((AgentOutcome.Unavailable, null), (reply.Outcome, reply.Server));
+        }
+    }
+
+    [Theory]
+    [InlineData(PodLayout.ProbePort)]
+    [InlineData(PodLayout.CallPort)]
+    public async Task Flood_OfSilentLongAndBrokenRequests_ChangesNothing(int port)
+    {
+        string[] requests = ["", "GET /ready", new('x', 300_000), "{\"call\":{}}\n", "null\n", "\0\r\n\r\n"];
+        await StartAsync();
+        var streams = new List<Stream>();
+
+        foreach (var index in Enumerable.Range(0, 600))
+        {
+            streams.Add(await Pod.ConnectAsync(port, Deadline));
+            await Record.ExceptionAsync(
+                () => streams[^1].WriteAsync(Encoding.ASCII.GetBytes(requests[index % 6]), Deadline).AsTask());
+            if (index % 50 == 0)
+                Assert.True(await Pod.IsReadyAsync(Deadline) && (await StatusAsync()).IsReady);
+        }
+
+        Assert.False(Pod.Agent!.HasExited);
+        streams.ForEach(stream => stream.Dispose());
+    }
+
+    [Fact]
+    public async Task Server_WithTooManyClients_StaysReady()
+    {
+        await StartAsync();
+        await AskAsync("CONFIG", "SET", "maxclients", "1");
+
+        await AskAsync("CLIENT", "KILL", "USER", "redisinfra-agent");
+
+        await Pod.UntilLoggedAsync("as many clients as maxclients allows", Deadline);
+        Assert.True(await Pod.IsReadyAsync(Deadline));
+    }
+}

@@ -1,0 +1,242 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using System.Net.Sockets;
+using Redis.Tests.Persistence;
+using Redis.Tests.Scripts;
+using Redis.Tests.Servers;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Components;
+using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Model.Agents;
+using RedisInfra.Provider.Agents;
+
+namespace Redis.Tests.Agents;
+
+/// <summary>
+/// A pod that is two processes here: the agent that the provider carries, and a server with the redis.conf of a
+/// component. It has a folder and an address of loopback of its own.
+/// </summary>
+/// <param name="version">Of the server; null for the machine's own.</param>
+internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposable
+{
+    /// <summary>All that redis.conf has a meaning for.</summary>
+    public const string Password = "a-\"quoted\"-\\pass'word#$HOME:{x}";
+
+    private static readonly HttpClient s_kubelet = new(new SocketsHttpHandler { UseProxy = false });
+    private static int s_pods;
+    private readonly string _root = Directory.CreateTempSubdirectory("redisinfra-pod-").FullName;
+    private RespConnection? _connection;
+    private int _versions;
+
+    public string Address { get; } =
+        $"127.{Random.Shared.Next(2, 250)}.60.{(Interlocked.Increment(ref s_pods) % 250) + 1}";
+
+    public Process? Agent { get; private set; }
+
+    public Process? Server { get; private set; }
+
+    /// <summary>What the image has in its folder of modules.</summary>
+    public string ImageModules => PathOf("/usr/local/lib/redis/modules");
+
+    /// <summary>Those that are declared.</summary>
+    public IReadOnlyList<RedisModule> Modules { get; set; } = [];
+
+    /// <summary>More lines of redis.conf.</summary>
+    public string Config { get; init; } = "";
+
+    public int? HangSeconds { get; init; }
+
+    /// <summary>Where the data is.</summary>
+    public string Store => Directory.CreateDirectory(PathOf(PodLayout.DataFolder)).FullName;
+
+    /// <summary>What both processes have printed.</summary>
+    public string Log => File.Exists(PathOf("/log")) ? File.ReadAllText(PathOf("/log")) : "";
+
+    public string PathOf(string path) => _root + path;
+
+    /// <summary>Replaces the mounted files at once, as the kubelet does.</summary>
+    /// <returns>Their revision.</returns>
+    public string Mount(string users = "", string settings = "", params (string Name, string Text)[] others)
+    {
+        var (access, folder) = (PathOf(PodLayout.AccessFolder), $"..{++_versions}");
+        var revision = AccessFiles.Write(
+            $"{access}/{folder}", AccessFiles.Default(Password) + users, [OwnUser.Admin], settings: settings);
+        foreach (var (name, text) in others.Prepend(("tls.crt", "")))
+            File.WriteAllText($"{access}/{folder}/{name}", text);
+        File.CreateSymbolicLink($"{access}/..new", folder);
+        Assert.Equal(0, Signals.Rename($"{access}/..new", $"{access}/..data"));
+        return revision;
+    }
+
+    /// <summary>Starts a new pod on the files that are there, and waits until it is ready.</summary>
+    public async Task StartAsync(RedisPersistence persistence, CancellationToken cancellationToken)
+    {
+        await CreateAsync(persistence, cancellationToken);
+        await UntilReadyAsync(true, cancellationToken);
+    }
+
+    /// <summary>Starts a new pod, and kills all of it after so many lines of its log.</summary>
+    public async Task StartAndKillAsync(RedisPersistence persistence, int lines, CancellationToken cancellationToken)
+    {
+        await CreateAsync(persistence, cancellationToken);
+        while (Log.Count(character => character == '\n') < lines && !await IsReadyAsync(cancellationToken))
+            await Task.Delay(5, cancellationToken);
+        await KillAsync(cancellationToken);
+    }
+
+    /// <summary>Starts a new pod: first the agent, and the server when that answers.</summary>
+    public async Task CreateAsync(RedisPersistence persistence, CancellationToken cancellationToken)
+    {
+        await KillAsync(cancellationToken);
+        foreach (var folder in new[] { PodLayout.RunFolder, PodLayout.ConfigFolder, PodLayout.AgentFolder })
+            Directory.CreateDirectory(PathOf(folder));
+        Array.ForEach(Directory.GetFiles(PathOf(PodLayout.RunFolder)), File.Delete);
+        File.Delete(PathOf("/log"));
+        foreach (var (name, content) in AgentProgram.Files)
+            await File.WriteAllBytesAsync(PathOf($"{PodLayout.AgentFolder}/{name}"), content, cancellationToken);
+        if (_versions == 0)
+            Mount();
+        var values = new ServerConfigValues(
+            Quantity.Mebibytes(256), 50, ImmutableDictionary<string, string>.Empty, Modules);
+        await File.WriteAllTextAsync(
+            PathOf(PodLayout.Config),
+            Config + ServerConfig.Render(new RedisStorage.Claims(), persistence, values)
+                .Replace("bind * -::*", $"bind {Address}").Replace("dir /data", $"dir {Store}")
+                .Replace(PodLayout.RunFolder, PathOf(PodLayout.RunFolder)),
+            cancellationToken);
+        await StartAgentAsync(cancellationToken);
+        StartServer();
+    }
+
+    public async Task StartAgentAsync(CancellationToken cancellationToken)
+    {
+        End(Agent);
+        Agent = Launch($"dotnet {PathOf(PodLayout.AgentFolder)}/{PodLayout.AgentProgram} {PodLayout.ServerCommand}");
+        while (!await ProbeAsync(PodLayout.LivePath, cancellationToken))
+        {
+            Assert.False(Agent.HasExited, Log);
+            await Task.Delay(20, cancellationToken);
+        }
+    }
+
+    /// <summary>Starts its container, or starts it again.</summary>
+    public void StartServer()
+    {
+        End(Server);
+        var program = version is null ? "redis-server" : $"{NewerServers.Script} run {version} redis-server";
+        Server = Launch($"{program} {PathOf(PodLayout.Config)}");
+    }
+
+    public Task<bool> IsReadyAsync(CancellationToken cancellationToken) =>
+        ProbeAsync(PodLayout.ReadyPath, cancellationToken);
+
+    public Task UntilReadyAsync(bool isReady, CancellationToken cancellationToken) =>
+        UntilAsync(async () => await IsReadyAsync(cancellationToken) == isReady, cancellationToken);
+
+    public Task UntilLoggedAsync(string text, CancellationToken cancellationToken) =>
+        UntilAsync(() => Task.FromResult(Log.Contains(text)), cancellationToken);
+
+    /// <summary>Waits until something holds. If it never does, the failure shows the log.</summary>
+    public async Task UntilAsync(Func<Task<bool>> holds, CancellationToken cancellationToken)
+    {
+        try
+        {
+            while (!await holds())
+                await Task.Delay(20, cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            Assert.Fail($"it didn't happen in time:\n{Log}");
+        }
+    }
+
+    public async Task<AgentReply> CallAsync(
+        AgentCall call, CancellationToken cancellationToken, string? credential = null)
+    {
+        await using var stream = await ConnectAsync(PodLayout.CallPort, cancellationToken);
+        return await PodAgent.SendAsync(
+            stream, new(credential ?? AccessFiles.PasswordOf(OwnUser.Admin), call), cancellationToken);
+    }
+
+    public async Task<RespValue[]> SendAsync(CancellationToken cancellationToken, params RespCommand[] commands)
+    {
+        if (_connection is not { IsOpen: true })
+        {
+            _connection = await RespConnection.ConnectAsync(
+                new()
+                {
+                    Name = Address,
+                    Connect = token => ConnectAsync(ServerDefaults.Port, token),
+                    Password = Password,
+                    CommandTimeout = TimeSpan.FromSeconds(20),
+                },
+                cancellationToken);
+        }
+
+        return await _connection.ExecuteManyAsync(commands, cancellationToken);
+    }
+
+    public async ValueTask<Stream> ConnectAsync(int port, CancellationToken cancellationToken)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        await socket.ConnectAsync(Address, port, cancellationToken);
+        return new NetworkStream(socket, ownsSocket: true);
+    }
+
+    /// <summary>kill -9 for the whole pod.</summary>
+    public async Task KillAsync(CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        End(Server);
+        End(Agent);
+        (Server, Agent) = (null, null);
+        if (_connection is not null)
+            await _connection.DisposeAsync();
+    }
+
+    /// <summary>As the kubelet does: first the server, then the agent.</summary>
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        Assert.Equal(0, Signals.Kill(Server!.Id, 15));
+        await Server.WaitForExitAsync(cancellationToken);
+        await KillAsync(cancellationToken);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await KillAsync(CancellationToken.None);
+        Directory.Delete(_root, recursive: true);
+    }
+
+    private static void End(Process? container)
+    {
+        if (container is not null)
+            Signals.KillGroup(container);
+        container?.Dispose();
+    }
+
+    private async Task<bool> ProbeAsync(string path, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var answer = await s_kubelet.GetAsync(
+                $"http://{Address}:{PodLayout.ProbePort}{path}", cancellationToken);
+            return answer.IsSuccessStatusCode;
+        }
+        catch (HttpRequestException)
+        {
+            return false;
+        }
+    }
+
+    private Process Launch(string command)
+    {
+        var start = new ProcessStartInfo("setsid", ["sh", "-c", $"exec {command} >> {PathOf("/log")} 2>&1"]);
+        (start.Environment["POD_ROOT"], start.Environment["POD_ADDRESS"]) = (_root, Address);
+        foreach (var (name, value) in AgentPod.Runtime.Append(("POD_NAME", "cache-0")))
+            start.Environment[name] = value;
+        if (HangSeconds is { } seconds)
+            start.Environment[PodLayout.HangTimeout] = $"{seconds}";
+        return Process.Start(start)!;
+    }
+}

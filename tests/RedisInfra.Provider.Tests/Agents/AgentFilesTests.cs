@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Agents;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Tests.Agents;
+
+/// <summary>The agent reaches pods in a ConfigMap, and an update waits until running agents are replaced.</summary>
+public sealed class AgentFilesTests
+{
+    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:AgentFiles::cache-agent");
+    private static readonly ImmutableDictionary<string, PropertyValue> s_inputs = Bags.Of(
+        ("name", new("cache-agent")), ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))),
+        ("pods", new("app.kubernetes.io/instance=cache")));
+
+    private readonly FakeObjects _cluster = new() { Served = { "v1/ConfigMap" } };
+    private readonly FakePods _pods = new();
+    private readonly RedisInfraProvider _provider;
+
+    public AgentFilesTests() => _provider = new(new FakeEngine(), new ProviderEnvironment(
+        new HastyTime(), (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None)
+    {
+        OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
+    });
+
+    [Fact]
+    public void Files_Always_FitIntoAConfigMap() =>
+        Assert.InRange(AgentProgram.Files.Values.Sum(file => file.Length), 1, 700 * 1024);
+
+    [Fact]
+    public async Task Check_Always_PutsOnlyTheBuildIntoTheState()
+    {
+        var answer = await _provider.Check(new CheckRequest(s_urn, s_inputs, s_inputs, []), default);
+
+        Assert.Equal(["build"], answer.Inputs!.Keys.Except(s_inputs.Keys));
+    }
+
+    [Fact]
+    public async Task Diff_ConfigMapChangedByHand_IsAnUpdate()
+    {
+        await CreateAsync();
+        Assert.False(await DiffersAsync());
+
+        _cluster.Standing["ConfigMap prod/cache-agent"]["binaryData"]![PodLayout.AgentBuild] = "";
+
+        Assert.True(await DiffersAsync());
+    }
+
+    [Fact]
+    public async Task Create_RunningAgents_WaitsForThoseOfReadyPods()
+    {
+        _pods.Running.AddRange([Pod("new", true), Pod("old", true), Pod("broken", false)]);
+        _pods.Agent = (pod, _) =>
+            AgentReply.Done with { Status = new(pod == "new" ? AgentProgram.Build : "1", true, "") };
+
+        var error = await Assert.ThrowsAsync<DiagnosticException>(CreateAsync);
+
+        Assert.StartsWith("RI4633 old: the new agent should run there, but the old one still runs", error.Message);
+        _pods.Running.RemoveAt(1);
+        await CreateAsync();
+    }
+
+    private static PodState Pod(string name, bool isReady) =>
+        new(name, true, false) { Container = "redis", IsReady = isReady, AgentSecret = "cache-access" };
+
+    private Task CreateAsync() => _provider.Create(new CreateRequest(s_urn, s_inputs, TimeSpan.Zero, false), default);
+
+    private async Task<bool> DiffersAsync() =>
+        (await _provider.Diff(new DiffRequest(s_urn, "id", s_inputs, s_inputs, [], s_inputs), default)).Changes is true;
+}
