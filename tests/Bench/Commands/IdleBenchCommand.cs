@@ -71,7 +71,7 @@ internal static class IdleBenchCommand
         string[] numbers =
         [
             "pods", "% of a core, each", "of it in its containers", "new processes/s", $"of {IdleKind.ExecProbes}",
-            $"of {IdleKind.TcpProbes}", "% without them",
+            $"of {IdleKind.TcpProbes}", "% without them", "agent, MB",
         ];
         foreach (var number in numbers)
             table.AddColumn(new TableColumn(number).RightAligned());
@@ -81,7 +81,8 @@ internal static class IdleBenchCommand
             table.AddRow(
                 cost.Name, $"{cost.Pods}", Number(cost.Percent, "0.0"), Number(cost.PercentInside, "0.0"),
                 Number(cost.ProcessesPerSecond, "0"), Ratio(IdleKind.ExecProbes), Ratio(IdleKind.TcpProbes),
-                Number(100 * (cost.Without.Busy / cost.Without.Elapsed), "0"));
+                Number(100 * (cost.Without.Busy / cost.Without.Elapsed), "0"),
+                cost.AgentBytes is { } bytes ? Number(bytes / 1e6, "0.0") : "");
 
             string Ratio(string name) => costs.FirstOrDefault(other => other.Name == name) is { } other
                 ? Number(cost.Percent / other.Percent, "0.00x") : "";

@@ -1,11 +1,14 @@
+using System.Globalization;
 using RedisInfra.Cli.Common;
 using RedisInfra.Components;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Bench.Idle;
 
 /// <summary>Deploys pods to a namespace of their own, measures what the machine does, and removes them.</summary>
 internal sealed class IdleBench(TimeSpan time)
 {
+    private const string Private = "Private_Dirty:";
     private const string BootId = "/proc/sys/kernel/random/boot_id";
 
     /// <summary>One at a time: two runs would measure each other.</summary>
@@ -28,7 +31,7 @@ internal sealed class IdleBench(TimeSpan time)
             await DeployAsync(kind, cancellationToken);
             var with = await WatchAsync(cancellationToken);
             var pods = await KubectlAsync(["get", "pods", "-n", Namespace, "-o", "name"], cancellationToken);
-            return new IdleCost(kind.Name, pods.Split('\n').Length, without, with);
+            return new IdleCost(kind.Name, pods.Split('\n').Length, without, with) { AgentBytes = AgentBytes() };
         }
         finally
         {
@@ -36,6 +39,26 @@ internal sealed class IdleBench(TimeSpan time)
             await KubectlAsync(
                 ["delete", "statefulset,deployment,pod", "-n", Namespace, "--all", "--now"], CancellationToken.None);
             await KubectlAsync(["delete", "namespace", Namespace], CancellationToken.None);
+        }
+    }
+
+    /// <summary>The runtime's files are shared by all agents of a node, so they don't count.</summary>
+    private static long? AgentBytes() => (
+        from folder in Directory.EnumerateDirectories("/proc")
+        where Read($"{folder}/cmdline").Contains($"{PodLayout.AgentFolder}/{PodLayout.AgentProgram}")
+        from line in Read($"{folder}/smaps_rollup").Split('\n')
+        where line.StartsWith(Private, StringComparison.Ordinal)
+        select (long?)(1024 * long.Parse(line[Private.Length..^"kB".Length], CultureInfo.InvariantCulture))).Max();
+
+    private static string Read(string file)
+    {
+        try
+        {
+            return File.ReadAllText(file);
+        }
+        catch (IOException)
+        {
+            return ""; // It isn't a process, or it has just ended.
         }
     }
 

@@ -13,6 +13,9 @@ internal sealed record IdleCost(string Name, int Pods, MachineWork Without, Mach
     /// <summary>The part of it in the pod's containers.</summary>
     public double PercentInside => Share(work => work.InPods);
 
+    /// <summary>The most private memory that an agent has, in bytes; null without agents.</summary>
+    public long? AgentBytes { get; init; }
+
     /// <summary>Started for all these pods.</summary>
     public double ProcessesPerSecond =>
         With.Processes / With.Elapsed.TotalSeconds - Without.Processes / Without.Elapsed.TotalSeconds;
