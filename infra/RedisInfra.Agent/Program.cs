@@ -20,7 +20,7 @@ switch (args)
         Log.Write("begin", $"this is build {Upgrade.Build} of the agent");
         // None of them ends. If one fails, the kubelet starts the agent again, and the server doesn't notice.
         await await Task.WhenAny(
-            new Probes(supervisor).ListenAsync(address), new Calls(pod, supervisor).ListenAsync(address),
+            new Calls(pod, supervisor).ListenAsync(address), new Probes(supervisor).ListenAsync(address),
             supervisor.RunAsync(), Upgrade.WatchAsync(pod, supervisor));
         return 1;
     default:
