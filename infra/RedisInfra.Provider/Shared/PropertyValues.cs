@@ -17,6 +17,11 @@ internal static class PropertyValues
         return value.TryGetMap(out var map) && map.Values.Any(HasUnknown);
     }
 
+    /// <summary>Whether it is a secret, or something in it is.</summary>
+    public static bool HasSecret(PropertyValue value) => value.IsSecret
+        || (value.TryGetArray(out var items) && items.Any(HasSecret))
+        || (value.TryGetMap(out var map) && map.Values.Any(HasSecret));
+
     /// <summary>
     /// Whether two values are equal. Secrecy and dependencies don't count, and null equals an absent value.
     /// </summary>

@@ -46,7 +46,12 @@ internal abstract class Resource<TInputs>(ObjectSchema schema) : IResource where
         var failures = new List<CheckFailure>();
         var inputs = Read(request.NewInputs, failures);
         var checkedInputs = await CheckAsync(request, inputs, failures, cancellationToken);
-        return new CheckResponse { Inputs = checkedInputs, Failures = failures };
+        return new CheckResponse { Inputs = checkedInputs, Failures = [.. failures.Select(Hide)] };
+
+        // The engine prints the value of the property that a failure names, with its secrets in clear text.
+        CheckFailure Hide(CheckFailure failure) =>
+            request.NewInputs.Find(failure.Property) is { } value && PropertyValues.HasSecret(value)
+                ? new CheckFailure("", $"{failure.Property}: {failure.Reason}") : failure;
     }
 
     /// <summary>Every changed input is an update; another namespace is a replacement.</summary>

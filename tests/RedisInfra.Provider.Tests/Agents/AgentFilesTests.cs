@@ -39,6 +39,18 @@ public sealed class AgentFilesTests
         Assert.Equal(["build"], answer.Inputs!.Keys.Except(s_inputs.Keys));
     }
 
+    /// <summary>As in every resource. The engine would print the value of a property that is named.</summary>
+    [Fact]
+    public async Task Check_WrongInputWithASecret_NamesNoProperty()
+    {
+        var labels = PropertyValues.Map(("a", new PropertyValue("hidden").WithSecret(true)), ("b", new(true)));
+
+        var answer = await _provider.Check(new(s_urn, s_inputs, s_inputs.Add("labels", labels), []), default);
+
+        var failure = Assert.Single(answer.Failures!);
+        Assert.Equal(("", "labels: RI3103 must be a map of strings"), (failure.Property, failure.Reason));
+    }
+
     [Fact]
     public async Task Diff_ConfigMapChangedByHand_IsAnUpdate()
     {
