@@ -26,6 +26,10 @@ public sealed class InfoText
     public IEnumerable<long> ReplicaOffsets => _fields.Where(entry => IsNumbered(entry.Key, "slave"))
         .Select(entry => Part(entry.Value, "offset"));
 
+    /// <summary>The fields of each of these lines, such as ip, state and lag.</summary>
+    public IEnumerable<InfoText> Replicas => _fields.Where(entry => IsNumbered(entry.Key, "slave"))
+        .Select(entry => Parse(entry.Value.Replace(',', '\n').Replace('=', ':')));
+
     /// <summary>The memory in use, and what the replication backlog takes of maxmemory when writes fill it.</summary>
     public long CommittedMemory => Number("used_memory") + (Number("repl_backlog_active")
         * Math.Max(0, Number("repl_backlog_size") - Number("repl_backlog_histlen")));
