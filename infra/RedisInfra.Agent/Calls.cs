@@ -17,9 +17,9 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
 
     private Reloader Reloader => supervisor.Reloader;
 
-    public Task ListenAsync(IPAddress? address) =>
-        new LineServer(MaxRequestBytes, "\n"u8.ToArray(), async request => Write(await ReplyAsync(request)))
-            .ListenAsync(address ?? IPAddress.Loopback, PodLayout.CallPort);
+    public Task ListenAsync() =>
+        new LineServer(MaxRequestBytes, "\n"u8.ToArray(), async (request, _) => Write(await ReplyAsync(request)))
+            .ListenAsync(pod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
 
     private async Task<AgentReply> ReplyAsync(ReadOnlyMemory<byte> line)
     {
@@ -65,7 +65,8 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
         return AgentReply.Done with
         {
             Server = new(
-                info.Text, "", settings["save"] != "", int.Parse(settings["databases"], CultureInfo.InvariantCulture)),
+                info.Text, "", settings.GetValueOrDefault("save", "") != "",
+                int.Parse(settings.GetValueOrDefault("databases", "0"), CultureInfo.InvariantCulture)),
         };
     }
 

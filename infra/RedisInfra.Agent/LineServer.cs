@@ -9,14 +9,18 @@ namespace RedisInfra.Agent;
 /// </summary>
 /// <param name="maxBytes">The longest request.</param>
 /// <param name="end">The bytes with which a request ends.</param>
-/// <param name="answer">Creates the answer.</param>
-internal sealed class LineServer(int maxBytes, byte[] end, Func<ReadOnlyMemory<byte>, Task<byte[]>> answer)
+/// <param name="answer">Creates the answer. Its token says when the connection has had to make room.</param>
+internal sealed class LineServer(
+    int maxBytes, byte[] end, Func<ReadOnlyMemory<byte>, CancellationToken, Task<byte[]>> answer)
 {
-    private const int MaxConnections = 32, FirstBytes = 512;
+    private const int FirstBytes = 512;
     private static readonly TimeSpan s_transferWithin = TimeSpan.FromSeconds(5);
 
-    /// <summary>The connections whose request isn't complete, the oldest first.</summary>
-    private readonly List<(IPAddress From, Socket Socket)> _reading = [];
+    /// <summary>Each proxy of a set keeps two open. All requests together have at most 8 MiB.</summary>
+    private readonly int _maxConnections = Math.Min(256, (8 << 20) / maxBytes);
+
+    /// <summary>The open connections, the oldest first.</summary>
+    private readonly List<(IPAddress From, CancellationTokenSource Closing)> _open = [];
 
     /// <param name="address">Null for all addresses.</param>
     /// <param name="port">The port.</param>
@@ -37,68 +41,60 @@ internal sealed class LineServer(int maxBytes, byte[] end, Func<ReadOnlyMemory<b
         }
     }
 
-    private async Task ServeAsync(Socket socket)
+    /// <summary>Reads up to the given end; null if the text is incomplete or too long.</summary>
+    public static async Task<ReadOnlyMemory<byte>?> ReadAsync(
+        Socket socket, int maxBytes, byte[] end, CancellationToken token)
     {
-        using (socket)
+        var (buffer, length) = (new byte[FirstBytes], 0);
+        while (!buffer.AsSpan(0, length).EndsWith(end))
         {
-            try
-            {
-                if (await ReadAsync(socket) is not { } request)
-                    return;
-                var reply = await answer(request);
-                using var deadline = new CancellationTokenSource(s_transferWithin);
-                await socket.SendAsync(reply, deadline.Token);
-            }
-            catch (Exception exception) when (exception
-                is SocketException or ObjectDisposedException or OperationCanceledException)
-            {
-                // The client is gone, too slow, or one of too many.
-            }
+            if (length == buffer.Length)
+                Array.Resize(ref buffer, Math.Min(2 * length, maxBytes));
+            var count = length == maxBytes ? 0 : await socket.ReceiveAsync(buffer.AsMemory(length), token);
+            if (count == 0)
+                return null;
+            length += count;
         }
+
+        return buffer.AsMemory(0, length);
     }
 
-    /// <summary>Null if the request is incomplete or too long.</summary>
-    private async Task<ReadOnlyMemory<byte>?> ReadAsync(Socket socket)
+    private async Task ServeAsync(Socket accepted)
     {
-        var entry = (((IPEndPoint)socket.RemoteEndPoint!).Address, socket);
-        Admit(entry)?.Dispose();
+        using var socket = accepted;
+        using var closing = new CancellationTokenSource(s_transferWithin);
+        var entry = (((IPEndPoint)socket.RemoteEndPoint!).Address, closing);
         try
         {
-            using var deadline = new CancellationTokenSource(s_transferWithin);
-            var (buffer, length) = (new byte[FirstBytes], 0);
-            while (!buffer.AsSpan(0, length).EndsWith(end))
-            {
-                if (length == buffer.Length)
-                    Array.Resize(ref buffer, Math.Min(2 * length, maxBytes));
-                if (length == maxBytes
-                    || await socket.ReceiveAsync(buffer.AsMemory(length), deadline.Token) is not (> 0 and var count))
-                {
-                    return null;
-                }
-
-                length += count;
-            }
-
-            return buffer.AsMemory(0, length);
+            Admit(entry);
+            if (await ReadAsync(socket, maxBytes, end, closing.Token) is not { } request)
+                return;
+            closing.CancelAfter(Timeout.InfiniteTimeSpan);
+            var reply = await answer(request, closing.Token);
+            closing.CancelAfter(s_transferWithin);
+            await socket.SendAsync(reply, closing.Token);
+        }
+        catch (Exception exception) when (exception is SocketException or OperationCanceledException)
+        {
+            // The client is gone, too slow, or one of too many.
         }
         finally
         {
-            lock (_reading)
-                _reading.Remove(entry);
+            lock (_open)
+                _open.Remove(entry);
         }
     }
 
-    /// <returns>The connection that must make room; null if there is enough.</returns>
-    private Socket? Admit((IPAddress From, Socket Socket) entry)
+    private void Admit((IPAddress From, CancellationTokenSource Closing) entry)
     {
-        lock (_reading)
+        lock (_open)
         {
-            _reading.Add(entry);
-            if (_reading.Count <= MaxConnections)
-                return null;
-            var oldest = _reading.GroupBy(one => one.From).MaxBy(group => group.Count())!.First();
-            _reading.Remove(oldest);
-            return oldest.Socket;
+            _open.Add(entry);
+            if (_open.Count <= _maxConnections)
+                return;
+            var oldest = _open.GroupBy(one => one.From).MaxBy(group => group.Count())!.First();
+            _open.Remove(oldest);
+            oldest.Closing.Cancel();
         }
     }
 }

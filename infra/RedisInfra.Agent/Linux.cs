@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
 
 namespace RedisInfra.Agent;
 
@@ -17,14 +18,10 @@ internal static class Linux
             throw Failure(path, error);
     }
 
-    /// <summary>Lets a process that reads a named pipe find its end. Without such a process, nothing happens.</summary>
-    public static void EndPipe(string path)
-    {
-        if (open(path, WriteWithoutWaiting) is >= 0 and var descriptor)
-            _ = close(descriptor);
-        else if (Marshal.GetLastPInvokeError() is not NoReader and var error)
-            throw Failure(path, error);
-    }
+    /// <summary>A process that reads a named pipe finds its end when this is disposed. Null if none reads it.</summary>
+    public static SafeFileHandle? OpenPipe(string path) =>
+        open(path, WriteWithoutWaiting) is >= 0 and var descriptor ? new(descriptor, ownsHandle: true)
+        : Marshal.GetLastPInvokeError() is not NoReader and var error ? throw Failure(path, error) : null;
 
     public static void Kill(int process)
     {
@@ -46,9 +43,6 @@ internal static class Linux
 
     [DllImport("libc", SetLastError = true)]
     private static extern int open(string path, int flags);
-
-    [DllImport("libc")]
-    private static extern int close(int descriptor);
 
     [DllImport("libc", SetLastError = true)]
     private static extern int kill(int process, int signal);

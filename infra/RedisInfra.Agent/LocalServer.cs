@@ -9,7 +9,6 @@ namespace RedisInfra.Agent;
 /// <summary>The agent's one connection to the server in its pod.</summary>
 internal sealed class LocalServer(Pod pod)
 {
-    private const string AdminUser = "redisinfra-admin";
     private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(5);
     private readonly SemaphoreSlim _connecting = new(1, 1);
     private RespConnection? _connection;
@@ -37,7 +36,7 @@ internal sealed class LocalServer(Pod pod)
         catch (RedisConnectionException failure) when (IsClosed(failure))
         {
             // In this order, because a server that passes the gate meanwhile must not look absent.
-            return Processes.FindWaiting(pod.PathOf(PodLayout.Config)) is { } waiting
+            return Processes.FindWaiting(Pod.PathOf(PodLayout.Config)) is { } waiting
                 ? new ServerSighting.Waiting(waiting)
                 : Processes.Runs(pod.State.Process) ? new ServerSighting.Closed() : new ServerSighting.Absent();
         }
@@ -67,6 +66,8 @@ internal sealed class LocalServer(Pod pod)
     public async Task<Dictionary<string, string>> SettingsAsync(params string[] names)
     {
         var settings = new Dictionary<string, string>();
+        if (pod.Kind == ServerKind.Sentinel)
+            return settings; // It has no CONFIG.
         foreach (var pair in (await SendAsync(["CONFIG", "GET", .. names])).Items.Chunk(2))
             settings[pair[0].Text] = pair[1].Text;
         return settings;
@@ -92,6 +93,10 @@ internal sealed class LocalServer(Pod pod)
             return await (await ConnectAsync()).ExecuteAsync(RespCommand.Of(words));
         }
     }
+
+    /// <summary>Sends commands at once. Errors are among the replies.</summary>
+    public async Task<RespValue[]> SendManyAsync(RespCommand[] commands) =>
+        await (await ConnectAsync()).ExecuteManyAsync(commands);
 
     private async Task<RespConnection> ConnectAsync()
     {
@@ -122,8 +127,8 @@ internal sealed class LocalServer(Pod pod)
     /// <summary>Applications that may do everything can also change or delete the agent's user.</summary>
     private async Task RestoreUserAsync()
     {
-        await using var admin = await OpenAsync(AdminUser, pod.Access.AdminPassword);
-        await admin.ExecuteAsync(RespCommand.Of(ServerConfiguration.SetAgentUser(pod.State)));
+        await using var admin = await OpenAsync(PodLayout.AdminUser, pod.Access.AdminPassword);
+        await admin.ExecuteAsync(RespCommand.Of(pod.Configure(pod.State).SetAgentUser));
         Log.Write("restore-user", $"somebody has changed the user {ServerConfiguration.AgentUser}");
     }
 
@@ -139,7 +144,7 @@ internal sealed class LocalServer(Pod pod)
             var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
             try
             {
-                await socket.ConnectAsync(new UnixDomainSocketEndPoint(pod.PathOf(PodLayout.Socket)), token);
+                await socket.ConnectAsync(new UnixDomainSocketEndPoint(Pod.PathOf(PodLayout.Socket)), token);
                 return new NetworkStream(socket, ownsSocket: true);
             }
             catch

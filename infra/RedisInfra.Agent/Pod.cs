@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using RedisInfra.Model.Agents;
@@ -9,13 +10,12 @@ namespace RedisInfra.Agent;
 internal sealed partial class Pod
 {
     private const string StateFile = $"{PodLayout.RunFolder}/agent.json";
-    private readonly bool _isTrial;
     private MountedAccess? _access;
 
-    public Pod(string root, bool isTrial)
+    public Pod(ServerKind kind)
     {
-        (Root, _isTrial) = (root, isTrial);
-        Config = File.ReadAllText(PathOf(PodLayout.Config));
+        Kind = kind;
+        Config = File.ReadAllText(PathOf(kind == ServerKind.Sentinel ? PodLayout.SentinelTemplate : PodLayout.Config));
         Data = new DataFolder(PathOf(PodLayout.DataFolder));
         // Guids come from the kernel's random source, and need no library for cryptography.
         State = ReadState() ?? new ServerState($"{Guid.NewGuid():N}{Guid.NewGuid():N}");
@@ -23,9 +23,23 @@ internal sealed partial class Pod
         Linux.CreatePipe(PathOf(PodLayout.Gate));
     }
 
-    public string Root { get; }
+    /// <summary>The folder that the pod's paths are in. Only tests have one: they run pods as processes.</summary>
+    public static string Root { get; } = Variable("POD_ROOT");
 
-    /// <summary>The text of redis.conf.</summary>
+    /// <summary>The address of loopback that such a pod has; null in Kubernetes.</summary>
+    public IPAddress? Address { get; } = Variable("POD_ADDRESS") is [_, ..] text ? IPAddress.Parse(text) : null;
+
+    public ServerKind Kind { get; }
+
+    public string Name { get; } = Variable("POD_NAME");
+
+    /// <summary>The name by which other pods of a set reach it.</summary>
+    public string Host { get; } = Variable(PodLayout.Host);
+
+    /// <summary>The name of its set in Sentinel.</summary>
+    public string MasterName { get; } = Variable(PodLayout.MasterName);
+
+    /// <summary>The text of redis.conf or sentinel.conf.</summary>
     public string Config { get; }
 
     public DataFolder Data { get; }
@@ -40,15 +54,24 @@ internal sealed partial class Pod
             var folder = PathOf(PodLayout.AccessFolder);
             var version = new FileInfo($"{folder}/..data").LinkTarget ?? throw new IOException($"{folder} is empty");
             return _access is { } known && known.Version == version ? known : _access = new MountedAccess(
-                version, Read("revision").Trim(), Read("users"), Read("settings"), Read("ports").Split(' '),
-                Read(PodLayout.Credential),
-                Read("tls.crt") is { Length: > 0 } own ? new(own, Read("tls.key"), Read("ca.crt")) : null);
+                version, Read("revision").Trim(), Read("users"), Kind == ServerKind.Sentinel ? "" : Read("settings"),
+                Read("ports").Split(' '), Read(PodLayout.Credential),
+                Read("tls.crt") is { Length: > 0 } own ? new(own, Read("tls.key"), Read("ca.crt")) : null)
+            {
+                IsInternalTls = Read("internal") == "tls",
+                PeerPassword = Kind switch
+                {
+                    ServerKind.Member => Read("replica"),
+                    ServerKind.Sentinel => Read("sentinel"),
+                    _ => "",
+                },
+            };
 
             string Read(string file) => File.ReadAllText($"{folder}/{version}/{file}");
         }
     }
 
-    public string PathOf(string path) => Root + path;
+    public static string PathOf(string path) => Root + path;
 
     /// <summary>What a server in this state should have now.</summary>
     public ServerConfiguration Configure(ServerState state)
@@ -56,7 +79,8 @@ internal sealed partial class Pod
         var access = Access;
         var certificates =
             CertificateRotation.Next(state.Certificates, access.Certificates, TimeProvider.System.GetUtcNow());
-        return new(Config, access, state with { Certificates = certificates }) { Root = Root, IsTrial = _isTrial };
+        state = state with { Certificates = certificates };
+        return new(Config, access, state) { Root = Root, Kind = Kind, Host = Host };
     }
 
     public void Save(ServerState state)
@@ -76,11 +100,24 @@ internal sealed partial class Pod
             UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
         };
         using (var file = new StreamWriter($"{path}.new", secret))
+        {
             file.Write(text);
+            file.Flush();
+            ((FileStream)file.BaseStream).Flush(flushToDisk: true);
+        }
+
         File.Move($"{path}.new", path, overwrite: true);
     }
 
-    private ServerState? ReadState()
+    public static void Write(IEnumerable<(string Directive, string Path, string Content)> files)
+    {
+        foreach (var (_, path, content) in files)
+            Write(path, content);
+    }
+
+    private static string Variable(string name) => Environment.GetEnvironmentVariable(name) ?? "";
+
+    private static ServerState? ReadState()
     {
         try
         {

@@ -1,29 +1,53 @@
 using System.Net;
 using System.Text;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.SentinelSets;
 
 namespace RedisInfra.Agent;
 
-/// <summary>Answers the kubelet's probes from what the agent already knows, so they cost the server nothing.</summary>
+/// <summary>Answers the kubelet and proxies from what the agent knows, which costs the server nothing.</summary>
 internal sealed class Probes(Supervisor supervisor)
 {
     private const int MaxRequestBytes = 4096;
 
     public Task ListenAsync(IPAddress? address) =>
-        new LineServer(MaxRequestBytes, "\r\n\r\n"u8.ToArray(), request => Task.FromResult(Answer(request.Span)))
-            .ListenAsync(address, PodLayout.ProbePort);
+        new LineServer(MaxRequestBytes, "\r\n\r\n"u8.ToArray(), AnswerAsync).ListenAsync(address, PodLayout.ProbePort);
 
-    private byte[] Answer(ReadOnlySpan<byte> request)
+    private async Task<byte[]> AnswerAsync(ReadOnlyMemory<byte> request, CancellationToken token)
     {
-        var status = supervisor.Status;
-        var (code, text) = Encoding.ASCII.GetString(request).Split(' ', 3) switch
+        var path = Encoding.ASCII.GetString(request.Span).Split(' ', 3) is ["GET", var given, _] ? given : "";
+        if (supervisor is MemberSupervisor member && ProxyCheck.Parse(path) is { } check)
         {
-            ["GET", PodLayout.LivePath, _] => ("200 OK", "the agent runs"),
-            ["GET", PodLayout.ReadyPath, _] => (status.IsReady ? "200 OK" : "503 Service Unavailable", status.Reason),
-            _ => ("404 Not Found", "there is no such probe"),
+            var (answer, term) = await member.AnswerAsync(check, token);
+            return Response((HttpStatusCode)answer, "", $"{ProxyCheck.TermHeader}: {term}\r\n");
+        }
+
+        var status = supervisor.Status;
+        return path switch
+        {
+            PodLayout.LivePath => Response(HttpStatusCode.OK, "the agent runs"),
+            PodLayout.ReadyPath =>
+                Response(status.IsReady ? HttpStatusCode.OK : HttpStatusCode.ServiceUnavailable, status.Reason),
+            PodLayout.StopPath => Response(HttpStatusCode.OK, await AwaitStopAsync(token)),
+            _ => Response(HttpStatusCode.NotFound, "there is no such probe"),
         };
-        return Encoding.UTF8.GetBytes(
-            $"HTTP/1.1 {code}\r\nContent-Type: text/plain\r\nContent-Length: {Encoding.UTF8.GetByteCount(text)}\r\n"
-            + $"Connection: close\r\n\r\n{text}");
+    }
+
+    private static byte[] Response(HttpStatusCode code, string text, string headers = "") => Encoding.UTF8.GetBytes(
+        $"HTTP/1.1 {(int)code} \r\nContent-Type: text/plain\r\nContent-Length: {Encoding.UTF8.GetByteCount(text)}\r\n"
+        + $"{headers}Connection: close\r\n\r\n{text}");
+
+    /// <summary>It only waits: anybody may ask. <see cref="PodLayout.LeaveCommand"/> starts a handover.</summary>
+    private async Task<string> AwaitStopAsync(CancellationToken token)
+    {
+        try
+        {
+            await supervisor.MayStop.WaitAsync(MemberPlanner.StopWithin, token);
+            return "the server may stop";
+        }
+        catch (TimeoutException)
+        {
+            return "the time for a handover is over";
+        }
     }
 }

@@ -25,6 +25,12 @@ internal sealed class Reloader(Pod pod, LocalServer server)
         var wanted = pod.Configure(pod.State with { Process = Processes.Find((int)info.Number("process_id")) });
         var settings = wanted.SettingChanges(now, info.Text("valkey_version"));
         var ports = wanted.PortChanges(wanted.State.Certificates?.Used != pod.State.Certificates?.Used);
+        if (pod.Kind == ServerKind.Sentinel && settings.Count + ports.Count > 0)
+        {
+            Linux.Kill(wanted.State.Process?.Id ?? throw new IOException("the Sentinel has ended"));
+            throw new IOException("the Sentinel restarts: only then it reads ports, certificates and its password");
+        }
+
         var manual = pod.State is { Conversion: Conversion.None, Expected: { } before } ? before.ChangedIn(now) : [];
         var given = pod.State.Given?.ToDictionary() ?? [];
         foreach (var name in settings.Keys.Concat(ports.Keys))
@@ -39,8 +45,7 @@ internal sealed class Reloader(Pod pod, LocalServer server)
         foreach (var command in wanted.UserCommands(now))
             await server.SendAsync(command);
         await server.SetAsync(settings);
-        foreach (var (_, path, content) in wanted.TlsFiles)
-            Pod.Write(path, content);
+        Pod.Write(wanted.TlsFiles);
         await server.SetAsync(ports);
 
         now = await server.ReadSetupAsync();

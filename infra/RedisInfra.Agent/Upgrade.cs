@@ -10,9 +10,9 @@ internal static class Upgrade
     /// <summary>The compiler derives it from the content of the program.</summary>
     public static string Build { get; } = $"{typeof(Upgrade).Module.ModuleVersionId:N}";
 
-    public static async Task WatchAsync(Pod pod, Supervisor supervisor)
+    public static async Task WatchAsync(Supervisor supervisor)
     {
-        var folder = pod.PathOf(PodLayout.AgentFolder);
+        var folder = Pod.PathOf(PodLayout.AgentFolder);
         while (true)
         {
             await Task.Delay(s_lookAgain);

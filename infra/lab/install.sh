@@ -114,11 +114,12 @@ make_zookeeper_image() {
 
 # Like Microsoft's chiseled image: the .NET runtime of this machine and the libraries that it needs, without a shell.
 make_agent_image() {
-  has_image agent "$AGENT_IMAGE" && return 0
+  has_image agent "$AGENT_IMAGE" && grep -qa '/libssl.so.3' img/agent.tar && return 0
   local dotnet runtime
   dotnet=$(readlink -f "$(command -v dotnet || echo "${DOTNET_ROOT:-$HOME/.dotnet}/dotnet")")
   runtime=$(find "${dotnet%/*}/shared/Microsoft.NETCore.App" -maxdepth 1 -name '10.*' | sort -V | tail -1)
-  rootfs_with_programs rootfs.tar "$dotnet" "${dotnet%/*}/host" "$runtime" "$runtime/libcoreclr.so"
+  rootfs_with_programs rootfs.tar "$dotnet" "${dotnet%/*}/host" "$runtime" "$runtime/libcoreclr.so" \
+    "$(ldconfig -p | grep -om1 '/.*/libssl.so.3$')"
   make_image img/agent.tar rootfs.tar '{"User":"1654", "Env":["PATH='"${dotnet%/*}"'"]}' "$AGENT_IMAGE"
 }
 

@@ -1,17 +1,19 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Components;
 
-/// <summary>The pod of a Redis server with an agent. The server's image needs nothing but redis-server.</summary>
+/// <summary>The pod of a server with an agent.</summary>
 /// <param name="Scope">The component's scope.</param>
 /// <param name="Args">The component's arguments.</param>
 /// <param name="Agent">The agent's arguments.</param>
-/// <param name="Image">The server's image.</param>
-/// <param name="Server">The server's arguments.</param>
+/// <param name="Resources">Those of the server.</param>
+/// <param name="Kind">What the server is.</param>
 internal sealed record AgentPod(
-    ComponentScope Scope, ComponentArgs Args, RedisAgentArgs Agent, Input<string> Image, IRedisServer Server)
+    ComponentScope Scope, ComponentArgs Args, RedisAgentArgs Agent, RedisResourcesArgs Resources,
+    ServerKind Kind = ServerKind.Server)
 {
     private const string ExportPath = "/export";
 
@@ -22,17 +24,45 @@ internal sealed record AgentPod(
         ("DOTNET_PROCESSOR_COUNT", "1"), ("MALLOC_ARENA_MAX", "1"),
     ];
 
-    /// <summary>The spec, without the volumes for access and data.</summary>
+    private static string[] Program => ["dotnet", $"{PodLayout.AgentFolder}/{PodLayout.AgentProgram}"];
+
+    /// <summary>The ConfigMap with the hosts of the server's set, and its place there; null without a set.</summary>
+    public (string ConfigMap, Output<string> Domain, IReadOnlyList<EnvVarArgs> Env)? Set { get; init; }
+
+    /// <summary>The spec for Redis, without the volumes for access and data.</summary>
     /// <param name="graceSeconds">The time that the pod has to stop.</param>
     /// <param name="placement">The rules that spread the pods.</param>
     /// <param name="config">The files of the pod.</param>
-    /// <param name="data">The mount of the data.</param>
-    /// <param name="folder">The name of the server's folder on an NFS export.</param>
+    /// <param name="image">The server's image.</param>
+    /// <param name="data">The storage, its mount, and the name of the server's folder on an NFS export.</param>
     public PodSpecArgs Spec(
-        int graceSeconds, Placement placement, VersionedConfig config, VolumeMountArgs data, string folder)
+        int graceSeconds, Placement placement, VersionedConfig config, Input<string> image,
+        (RedisStorage Storage, VolumeMountArgs Mount, string Folder) data)
     {
-        var server = ServerContainer.Of(Image, Args.ImagePullPolicy, Server.Resources, data);
+        var server = ServerContainer.Of(image, Args.ImagePullPolicy, Resources, data.Mount);
         server.Command = new() { "redis-server", PodLayout.Config };
+        var agent = Sidecar(data.Mount);
+        if (Kind == ServerKind.Member)
+        {
+            // The kubelet runs both at once. A request over the network mustn't be able to start a handover.
+            string[] leave = [.. Program, PodLayout.LeaveCommand];
+            agent.Lifecycle = PreStop(new() { Exec = new ExecActionArgs { Command = leave } });
+            server.Lifecycle = PreStop(new() { HttpGet = ContainerParts.Get(PodLayout.StopPath) });
+        }
+
+        ContainerArgs[] before = data.Storage is RedisStorage.Nfs nfs ? [Folder(nfs, data.Folder), agent] : [agent];
+        return Spec(graceSeconds, placement, config, server, before);
+    }
+
+    /// <summary>The spec for a server without data, without the volume for access.</summary>
+    public PodSpecArgs Spec(int graceSeconds, Placement placement, VersionedConfig config, ContainerArgs server) =>
+        Spec(graceSeconds, placement, config, server, [Sidecar()]);
+
+    private static LifecycleArgs PreStop(LifecycleHandlerArgs handler) => new() { PreStop = handler };
+
+    private PodSpecArgs Spec(
+        int graceSeconds, Placement placement, VersionedConfig config, ContainerArgs server, ContainerArgs[] before)
+    {
         // Two failures, so that the agent can be replaced in between.
         server.ReadinessProbe = ContainerParts.Probe(PodLayout.ReadyPath, periodSeconds: 2, failureThreshold: 2);
         server.TerminationMessagePolicy = "FallbackToLogsOnError";
@@ -49,18 +79,26 @@ internal sealed record AgentPod(
                 DefaultMode = PodParts.ReadableByAll,
             },
         });
-        if (Server.Storage is RedisStorage.Nfs nfs)
-            spec.InitContainers.Add(Folder(nfs, folder));
-        spec.InitContainers.Add(Sidecar(data));
+        if (Set is { } set)
+            spec.Volumes.Add(SetVolume.Of(set.ConfigMap));
+        spec.InitContainers = before;
         return spec;
     }
 
     /// <summary>A native sidecar: it starts before the server, and ends after it.</summary>
-    private ContainerArgs Sidecar(VolumeMountArgs data)
+    private ContainerArgs Sidecar(params VolumeMountArgs[] data)
     {
-        var agent = Container(PodLayout.Agent, PodParts.Mounts(Logins.Mount(), data), PodLayout.ServerCommand);
+        var agent = Container(PodLayout.Agent, PodParts.Mounts([Logins.Mount(), .. data]), Kind.Command());
+        if (Set is { } set)
+        {
+            agent.VolumeMounts.Add(SetVolume.Mount());
+            agent.Env.Add(new EnvVarArgs { Name = PodLayout.Host, Value = Output.Format($"$(POD_NAME).{set.Domain}") });
+            foreach (var variable in set.Env)
+                agent.Env.Add(variable);
+        }
+
         agent.RestartPolicy = "Always";
-        if (Agent.HangTimeout is { } time)
+        if (Agent.HangTimeout is { } time && Kind != ServerKind.Sentinel)
             agent.Env.Add(new EnvVarArgs { Name = PodLayout.HangTimeout, Value = $"{(int)time.TotalSeconds}" });
         agent.StartupProbe = ContainerParts.Probe(PodLayout.LivePath, periodSeconds: 1, failureThreshold: 120);
         agent.LivenessProbe = ContainerParts.Probe(PodLayout.LivePath, periodSeconds: 20, failureThreshold: 3);
@@ -85,9 +123,9 @@ internal sealed record AgentPod(
             Name = name,
             Image = Agent.Image,
             ImagePullPolicy = Args.ImagePullPolicy,
-            Command = { "dotnet", $"{PodLayout.AgentFolder}/{PodLayout.AgentProgram}" },
+            Command = Program,
             Env = { ContainerParts.FromField("POD_NAME", "metadata.name") },
-            Resources = Resources(),
+            Resources = OwnResources(),
             VolumeMounts = mounts,
             SecurityContext = ContainerParts.Restricted(),
             TerminationMessagePolicy = "FallbackToLogsOnError",
@@ -100,10 +138,10 @@ internal sealed record AgentPod(
     }
 
     /// <summary>A namespace that demands a CPU limit of the server demands one of every container.</summary>
-    private ResourceRequirementsArgs Resources()
+    private ResourceRequirementsArgs OwnResources()
     {
         var (own, usual) = (Agent.Resources, Quantity.Millicores(200));
-        return ContainerParts.Resources(own.CpuLimit is not null || Server.Resources.CpuLimit is null ? own : new()
+        return ContainerParts.Resources(own.CpuLimit is not null || Resources.CpuLimit is null ? own : new()
         {
             Memory = own.Memory,
             Cpu = own.Cpu,

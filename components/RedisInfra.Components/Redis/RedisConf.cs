@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components;
@@ -66,6 +67,14 @@ internal sealed class RedisConf
             Line("loadmodule", $"{module.Path} {module.Args}".TrimEnd());
         foreach (var (directive, value) in extra.OrderBy(pair => pair.Key, StringComparer.Ordinal))
             Line(directive, value);
+    }
+
+    /// <summary>Ends the file of a server that has an agent.</summary>
+    public void Gate()
+    {
+        Section("The server waits here until the agent has written the next file, with users and ports.");
+        Line("include", PodLayout.Gate);
+        Line("include", PodLayout.NodeConfig);
     }
 
     private static string Rules(IReadOnlyList<RedisSnapshotRule> rules) => string.Join(' ', rules.Select(rule =>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Pulumi;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components;
@@ -26,9 +25,7 @@ internal static class ServerConfig
         conf.Memory(values);
         conf.Persistence(storage, persistence);
         conf.Declared(values.Extra, values.Modules);
-        conf.Section("The server waits here until the agent has written the next file, with users and ports.");
-        conf.Line("include", PodLayout.Gate);
-        conf.Line("include", PodLayout.NodeConfig);
+        conf.Gate();
         return conf.ToString();
     }
 

@@ -179,6 +179,7 @@ public sealed class RedisSentinel : ComponentResource
         Resource[] before =
         [
             account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Logins.Secret,
+            AgentFiles.Of(scope, Labels.SentinelComponent),
         ];
         var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
         var check = DataCheck.Of(

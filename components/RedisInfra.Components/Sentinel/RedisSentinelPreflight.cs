@@ -38,8 +38,7 @@ internal static class RedisSentinelPreflight
             ? PreflightParts.Awaited("apps", "deployments", "statefulsets")
             : PreflightParts.Awaited("apps", "statefulsets"));
         needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
-        needs.Rules.Add(PreflightParts.Streams("portforward"));
-        PreflightParts.AddLogins(needs);
+        PreflightParts.AddAgent(needs, args.Agent);
         if (args.Monitoring is not null)
             needs.Rules.Add(PreflightParts.Made("apps", "deployments"));
         PreflightParts.AddCertificate(

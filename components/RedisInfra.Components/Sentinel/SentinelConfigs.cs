@@ -1,22 +1,17 @@
 using System.Globalization;
 using Pulumi;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
 /// <summary>Creates the files for members, Sentinels and proxies.</summary>
 internal static class SentinelConfigs
 {
-    /// <summary>The scripts of a member's pod, by file name.</summary>
-    public static IReadOnlyDictionary<string, string> MemberScripts { get; } = PodScripts.Of(
-        "Pods/scripts/common.sh", "Pods/scripts/cli.sh", "Redis/scripts", "Sentinel/scripts",
-        "Sentinel/scripts/member");
-
     /// <summary>The scripts of a Sentinel's pod, by file name.</summary>
-    public static IReadOnlyDictionary<string, string> SentinelScripts { get; } = PodScripts.Of(
-        "Pods/scripts/common.sh", "Pods/scripts/cli.sh", "Redis/scripts/pulse.sh", "Redis/scripts/access.sh",
-        "Redis/scripts/tls.sh", "Redis/scripts/drift.sh", "Sentinel/scripts", "Sentinel/scripts/sentinel");
+    public static IReadOnlyDictionary<string, string> SentinelScripts { get; } =
+        PodScripts.Of("Pods/scripts/cli.sh", "Sentinel/scripts/sentinel");
 
-    /// <summary>The redis.conf of a member. It doesn't name a master: see start.sh.</summary>
+    /// <summary>The redis.conf of a member. It doesn't name a master: its agent finds that.</summary>
     public static string Member(
         RedisStorage storage, RedisPersistence persistence, int minReplicasToWrite, ServerConfigValues values)
     {
@@ -34,28 +29,30 @@ internal static class SentinelConfigs
         conf.Section("The time that a stopping master waits for lagging replicas.");
         conf.Line("shutdown-timeout", ServerDefaults.ShutdownSeconds);
         conf.Declared(values.Extra, values.Modules);
-        conf.Section("The pod's name and the password, in a file that start.sh writes into memory.");
-        conf.Line("include", "/run/redisinfra/node.conf");
+        conf.Gate();
         return conf.ToString();
     }
 
-    /// <summary>The template of sentinel.conf. The start script adds the current master and the passwords.</summary>
+    /// <summary>The template of sentinel.conf. The agent adds the current master and the passwords.</summary>
     public static string Sentinel(string master, int quorum, TimeSpan downAfter, TimeSpan failoverTimeout)
     {
         var conf = new RedisConf();
         conf.Section("Network. Protected mode isn't necessary, because every client needs the password.");
         conf.Line("bind", "* -::*");
-        conf.Line("port", SentinelDefaults.Port);
         conf.Line("protected-mode", "no");
-        conf.Line("dir", "/run/redisinfra");
+        conf.Line("dir", PodLayout.RunFolder);
         conf.Section("Names instead of addresses, because the address of a pod changes with every start.");
         conf.Line("sentinel resolve-hostnames", "yes");
         conf.Line("sentinel announce-hostnames", "yes");
-        conf.Section("The master. The start script inserts its address.");
+        conf.Section("The master. The agent inserts its address.");
         conf.Line($"sentinel monitor {master} 0.0.0.0 {ServerDefaults.Port}", quorum);
         conf.Line($"sentinel down-after-milliseconds {master}", (long)downAfter.TotalMilliseconds);
         conf.Line($"sentinel failover-timeout {master}", (long)failoverTimeout.TotalMilliseconds);
         conf.Line($"sentinel parallel-syncs {master}", 1);
+        conf.Section("A master that has restarted and loads its data counts as down.");
+        conf.Line($"sentinel master-reboot-down-after-period {master}", (long)downAfter.TotalMilliseconds);
+        conf.Section("Applications can publish in the Sentinels' channel. Messages for a pattern are ignored.");
+        conf.Line($"sentinel rename-command {master}", "SUBSCRIBE PSUBSCRIBE");
         return conf.ToString();
     }
 
@@ -66,7 +63,7 @@ internal static class SentinelConfigs
             scope, "config", scope.Layout.WorkloadName, Labels.Of(scope.Name, "config"), "redis.conf",
             ServerConfig.ValuesOf(scope.Namespace, scope.Args).Apply(
                 values => Member(spec.Storage, spec.Persistence, spec.MinReplicasToWrite, values)),
-            MemberScripts);
+            ServerConfig.Scripts);
     }
 
     public static VersionedConfig OfSentinels(RedisSentinelScope scope) => VersionedConfig.Of(
@@ -84,8 +81,8 @@ internal static class SentinelConfigs
     /// <summary>The lists of members and Sentinels, for the files of <see cref="SetVolume"/>.</summary>
     public static Dictionary<string, Output<string>> Set(RedisSentinelScope scope) => new()
     {
-        ["members"] = scope.Domain.Apply(domain => Lines(scope.Layout.MemberPods, domain)),
-        ["sentinels"] = scope.SentinelDomain.Apply(domain => Lines(scope.Layout.SentinelPods, domain)),
+        [PodLayout.Members] = scope.Domain.Apply(domain => Lines(scope.Layout.MemberPods, domain)),
+        [PodLayout.Sentinels] = scope.SentinelDomain.Apply(domain => Lines(scope.Layout.SentinelPods, domain)),
     };
 
     private static string Lines(IEnumerable<string> pods, string domain) =>

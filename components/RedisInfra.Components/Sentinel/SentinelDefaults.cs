@@ -1,9 +1,12 @@
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.SentinelSets;
+
 namespace RedisInfra.Components;
 
 /// <summary>The defaults and limits of <see cref="RedisSentinel"/>, with their sources.</summary>
 internal static class SentinelDefaults
 {
-    public const int Port = 26379;
+    public const int Port = PodLayout.SentinelPort;
 
     /// <inheritdoc cref="ServerDefaults.Ports"/>
     public static readonly int[] Ports = [Port, TlsPort];
@@ -30,17 +33,9 @@ internal static class SentinelDefaults
     /// <summary>The value of min-replicas-max-lag. A replica reports every second (redis.conf).</summary>
     public const int MaxLagSeconds = 10;
 
-    /// <summary>The maximum time that preStop has to hand over.</summary>
-    public const int HandOverSeconds = 25;
-
     /// <summary>The grace period, which is longer than handover and shutdown together.</summary>
-    public const int GraceSeconds = HandOverSeconds + ServerDefaults.ShutdownSeconds + 25;
-
-    /// <summary>
-    /// The time for which writes are paused. It is longer than the handover, so that writes don't continue before the
-    /// old master is a replica.
-    /// </summary>
-    public const int PauseMilliseconds = (HandOverSeconds + 5) * 1000;
+    public static readonly int GraceSeconds =
+        (int)MemberPlanner.StopWithin.TotalSeconds + ServerDefaults.ShutdownSeconds + 25;
 
     public const int SentinelGraceSeconds = 20;
     public const int ProxyGraceSeconds = 30;

@@ -15,7 +15,6 @@ internal static class SentinelProxies
         var spec = PodParts.Spec(
             scope, scope.Args, SentinelDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, volumes: [],
             [Container(scope, proxy)]);
-        spec.Volumes.Add(scope.Logins.OfHaProxies());
         return Workloads.Proxies(
             scope, scope.Layout.ProxyName, labels, selector, scope.Spec.Proxies,
             PodParts.Template(scope.Args.Pod, labels, config.Annotations(), spec),
@@ -36,12 +35,11 @@ internal static class SentinelProxies
             ContainerParts.Port("ready", SentinelDefaults.ReadyPort),
         },
         Resources = ContainerParts.Resources(proxy.Resources),
-        VolumeMounts = PodParts.Mounts(Logins.Mount()),
+        VolumeMounts = PodParts.Mounts(),
         SecurityContext = ContainerParts.Restricted(),
         StartupProbe = ContainerParts.Probe("/live", 1, 60, SentinelDefaults.LivePort),
         LivenessProbe = ContainerParts.Probe("/live", 10, 6, SentinelDefaults.LivePort),
-        // Longer than the longest DownAfter and a failover: no proxy gets an answer from the master then, and
-        // clients would only be refused.
+        // Longer than the longest DownAfter and a failover: clients would only be refused meanwhile.
         ReadinessProbe = ContainerParts.Probe("/ready", 2, 40, SentinelDefaults.ReadyPort),
         Lifecycle = new LifecycleArgs
         {

@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
@@ -62,10 +63,12 @@ internal static class SentinelServices
         network.Declare(
             "policy", layout.WorkloadName, Labels.Of(name, "policy"), members,
             NetworkPolicies.Pods([members, sentinels, proxies], ServerDefaults.Ports),
+            NetworkPolicies.Pods([members, sentinels], PodLayout.PeerPort),
+            NetworkPolicies.Pods([proxies], PodLayout.ProbePort),
             network.Clients([], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports));
         network.Declare(
             "sentinel-policy", layout.SentinelName, Labels.OfSentinel(name), sentinels,
-            NetworkPolicies.Pods([members, sentinels], SentinelDefaults.Ports),
+            NetworkPolicies.Pods([members, sentinels], [.. SentinelDefaults.Ports, PodLayout.PeerPort]),
             network.Clients([scope.Args.SentinelService.Type], SentinelDefaults.Ports),
             scope.FromExporter(SentinelDefaults.Ports));
         if (scope.Args.Proxy is { } proxy)

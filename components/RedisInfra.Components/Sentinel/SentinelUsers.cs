@@ -27,6 +27,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         var lines = args.DefaultUser
             ? ServerUsers.LinesOf(password, previous, sentinels)
             : ServerUsers.LinesWithoutDefault(sentinels);
+        // Proxies from before there were agents need it to follow the handover in the update that replaces them.
         IEnumerable<OwnUser> proxy = scope.Spec.HasProxies ? [OwnUser.Proxy] : [];
         return new SentinelUsers(members, sentinels, Logins.Of(
             scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),

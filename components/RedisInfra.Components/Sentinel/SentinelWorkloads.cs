@@ -1,4 +1,8 @@
+using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
+using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Components;
 
@@ -7,35 +11,62 @@ internal static class SentinelWorkloads
 {
     public static ServerSet Members(RedisSentinelScope scope, VersionedConfig config)
     {
-        var (args, layout, server) = (scope.Args, scope.Layout, SentinelPods.Member(scope));
+        var (args, layout, data) = (scope.Args, scope.Layout, scope.Data);
         var (labels, selector) = (Labels.Of(scope.Name, Labels.NodeComponent), Labels.Selector(scope.Name));
-        var spec = PodParts.Spec(
-            scope, args, SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, [scope.Data],
-            server);
+        var spec = Pod(scope, args.Resources, ServerKind.Member, scope.Domain).Spec(
+            SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args.Image,
+            (data.Storage, data.Mount, data.Folder));
+        if (data.PodVolume is { } volume)
+            spec.Volumes.Add(volume);
         spec.Volumes.Add(scope.Logins.OfServers(OwnUser.Admin, OwnUser.Replica));
         return new ServerSet(
             scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods,
-            Template(scope, labels, config, spec))
-        { Volumes = [scope.Data], Persists = !scope.Spec.Persistence.IsNone, HasReplicas = scope.Spec.Members > 1 };
+            PodParts.Template(args.Pod, labels, config.Annotations(), spec))
+        { Volumes = [data], Persists = !scope.Spec.Persistence.IsNone, HasReplicas = scope.Spec.Members > 1 };
     }
 
     public static ServerSet Sentinels(RedisSentinelScope scope, VersionedConfig config)
     {
-        var (args, layout, server) = (scope.Args, scope.Layout, SentinelPods.Sentinel(scope));
+        var (args, layout) = (scope.Args, scope.Layout);
         var (labels, selector) = (Labels.OfSentinel(scope.Name), Labels.SentinelSelector(scope.Name));
-        var spec = PodParts.Spec(
-            scope, args, SentinelDefaults.SentinelGraceSeconds, scope.PlacementOf(selector), config, volumes: [],
-            server);
+        var id = new EnvVarArgs
+        {
+            Name = PodLayout.SentinelId,
+            Value = scope.Namespace.Apply(ns => Naming.Digest($"{ns}/{scope.Name}", 32)),
+        };
+        var sentinel = new ContainerArgs
+        {
+            Name = ServerContainers.Sentinel,
+            Image = args.Image,
+            ImagePullPolicy = args.ImagePullPolicy,
+            Command = { "sh", $"{ContainerParts.Folder}/start.sh" },
+            Ports = { ContainerParts.Port("sentinel", SentinelDefaults.Port) },
+            // By it, cli.sh knows that it is in the pod of a Sentinel.
+            Env = { id },
+            Resources = ContainerParts.Resources(args.SentinelResources),
+            VolumeMounts = PodParts.Mounts(Logins.Mount()),
+            SecurityContext = ContainerParts.Restricted(),
+        };
+        var spec = Pod(scope, args.SentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id).Spec(
+            SentinelDefaults.SentinelGraceSeconds, scope.PlacementOf(selector), config, sentinel);
         spec.Volumes.Add(scope.Logins.OfSentinels(OwnUser.Admin, OwnUser.Sentinel));
         return new ServerSet(
             scope, "sentinel", layout.SentinelName, labels, selector, layout.SentinelNodesName, layout.SentinelPods,
-            Template(scope, labels, config, spec));
+            PodParts.Template(args.Pod, labels, config.Annotations(), spec));
     }
 
-    private static PodTemplateSpecArgs Template(
-        RedisSentinelScope scope, Dictionary<string, string> labels, VersionedConfig config, PodSpecArgs spec)
+    private static AgentPod Pod(
+        RedisSentinelScope scope, RedisResourcesArgs resources, ServerKind kind, Output<string> domain,
+        params EnvVarArgs[] env)
     {
-        spec.Volumes.Add(SetVolume.Of(scope.Layout.SetName));
-        return PodParts.Template(scope.Args.Pod, labels, config.Annotations(), spec);
+        var name = new EnvVarArgs
+        {
+            Name = PodLayout.MasterName,
+            Value = scope.Namespace.Apply(_ => scope.Layout.MasterName),
+        };
+        return new AgentPod(scope, scope.Args, scope.Args.Agent, resources, kind)
+        {
+            Set = (scope.Layout.SetName, domain, [name, .. env]),
+        };
     }
 }

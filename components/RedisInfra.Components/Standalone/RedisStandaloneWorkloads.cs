@@ -85,9 +85,9 @@ internal static class RedisStandaloneWorkloads
     private static PodTemplateSpecArgs Template(RedisStandaloneScope scope, VersionedConfig config)
     {
         var args = scope.Args;
-        var spec = new AgentPod(scope, args, args.Agent, args.Image, args).Spec(
-            GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, RedisStandaloneVolumes.Mount(scope),
-            scope.Spec.Folder);
+        var spec = new AgentPod(scope, args, args.Agent, args.Resources).Spec(
+            GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args.Image,
+            (args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder));
         spec.Volumes.Add(scope.Logins.OfServers(OwnUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));
         return PodParts.Template(args.Pod, scope.Spec.PodLabels, config.Annotations(), spec);

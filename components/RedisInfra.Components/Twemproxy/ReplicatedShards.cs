@@ -36,7 +36,7 @@ internal static class ReplicatedShards
         args.Namespace = scope.Namespace;
         args.Shared = (auth, scope.Logins with { Settings = TwemproxyUsers.SettingsOf(ring) });
         (args.Spread, args.TopologyKey) = (pool.Spread, pool.TopologyKey);
-        (args.Image, args.ImagePullPolicy) = (pool.Image, pool.ImagePullPolicy);
+        (args.Image, args.ImagePullPolicy, args.Agent) = (pool.Image, pool.ImagePullPolicy, pool.Agent);
         if (pool.DeclaredImagePullSecrets is { } secrets)
             args.ImagePullSecrets = secrets;
         (args.Pod, args.ClusterDomain) = (pool.Pod, pool.ClusterDomain);

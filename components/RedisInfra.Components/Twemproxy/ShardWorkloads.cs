@@ -9,9 +9,9 @@ internal static class ShardWorkloads
     public static ServerSet Of(TwemproxyScope scope, RingLayout ring, VersionedConfig config)
     {
         var (args, data) = (scope.Args, scope.DataOf(ring));
-        var spec = new AgentPod(scope, args, args.Agent, args.Image, scope.ArgsOf(ring)).Spec(
-            TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(Selector(scope, ring)), config, data.Mount,
-            data.Folder);
+        var spec = new AgentPod(scope, args, args.Agent, scope.ArgsOf(ring).Resources).Spec(
+            TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(Selector(scope, ring)), config, args.Image,
+            (data.Storage, data.Mount, data.Folder));
         if (data.PodVolume is { } volume)
             spec.Volumes.Add(volume);
         spec.Volumes.Add((scope.Logins with { Settings = TwemproxyUsers.SettingsOf(ring) }).OfServers(OwnUser.Admin));

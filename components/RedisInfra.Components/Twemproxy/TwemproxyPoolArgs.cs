@@ -32,7 +32,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.Redis;
 
-    /// <summary>The agent beside each shard. Shards with replicas have none yet.</summary>
+    /// <summary>The agent beside each Redis server and each Sentinel.</summary>
     /// <value>Microsoft's image of the .NET runtime with 64Mi unless set.</value>
     public RedisAgentArgs Agent { get; set; } = new();
 

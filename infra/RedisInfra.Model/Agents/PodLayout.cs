@@ -45,6 +45,24 @@ public static class PodLayout
     /// <summary>The Unix socket of the server. It is open whatever happens to ports and certificates.</summary>
     public const string Socket = $"{RunFolder}/redis.sock";
 
+    /// <summary>The file that exists while the pod is about to stop.</summary>
+    public const string Leaving = $"{RunFolder}/leaving";
+
+    /// <summary>The file with the terms of a member's data.</summary>
+    public const string Terms = $"{DataFolder}/redisinfra-terms.json";
+
+    /// <summary>The declared part of a Sentinel's configuration.</summary>
+    public const string SentinelTemplate = $"{ConfigFolder}/sentinel.conf";
+
+    /// <summary>A Sentinel's configuration. The agent writes it before it opens <see cref="Gate"/>.</summary>
+    public const string SentinelConfig = $"{RunFolder}/sentinel.conf";
+
+    /// <summary>The folder with lists of host names, one on each line. They change while the pod runs.</summary>
+    public const string SetFolder = "/etc/redisinfra-set";
+
+    /// <summary>The lists in <see cref="SetFolder"/> of a Sentinel set.</summary>
+    public const string Members = "members", Sentinels = "sentinels";
+
     /// <summary>The key in the Secret of <see cref="Access"/> with <see cref="AgentRequest.Credential"/>.</summary>
     public const string Credential = "admin";
 
@@ -57,18 +75,45 @@ public static class PodLayout
     /// <summary>The path of the probe that succeeds while the agent runs.</summary>
     public const string LivePath = "/live";
 
+    /// <summary>The path that answers when the server may stop.</summary>
+    public const string StopPath = "/stop";
+
     /// <summary>The port for calls. It is only open on loopback, where tunnels of the Kubernetes API end.</summary>
     public const int CallPort = 6377;
 
-    /// <summary>The agent's command for a pod whose server runs without replication.</summary>
-    public const string ServerCommand = "server";
+    /// <summary>The port at which the agents of a Sentinel set ask each other.</summary>
+    public const int PeerPort = 6376;
 
-    /// <summary>The agent's command for a server that is only started on trial. No client can connect.</summary>
-    public const string TrialCommand = "trial";
+    /// <summary>The port of a Redis server without TLS. The next one is that with TLS.</summary>
+    public const int ServerPort = 6379;
+
+    /// <summary>The same for a Sentinel.</summary>
+    public const int SentinelPort = 26379;
+
+    /// <summary>The user with the password <see cref="Credential"/>.</summary>
+    public const string AdminUser = "redisinfra-admin";
+
+    /// <summary>The user with which replicas copy their master.</summary>
+    public const string ReplicaUser = "redisinfra-replica";
+
+    /// <summary>The user with which Sentinels connect to members and to one another.</summary>
+    public const string SentinelUser = "redisinfra-sentinel";
+
+    /// <summary>The agent's command that creates <see cref="Leaving"/>, and ends.</summary>
+    public const string LeaveCommand = "leave";
 
     /// <summary>The agent's command that creates a folder on an NFS export, and ends.</summary>
     public const string FolderCommand = "folder";
 
     /// <summary>The agent's environment variable with the declared hang timeout in seconds.</summary>
     public const string HangTimeout = "HANG_TIMEOUT";
+
+    /// <summary>The agent's environment variable with the pod's host name in a set.</summary>
+    public const string Host = "POD_HOST";
+
+    /// <summary>The agent's environment variable with the name of its set in Sentinel.</summary>
+    public const string MasterName = "MASTER_NAME";
+
+    /// <summary>The environment variable with 32 hex digits. With the pod's number, they identify a Sentinel.</summary>
+    public const string SentinelId = "SENTINEL_ID";
 }

@@ -12,6 +12,16 @@ public sealed record MountedAccess(
     string Version, string Revision, string Users, string Settings, IReadOnlyList<string> Ports, string AdminPassword,
     Certificates? Certificates)
 {
+    /// <summary>Whether servers use TLS among themselves.</summary>
+    public bool IsInternalTls { get; init; }
+
+    /// <summary>The password with which the server logs in to others; "" if it doesn't.</summary>
+    public string PeerPassword { get; init; } = "";
+
+    /// <summary>The port that servers use among themselves.</summary>
+    /// <param name="plain">The one without TLS.</param>
+    public int InternalPort(int plain) => IsInternalTls ? plain + 1 : plain;
+
     /// <summary>The revision, never a password.</summary>
     public override string ToString() => Revision;
 }

@@ -8,19 +8,23 @@ namespace RedisInfra.Model.Servers;
 /// <param name="State">What the agent remembers.</param>
 public sealed record ServerConfiguration(string Config, MountedAccess Access, ServerState State)
 {
-    /// <summary>The user with which the agent logs in. It can't read or write keys.</summary>
+    /// <summary>The user with which the agent logs in. It can't read or write keys of applications.</summary>
     public const string AgentUser = "redisinfra-agent";
 
-    private const string AgentRules = "+ping +info +config|get +config|set +acl|list +acl|setuser +acl|deluser "
-        + "+bgsave +bgrewriteaof +client|no-evict";
+    /// <summary>A master that never answers. Its replica keeps its data, and accepts no writes.</summary>
+    public const string Nobody = "127.0.0.1 1";
 
-    private const int PlainPort = 6379, TlsPort = 6380;
+    private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser";
+    private const string ServerRules = $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict";
 
     /// <summary>The folder that the pod's paths are in. Only tests have one.</summary>
     public string Root { get; init; } = "";
 
-    /// <summary>Whether the server only runs on trial, so that its ports stay closed.</summary>
-    public bool IsTrial { get; init; }
+    /// <summary>What the server is.</summary>
+    public ServerKind Kind { get; init; }
+
+    /// <summary>The name by which other servers reach it.</summary>
+    public string Host { get; init; } = "";
 
     /// <summary>The paths and contents of the files that the directives for TLS name.</summary>
     public IReadOnlyList<(string Directive, string Path, string Content)> TlsFiles =>
@@ -32,14 +36,28 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         ];
 
     /// <summary>The declared settings and the ports, as <see cref="ServerState.Given"/> has them afterwards.</summary>
-    public Dictionary<string, string?> Wanted => ConfigText.Settings(Access.Settings).Concat(Ports())
-        .ToDictionary(setting => setting.Key, string? (setting) => setting.Value);
-
-    private string Users => $"{Access.Users}\nuser {string.Join(' ', SetAgentUser(State)[2..])}\n";
+    public Dictionary<string, string?> Wanted =>
+        Settings().Concat(Ports()).ToDictionary(setting => setting.Key, string? (setting) => setting.Value);
 
     /// <summary>The command that creates <see cref="AgentUser"/>.</summary>
-    public static string[] SetAgentUser(ServerState state) =>
-        ["ACL", "SETUSER", AgentUser, "reset", "on", $">{state.Password}", .. AgentRules.Split(' ')];
+    public string[] SetAgentUser =>
+        ["ACL", "SETUSER", AgentUser, "reset", "on", $">{State.Password}", .. AgentRules.Split(' ')];
+
+    private string AgentRules => Kind switch
+    {
+        ServerKind.Sentinel => $"{Rules} +sentinel +publish &*",
+        ServerKind.Member => $"{ServerRules} +replicaof +failover +client|kill +exists %R~redisinfra:*",
+        _ => ServerRules,
+    };
+
+    /// <summary>
+    /// Until a member has joined, Sentinels could make it copy a master that lacks its data, or promote it because of
+    /// what they knew about its predecessor.
+    /// </summary>
+    private string Users => string.Concat(
+        from line in Access.Users.Split('\n').Append($"user {string.Join(' ', SetAgentUser[2..])}")
+        let isSentinel = line.StartsWith($"user {PodLayout.SentinelUser} ", StringComparison.Ordinal)
+        select isSentinel && Kind == ServerKind.Member && !State.HasJoined ? $"{line} -slaveof\n" : $"{line}\n");
 
     /// <summary>The content of <see cref="PodLayout.NodeConfig"/>.</summary>
     /// <param name="modules">The modules that the image brings. A server doesn't start with one twice.</param>
@@ -58,6 +76,13 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 Conversion.ToSnapshot => "appendonly yes",
                 _ => "",
             },
+            Kind != ServerKind.Member ? "" : $"""
+                replicaof {Nobody}
+                replica-priority 0
+                replica-announce-ip {Host}
+                masteruser {PodLayout.ReplicaUser}
+                masterauth {ConfigText.Quote(Access.PeerPassword)}
+                """,
             Access.Settings,
             Users,
         ];
@@ -77,7 +102,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     /// <param name="valkeyVersion">The field valkey_version of its INFO.</param>
     public Dictionary<string, string> SettingChanges(ServerSetup now, string valkeyVersion)
     {
-        var (wanted, lasting) = (ConfigText.Settings(Access.Settings), ConfigText.Settings(Config));
+        var (wanted, lasting) = (Settings(), ConfigText.Settings(Config));
         var changes = wanted.Where(IsNew).ToDictionary();
         foreach (var name in State.Given?.Keys.Except(Wanted.Keys).Where(now.Settings.ContainsKey) ?? [])
         {
@@ -93,21 +118,32 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     public Dictionary<string, string> PortChanges(bool hasNewCertificates) =>
         hasNewCertificates || Ports().Any(IsNew) ? Ports() : [];
 
+    private Dictionary<string, string> Settings()
+    {
+        var settings = ConfigText.Settings(Access.Settings);
+        if (Access.PeerPassword != "")
+            settings[Kind == ServerKind.Sentinel ? "auth-pass" : "masterauth"] = Access.PeerPassword;
+        return settings;
+    }
+
     private bool IsNew(KeyValuePair<string, string> setting) =>
         State.Given?.GetValueOrDefault(setting.Key) != setting.Value;
 
     /// <summary>A server that never had TLS gets no directive for it, because its image may not support it.</summary>
     private Dictionary<string, string> Ports()
     {
-        var isOpen = !IsTrial && State.Conversion == Conversion.None;
+        var plain = Kind == ServerKind.Sentinel ? PodLayout.SentinelPort : PodLayout.ServerPort;
+        var isOpen = Kind != ServerKind.Trial && State.Conversion == Conversion.None;
         var ports = TlsFiles.ToDictionary(file => file.Directive, file => file.Path);
         if (ports.Count > 0)
         {
             ports["tls-auth-clients"] = Access.Ports.Contains("mutual") ? "yes" : "optional";
-            ports["tls-port"] = $"{(isOpen && Access.Ports.Contains("tls") ? TlsPort : 0)}";
+            ports["tls-port"] = $"{(isOpen && Access.Ports.Contains("tls") ? plain + 1 : 0)}";
+            if (Kind is ServerKind.Member or ServerKind.Sentinel)
+                ports["tls-replication"] = Access.IsInternalTls ? "yes" : "no";
         }
 
-        ports["port"] = $"{(isOpen && Access.Ports.Contains("plain") ? PlainPort : 0)}";
+        ports["port"] = $"{(isOpen && Access.Ports.Contains("plain") ? plain : 0)}";
         return ports;
     }
 }

@@ -3,7 +3,7 @@ using RedisInfra.Model.Observation;
 namespace RedisInfra.Model.Servers;
 
 /// <summary>
-/// Decides when a server without replication starts, serves and is killed. Pure: ServerSimulationTests runs it with
+/// Decides when a Redis server starts, serves and is killed. Pure: ServerSimulationTests runs it with
 /// servers and agents that are killed at any moment.
 /// </summary>
 /// <param name="HangTimeout">The declared time after which a silent server is killed; null if none is declared.</param>
@@ -20,13 +20,15 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     /// <param name="state">What it remembers.</param>
     /// <param name="check">The result of <see cref="ServerStep.CheckFiles"/>; null unless it is up to date.</param>
     /// <param name="files">Lists the files. It isn't called while the server serves: a disk may hang.</param>
-    public ServerDecision Next(ServerSighting server, ServerState state, FileCheck? check, Func<DataFiles> files) =>
+    /// <param name="copy">Another server that is the master and has the data; null if none is known.</param>
+    public ServerDecision Next(
+        ServerSighting server, ServerState state, FileCheck? check, Func<DataFiles> files, string? copy = null) =>
         server switch
         {
             ServerSighting.Waiting waiting when waiting.Process == state.Process =>
                 new(ServerStep.Start, "the server's configuration is written"),
-            ServerSighting.Waiting or ServerSighting.Absent => BeforeStart(server, state, check, files()),
-            ServerSighting.Silent silent => Silence(silent, state),
+            ServerSighting.Waiting or ServerSighting.Absent => BeforeStart(server, state, check, files(), copy),
+            ServerSighting.Silent silent => Silence(silent, state, copy),
             // The clients that it has are served.
             ServerSighting.Refusing { Error: TooManyClients }
                 when state is { HasLoaded: true, Conversion: Conversion.None } =>
@@ -52,6 +54,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
         {
             Process = process,
             FailedToLoad = HasFailed(state) && (files.HasLog || files.HasSnapshot),
+            IsFromLog = files.HasLog,
             Conversion = files.ConversionTo(isLogDeclared),
             Certificates = state.Certificates,
         };
@@ -72,7 +75,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
 
     /// <summary>Reading all files takes time, so it is only done after a server has failed to load them.</summary>
     private static ServerDecision BeforeStart(
-        ServerSighting server, ServerState state, FileCheck? check, DataFiles files)
+        ServerSighting server, ServerState state, FileCheck? check, DataFiles files, string? copy)
     {
         if (files.IsLogOutdated)
             return new(ServerStep.SetLogAside, "the append-only file was switched off, and the snapshot is newer");
@@ -81,7 +84,11 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
         if (HasFailed(state) && check is null)
             return new(ServerStep.CheckFiles, "the server ended before it had loaded its files");
         if (check?.Damage is { } damage)
-            return Wait($"the server can't start: {damage}. Run: ./redisinfra repair data");
+        {
+            return copy is null ? Wait($"the server can't start: {damage}. Run: ./redisinfra repair data")
+                : new(ServerStep.Discard, $"{damage}, but {copy} has the data");
+        }
+
         return server is ServerSighting.Waiting
             ? new(ServerStep.Prepare, "a server waits for its configuration") : Wait("no server runs");
     }
@@ -89,7 +96,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     private static bool HasFailed(ServerState state) => state is { Process: not null, HasLoaded: false };
 
     /// <summary>One long command looks like a hang, so without consent a kill must lose nothing.</summary>
-    private ServerDecision Silence(ServerSighting.Silent silent, ServerState state)
+    private ServerDecision Silence(ServerSighting.Silent silent, ServerState state, string? copy)
     {
         const string Silent = "the server doesn't answer";
         var limit = HangTimeout ?? DefaultHangTimeout;
@@ -97,7 +104,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
             return Wait(Silent);
         if (silent.IsSaving || !state.HasLoaded)
             return Wait($"{Silent}, but it isn't killed while it saves or loads its data");
-        return HangTimeout is null && !(state.IsLogged && silent.HasLogOpen)
+        return HangTimeout is null && copy is null && !(state.IsLogged && silent.HasLogOpen)
             ? Wait($"{Silent}, but it isn't killed: without an append-only file, that would lose data")
             : new(ServerStep.Kill, $"the server hasn't answered for {limit.TotalSeconds} s");
     }

@@ -19,6 +19,12 @@ public sealed record ServerState(string Password)
     /// <summary>Whether it wrote every change to an append-only file when it last answered.</summary>
     public bool IsLogged { get; init; }
 
+    /// <summary>Whether it has started with an append-only file.</summary>
+    public bool IsFromLog { get; init; }
+
+    /// <summary>Whether a member has had its set's data since its start.</summary>
+    public bool HasJoined { get; init; }
+
     /// <summary>What remains to be done before its ports open.</summary>
     public Conversion Conversion { get; init; }
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
 using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Volumes;
 
@@ -76,7 +77,8 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         server["terminationMessagePolicy"] = "FallbackToLogsOnError";
         if (agent is not null)
         {
-            agent["args"] = new JsonArray(PodLayout.TrialCommand);
+            agent["args"] = new JsonArray(ServerKind.Trial.Command());
+            Remove(agent.AsObject(), "lifecycle");
             spec["initContainers"] = new JsonArray(agent);
             return pod;
         }
@@ -100,7 +102,8 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         string @namespace, string name, IEnumerable<JsonObject> volumes, Func<string, JsonObject> other)
     {
         var (spec, kept) = (Spec.DeepClone(), volumes.Select(volume => volume.DeepClone()).ToList());
-        var mounted = Items(ServerOf(spec)["volumeMounts"]).Select(mount => (string)mount["name"]!);
+        var mounted = Items(ServerOf(spec)["volumeMounts"]).Concat(Items(PodAgent.ContainerIn(spec)?["volumeMounts"]))
+            .Select(mount => (string)mount["name"]!);
         spec["volumes"] = new JsonArray(
             [.. kept, .. mounted.Except(kept.Select(volume => (string)volume["name"]!)).Select(other)]);
         return new JsonObject

@@ -3,7 +3,9 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Observation;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Shared;
@@ -67,9 +69,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task<ImmutableArray<RolloutPod>> WithRolesAsync(
         IReadOnlyCollection<RolloutPod> outdated, CancellationToken cancellationToken)
     {
-        var containers = (await _pods.PodsAsync(_inputs.Pods, cancellationToken))
-            // So far, only servers without replicas have agents. They have no role.
-            .Where(pod => !pod.HasAgent).ToDictionary(pod => pod.Name, pod => pod.Container);
+        var states = (await _pods.PodsAsync(_inputs.Pods, cancellationToken)).ToDictionary(pod => pod.Name);
         var asked = new List<RolloutPod>();
         foreach (var some in outdated.Chunk(PodDeleter.MaxAtOnce))
             asked.AddRange(await Task.WhenAll(some.Select(AskAsync)));
@@ -77,19 +77,12 @@ internal sealed class RolloutPods : IAsyncDisposable
 
         async Task<RolloutPod> AskAsync(RolloutPod pod)
         {
-            if (!pod.IsReady || !containers.TryGetValue(pod.Name, out var container))
+            if (!pod.IsReady || !states.TryGetValue(pod.Name, out var state))
                 return pod;
             // Without an answer the order is less good, but every order is safe.
             var isMaster = await _environment.AskAsync(
                 Timeouts.Read,
-                async token =>
-                {
-                    if (container == "")
-                        throw new IOException(ServerContainers.Missing);
-                    var (_, said) = await _pods.ExecAsync(pod.Name, container, ["sh", "-c", Role], token);
-                    return said.StartsWith("master", StringComparison.Ordinal)
-                        || said.Contains("Mode: leader", StringComparison.Ordinal);
-                },
+                token => IsMasterAsync(state, token),
                 why =>
                 {
                     Unasked.Add((pod.Name, why));
@@ -146,6 +139,22 @@ internal sealed class RolloutPods : IAsyncDisposable
     {
         await _objects.DisposeAsync();
         await _pods.DisposeAsync();
+    }
+
+    private async Task<bool> IsMasterAsync(PodState pod, CancellationToken cancellationToken)
+    {
+        if (pod.Container == "")
+            throw new IOException(ServerContainers.Missing);
+        if (pod.HasAgent)
+        {
+            var reply = await _pods.CallAsync(pod.Agent, new AgentCall.Describe(), cancellationToken);
+            var info = InfoText.Parse(reply.Server?.Info ?? throw new IOException(reply.Message));
+            return info.Text("role") == "master" && info.Number("connected_slaves") > 0;
+        }
+
+        var (_, said) = await _pods.ExecAsync(pod.Name, pod.Container, ["sh", "-c", Role], cancellationToken);
+        return said.StartsWith("master", StringComparison.Ordinal)
+            || said.Contains("Mode: leader", StringComparison.Ordinal);
     }
 
     private ObjectText PlaceOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");

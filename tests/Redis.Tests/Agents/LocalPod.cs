@@ -8,6 +8,7 @@ using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
 using RedisInfra.Provider.Agents;
 
 namespace Redis.Tests.Agents;
@@ -26,6 +27,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     private static int s_pods;
     private readonly string _root = Directory.CreateTempSubdirectory("redisinfra-pod-").FullName;
     private RespConnection? _connection;
+    private string _config = "";
     private int _versions;
 
     public string Address { get; } =
@@ -41,10 +43,18 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     /// <summary>Those that are declared.</summary>
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 
+    public ServerConfigValues Values =>
+        new(Quantity.Mebibytes(256), 50, ImmutableDictionary<string, string>.Empty, Modules);
+
     /// <summary>More lines of redis.conf.</summary>
     public string Config { get; init; } = "";
 
     public int? HangSeconds { get; init; }
+
+    public ServerKind Kind { get; init; }
+
+    /// <summary>More variables of the agent.</summary>
+    public Dictionary<string, string> Environment { get; } = new() { ["POD_NAME"] = "cache-0" };
 
     /// <summary>Where the data is.</summary>
     public string Store => Directory.CreateDirectory(PathOf(PodLayout.DataFolder)).FullName;
@@ -59,8 +69,10 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     public string Mount(string users = "", string settings = "", params (string Name, string Text)[] others)
     {
         var (access, folder) = (PathOf(PodLayout.AccessFolder), $"..{++_versions}");
+        OwnUser[] own = Kind == ServerKind.Server ? [OwnUser.Admin]
+            : [OwnUser.Admin, OwnUser.Replica, OwnUser.Sentinel, OwnUser.Proxy, OwnUser.Exporter];
         var revision = AccessFiles.Write(
-            $"{access}/{folder}", AccessFiles.Default(Password) + users, [OwnUser.Admin], settings: settings);
+            $"{access}/{folder}", AccessFiles.Default(Password) + users, own, Kind == ServerKind.Sentinel, settings);
         foreach (var (name, text) in others.Prepend(("tls.crt", "")))
             File.WriteAllText($"{access}/{folder}/{name}", text);
         File.CreateSymbolicLink($"{access}/..new", folder);
@@ -84,8 +96,12 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         await KillAsync(cancellationToken);
     }
 
+    /// <summary>Starts a new pod of a single server.</summary>
+    public Task CreateAsync(RedisPersistence persistence, CancellationToken cancellationToken) => CreateAsync(
+        Config + ServerConfig.Render(new RedisStorage.Claims(), persistence, Values), cancellationToken);
+
     /// <summary>Starts a new pod: first the agent, and the server when that answers.</summary>
-    public async Task CreateAsync(RedisPersistence persistence, CancellationToken cancellationToken)
+    public async Task CreateAsync(string config, CancellationToken cancellationToken)
     {
         await KillAsync(cancellationToken);
         foreach (var folder in new[] { PodLayout.RunFolder, PodLayout.ConfigFolder, PodLayout.AgentFolder })
@@ -96,14 +112,9 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
             await File.WriteAllBytesAsync(PathOf($"{PodLayout.AgentFolder}/{name}"), content, cancellationToken);
         if (_versions == 0)
             Mount();
-        var values = new ServerConfigValues(
-            Quantity.Mebibytes(256), 50, ImmutableDictionary<string, string>.Empty, Modules);
-        await File.WriteAllTextAsync(
-            PathOf(PodLayout.Config),
-            Config + ServerConfig.Render(new RedisStorage.Claims(), persistence, values)
-                .Replace("bind * -::*", $"bind {Address}").Replace("dir /data", $"dir {Store}")
-                .Replace(PodLayout.RunFolder, PathOf(PodLayout.RunFolder)),
-            cancellationToken);
+        _config = config.Replace("bind * -::*", $"bind {Address}").Replace("dir /data", $"dir {Store}")
+            .Replace(PodLayout.RunFolder, PathOf(PodLayout.RunFolder));
+        WriteConfig();
         await StartAgentAsync(cancellationToken);
         StartServer();
     }
@@ -111,7 +122,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     public async Task StartAgentAsync(CancellationToken cancellationToken)
     {
         End(Agent);
-        Agent = Launch($"dotnet {PathOf(PodLayout.AgentFolder)}/{PodLayout.AgentProgram} {PodLayout.ServerCommand}");
+        Agent = LaunchAgent(Kind.Command());
         while (!await ProbeAsync(PodLayout.LivePath, cancellationToken))
         {
             Assert.False(Agent.HasExited, Log);
@@ -124,7 +135,12 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     {
         End(Server);
         var program = version is null ? "redis-server" : $"{NewerServers.Script} run {version} redis-server";
-        Server = Launch($"{program} {PathOf(PodLayout.Config)}");
+        var loop = SentinelConfigs.SentinelScripts["start.sh"]
+            .Replace(PodLayout.RunFolder, PathOf(PodLayout.RunFolder));
+        File.WriteAllText(PathOf("/loop"), loop.Replace("redis-server", program));
+        WriteConfig();
+        Server = Launch(
+            Kind == ServerKind.Sentinel ? $"sh {PathOf("/loop")}" : $"{program} {PathOf(PodLayout.Config)}");
     }
 
     public Task<bool> IsReadyAsync(CancellationToken cancellationToken) =>
@@ -194,9 +210,12 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
             await _connection.DisposeAsync();
     }
 
-    /// <summary>As the kubelet does: first the server, then the agent.</summary>
+    /// <summary>As the kubelet does: first the hooks, then the server, then the agent.</summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
+        using var leave = LaunchAgent(PodLayout.LeaveCommand);
+        await ProbeAsync(PodLayout.StopPath, cancellationToken);
+        await leave.WaitForExitAsync(cancellationToken);
         Assert.Equal(0, Signals.Kill(Server!.Id, 15));
         await Server.WaitForExitAsync(cancellationToken);
         await KillAsync(cancellationToken);
@@ -229,11 +248,18 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         }
     }
 
+    /// <summary>In Kubernetes it is read-only. Here, Sentinels make the server rewrite it.</summary>
+    private void WriteConfig() => File.WriteAllText(
+        PathOf(Kind == ServerKind.Sentinel ? PodLayout.SentinelTemplate : PodLayout.Config), _config);
+
+    private Process LaunchAgent(string command) =>
+        Launch($"dotnet {PathOf(PodLayout.AgentFolder)}/{PodLayout.AgentProgram} {command}");
+
     private Process Launch(string command)
     {
         var start = new ProcessStartInfo("setsid", ["sh", "-c", $"exec {command} >> {PathOf("/log")} 2>&1"]);
         (start.Environment["POD_ROOT"], start.Environment["POD_ADDRESS"]) = (_root, Address);
-        foreach (var (name, value) in AgentPod.Runtime.Append(("POD_NAME", "cache-0")))
+        foreach (var (name, value) in AgentPod.Runtime.Concat(Environment.Select(one => (one.Key, one.Value))))
             start.Environment[name] = value;
         if (HangSeconds is { } seconds)
             start.Environment[PodLayout.HangTimeout] = $"{seconds}";

@@ -13,7 +13,7 @@ internal sealed class ScriptPods : IDisposable
 {
     private readonly Dictionary<string, Process> _running = [];
 
-    /// <summary>The scripts that clusters and Sentinel sets share, and a start.sh that uses nothing else.</summary>
+    /// <summary>The scripts of Redis servers, and a start.sh that uses nothing else.</summary>
     public static IReadOnlyDictionary<string, string> Shared { get; } =
         new Dictionary<string, string>(PodScripts.Of("Pods/scripts/common.sh", "Pods/scripts/cli.sh", "Redis/scripts"))
         {
@@ -52,16 +52,15 @@ internal sealed class ScriptPods : IDisposable
         _running[pod] = Launch(pod, "start.sh", environment);
     }
 
-    /// <summary>Gives a pod that doesn't run an append-only file with these commands. Words are separated by |.
+    /// <summary>Gives a folder an append-only file with these commands. Words are separated by |.
     /// </summary>
-    public async Task SeedAsync(string pod, IEnumerable<string> commands, CancellationToken deadline)
+    public static void Seed(string data, IEnumerable<string> commands)
     {
-        var files = Directory.CreateDirectory(Path.Combine(Folder, pod, "data", "appendonlydir")).FullName;
+        var files = Directory.CreateDirectory(Path.Combine(data, "appendonlydir")).FullName;
         var text = string.Concat(commands.Select(command => command.Split('|')).Select(
             words => $"*{words.Length}\r\n" + string.Concat(words.Select(word => $"${word.Length}\r\n{word}\r\n"))));
-        await File.WriteAllTextAsync(Path.Combine(files, "appendonly.aof.1.incr.aof"), text, deadline);
-        await File.WriteAllTextAsync(
-            Path.Combine(files, "appendonly.aof.manifest"), "file appendonly.aof.1.incr.aof seq 1 type i\n", deadline);
+        File.WriteAllText($"{files}/appendonly.aof.1.incr.aof", text);
+        File.WriteAllText($"{files}/appendonly.aof.manifest", "file appendonly.aof.1.incr.aof seq 1 type i\n");
     }
 
     /// <summary>Runs a script of it until it ends, as preStop, and returns its exit code.</summary>

@@ -26,22 +26,19 @@ public sealed class TemporaryFileTests : IDisposable
         _deadline.Dispose();
     }
 
-    [Theory]
-    [InlineData("Cluster/scripts")]
-    [InlineData("Sentinel/scripts/member")]
-    public async Task Start_RemovesThem_AndNothingElse(string topology)
+    [Fact]
+    public async Task Start_RemovesThem_AndNothingElse()
     {
         AccessFiles.Write(_pods.Access, AccessFiles.Default("secret"), [OwnUser.Admin, OwnUser.Replica]);
-        await _pods.SeedAsync(_pod, ["SET|key|1"], _deadline.Token);
+        ScriptPods.Seed(PathOf(""), ["SET|key|1"]);
         foreach (var file in s_temporary.Concat(s_others).Select(PathOf))
         {
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
             await File.WriteAllTextAsync(file, "half of it");
         }
 
-        var scripts = PodScripts.Of("Pods/scripts/common.sh", "Pods/scripts/cli.sh", "Redis/scripts", topology);
         _pods.Start(
-            _pod, scripts.Append(new("redis.conf", "bind * -::*\ndir /data\nappendonly yes\n")),
+            _pod, RedisClusterConfig.Scripts.Append(new("redis.conf", "bind * -::*\ndir /data\nappendonly yes\n")),
             new Dictionary<string, string> { ["POD_IP"] = _pod });
         while (!_pods.Log(_pod).Contains("Ready to accept connections"))
             await Task.Delay(20, _deadline.Token);

@@ -16,6 +16,7 @@ public sealed class ArgsTests
         .. ArgsChanges.Of("SentinelService", (RedisSentinelArgs args) => args.SentinelService),
         .. ArgsChanges.Of("Proxy.WriteService", (RedisSentinelArgs args) => args.Proxy!.WriteService),
         .. ArgsChanges.Of("Proxy.ReadService", (RedisSentinelArgs args) => args.Proxy!.ReadService),
+        .. ArgsChanges.OfAgent((RedisSentinelArgs args) => args.Agent),
         .. ArgsChanges.Of("Pod", (RedisSentinelArgs args) => args.Pod),
         .. ArgsChanges.OfExternal<RedisSentinelArgs>((args, external) => args.External = external),
     ])

@@ -1,3 +1,9 @@
+# AgentFiles cache-agent
+name: cache-agent
+kubernetes: {namespace: default, deployment: cache}
+labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel)
+---
 # ConfigMap cache-mark
 apiVersion: v1
 kind: ConfigMap
@@ -50,28 +56,56 @@ template:
     automountServiceAccountToken: false
     containers:
     - name: redis
-      command: [sh, /etc/redisinfra/start.sh]
-      env:
-      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
-      - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
-      - {name: MASTER_NAME, value: cache}
+      command: [redis-server, /etc/redisinfra/redis.conf]
+      env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
       image: docker.io/library/redis:8.8.2
       imagePullPolicy: IfNotPresent
-      lifecycle: {preStop: {exec: {command: [timeout, "25", sh, /etc/redisinfra/stop.sh, "30000"]}}}
+      lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
       ports: [{name: redis, containerPort: 6379, protocol: TCP}]
-      readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+      readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
       resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
       - {name: config, mountPath: /etc/redisinfra, readOnly: true}
       - {name: run, mountPath: /run/redisinfra}
       - {name: tmp, mountPath: /tmp}
       - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
       - {name: data, mountPath: /data}
-      - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
     enableServiceLinks: false
+    initContainers:
+    - name: agent
+      args: [member]
+      command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+      env:
+      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+      - {name: DOTNET_EnableDiagnostics, value: "0"}
+      - {name: DOTNET_GCgen0size, value: "40000"}
+      - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+      - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+      - {name: MALLOC_ARENA_MAX, value: "1"}
+      - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
+      - {name: MASTER_NAME, value: cache}
+      image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+      imagePullPolicy: IfNotPresent
+      lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
+      livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+      resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+      restartPolicy: Always
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+      terminationMessagePolicy: FallbackToLogsOnError
+      volumeMounts:
+      - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+      - {name: run, mountPath: /run/redisinfra}
+      - {name: tmp, mountPath: /tmp}
+      - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+      - {name: data, mountPath: /data}
+      - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
+      - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: cache
+    shareProcessNamespace: true
     terminationGracePeriodSeconds: 60
     topologySpreadConstraints:
     - labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
@@ -82,6 +116,8 @@ template:
     - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+    - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+    - {name: set, configMap: {name: cache-set}}
     - name: access
       secret:
         defaultMode: 288
@@ -97,7 +133,6 @@ template:
         - {key: tls.key, path: tls.key}
         - {key: ca.crt, path: ca.crt}
         secretName: cache-access
-    - {name: set, configMap: {name: cache-set}}
 workloads: [cache@(digest)]
 ---
 # Deployment cache-proxy
@@ -135,11 +170,7 @@ spec:
         resources: {limits: {memory: 128Mi}, requests: {cpu: 100m, memory: 128Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         startupProbe: {failureThreshold: 60, httpGet: {path: /live, port: 8404, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
-        volumeMounts:
-        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
-        - {name: run, mountPath: /run/redisinfra}
-        - {name: tmp, mountPath: /tmp}
-        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        volumeMounts: [{name: config, mountPath: /etc/redisinfra, readOnly: true}, {name: run, mountPath: /run/redisinfra}, {name: tmp, mountPath: /tmp}]
       enableServiceLinks: false
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
@@ -153,7 +184,6 @@ spec:
       - {name: config, configMap: {name: cache-proxy-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: access, secret: {defaultMode: 288, items: [{key: proxy, path: proxy}, {key: revision, path: revision}], secretName: cache-access}}
 ---
 # GeneratedPassword cache-auth-password
 {initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
@@ -179,6 +209,12 @@ spec:
     - {podSelector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}}
     - {podSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}}
     ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]
+  - from:
+    - {podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}
+    - {podSelector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}}
+    ports: [{port: 6376, protocol: TCP}]
+  - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}}]
+    ports: [{port: 6378, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]}
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   policyTypes: [Ingress, Egress]
@@ -217,7 +253,7 @@ spec:
   - from:
     - {podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}
     - {podSelector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}}
-    ports: [{port: 26379, protocol: TCP}, {port: 26380, protocol: TCP}]
+    ports: [{port: 26379, protocol: TCP}, {port: 26380, protocol: TCP}, {port: 6376, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 26379, protocol: TCP}, {port: 26380, protocol: TCP}]}
   podSelector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}
   policyTypes: [Ingress, Egress]
@@ -255,12 +291,7 @@ spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: 
 # PodFiles cache-config
 name: cache-config-(digest)
 files:
-  access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
-  common.sh: Pods/scripts/common.sh
-  copies.sh: Sentinel/scripts/member/copies.sh
-  drift.sh: Redis/scripts/drift.sh
-  pulse.sh: Redis/scripts/pulse.sh
   redis.conf: |
     # Network. Protected mode isn't necessary, because every client needs the password.
     bind * -::*
@@ -291,15 +322,9 @@ files:
     # The time that a stopping master waits for lagging replicas.
     shutdown-timeout 10
 
-    # The pod's name and the password, in a file that start.sh writes into memory.
+    # The server waits here until the agent has written the next file, with users and ports.
+    include /run/redisinfra/gate
     include /run/redisinfra/node.conf
-  repair.sh: Redis/scripts/repair.sh
-  server.sh: Redis/scripts/server.sh
-  set.sh: Sentinel/scripts/set.sh
-  start.sh: Sentinel/scripts/member/start.sh
-  stop.sh: Sentinel/scripts/member/stop.sh
-  tls.sh: Redis/scripts/tls.sh
-  watch.sh: Sentinel/scripts/member/watch.sh
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 workload: cache
@@ -307,19 +332,15 @@ workload: cache
 # PodFiles cache-proxy-config
 name: cache-proxy-config-(digest)
 files:
-  access.sh: Sentinel/scripts/proxy/access.sh
-  common.sh: Pods/scripts/common.sh
   haproxy.cfg: |
     # The number of connections depends on the node's limit of open files, up to this maximum.
     global
         log stdout format raw local0 notice
         fd-hard-limit 20000
         hard-stop-after 15s
-        # access.sh changes the password and the certificates of the checks through this socket.
-        stats socket /run/redisinfra/haproxy.sock mode 600 level admin
-        # The id of the server that is the master, or 0.
+        # The id of the server that is the master, or 0, and the number of its term.
         set-var proc.master int(0)
-        set-var proc.master_tls int(0)
+        set-var proc.term int(0)
 
     # Names are resolved every second, because the address of a pod changes with every start. IPv6 addresses are
     # used for pods without an IPv4 address. While DNS fails, the last address is kept.
@@ -346,9 +367,8 @@ files:
         timeout connect 2s
         timeout client 24h
         timeout server 24h
-        timeout check 2s
-        default-server check inter 500ms fastinter 100ms fall 2 rise 1
-        default-server resolvers kubernetes resolve-prefer ipv4 init-addr none
+        timeout check 4s
+        default-server inter 100ms fall 2 rise 1 resolvers kubernetes resolve-prefer ipv4 init-addr none
 
     frontend live
         mode http
@@ -361,9 +381,34 @@ files:
         timeout client 5s
         bind "${any}:8405" v4v6
         monitor-uri /ready
-        acl no_master nbsrv(claims) lt 1
-        acl no_replica nbsrv(replicas) lt 1
+        acl no_master var(proc.master) -m int 0
+        acl no_replica nbsrv(links) lt 1
         monitor fail if no_master no_replica
+
+    # Passes once for the master of a later term. So an old master that returns changes nothing.
+    backend terms
+        no log
+        option httpchk
+        http-check send meth GET uri-lf /master/%[srv_name].cache-nodes.default.svc.cluster.local/%[var(proc.term)]
+        http-check expect status 200
+        http-check set-var(proc.term) res.hdr_val(term)
+        http-check set-var(proc.master) srv_id
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6378 id 1 check
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6378 id 2 check
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6378 id 3 check
+
+    # Passes for replicas with a link. A master that has become a replica is forgotten, and may return in its term.
+    backend links
+        option httpchk
+        http-check send meth GET uri-lf /replica/%[srv_name].cache-nodes.default.svc.cluster.local/%[var(proc.term)]
+        http-check expect status 200,202
+        http-check set-var(check.led) srv_id,sub(proc.master),not
+        http-check set-var(proc.term) var(proc.term),sub(check.led)
+        http-check set-var(proc.master) var(check.led),not,mul(proc.master)
+        http-check expect status 200
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6378 id 1 check
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6378 id 2 check
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6378 id 3 check
 
     frontend write
         bind "${any}:6379" v4v6
@@ -371,57 +416,33 @@ files:
 
     frontend read
         bind "${any}:6380" v4v6
-        use_backend replicas if { nbsrv(replicas) gt 0 }
+        use_backend replicas if { nbsrv(links) gt 0 }
         default_backend master
 
-    # Gets no clients. A member that says that it is the master becomes it, unless another one is the master
-    # and still passes this check. So an old master that returns after a failover changes nothing.
-    backend claims
-        timeout check 1s
-        option tcp-check
-        tcp-check connect default
-        tcp-check send-lf "AUTH redisinfra-proxy %[str(password),map(/run/redisinfra/login.map)]\r\n"
-        tcp-check expect string +OK
-        tcp-check send "INFO replication\r\nQUIT\r\n"
-        tcp-check set-var(check.up) nbsrv(claims)
-        tcp-check set-var(check.rival) srv_id,sub(proc.master),mul(proc.master),mul(check.up)
-        tcp-check expect string-lf role:%[var(check.rival),iif(refused,master)]
-        tcp-check set-var(proc.master) srv_id
-        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 inter 1s downinter 250ms fall 5
-        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 inter 1s downinter 250ms fall 5
-        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 inter 1s downinter 250ms fall 5
-
     # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the
-    # closed port 1 for all others, whose connections are then closed. With weight 0, only use-server chooses.
+    # closed port 1 for all others, whose connections are then closed. The new master is up before that. With
+    # weight 0, only use-server chooses. A second try could reach a former master after its restart.
     backend master
+        retries 0
         option tcp-check
         tcp-check connect addr 127.0.0.1 port srv_id,sub(proc.master),not,iif(8404,1)
+        default-server check weight 0 inter 100ms fastinter 50ms fall 4 on-marked-down shutdown-sessions
         use-server cache-0 if { var(proc.master) -m int 1 }
         use-server cache-1 if { var(proc.master) -m int 2 }
         use-server cache-2 if { var(proc.master) -m int 3 }
-        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 weight 0 inter 100ms fastinter 10ms fall 3 on-marked-down shutdown-sessions
-        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 weight 0 inter 100ms fastinter 10ms fall 3 on-marked-down shutdown-sessions
-        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 weight 0 inter 100ms fastinter 10ms fall 3 on-marked-down shutdown-sessions
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3
 
-    # A master that says that it is a replica is forgotten. A replica that fails this check gets no new readers.
-    # It keeps those that it has, unless its machine stops answering (tcp-ut).
+    # A replica without a link gets no new readers. It keeps those that it has, unless its machine is silent.
     backend replicas
         balance leastconn
-        option tcp-check
-        tcp-check connect default
-        tcp-check send-lf "AUTH redisinfra-proxy %[str(password),map(/run/redisinfra/login.map)]\r\n"
-        tcp-check expect string +OK
-        tcp-check send "INFO replication\r\nQUIT\r\n"
-        tcp-check expect string role:slave
-        tcp-check set-var(proc.master) srv_id,sub(proc.master),bool,mul(proc.master)
-        tcp-check expect string master_link_status:up
-        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 tcp-ut 5000
-        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 tcp-ut 5000
-        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 tcp-ut 5000
-  login.sh: Sentinel/scripts/proxy/login.sh
+        default-server tcp-ut 5000
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 track links/cache-0
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 track links/cache-1
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 track links/cache-2
   start.sh: Sentinel/scripts/proxy/start.sh
   stop.sh: Sentinel/scripts/proxy/stop.sh
-  tls.sh: Redis/scripts/tls.sh
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 workload: cache-proxy
@@ -429,15 +450,10 @@ workload: cache-proxy
 # PodFiles cache-sentinel-config
 name: cache-sentinel-config-(digest)
 files:
-  access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
-  common.sh: Pods/scripts/common.sh
-  drift.sh: Redis/scripts/drift.sh
-  pulse.sh: Redis/scripts/pulse.sh
   sentinel.conf: |
     # Network. Protected mode isn't necessary, because every client needs the password.
     bind * -::*
-    port 26379
     protected-mode no
     dir /run/redisinfra
 
@@ -445,14 +461,18 @@ files:
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
 
-    # The master. The start script inserts its address.
+    # The master. The agent inserts its address.
     sentinel monitor cache 0.0.0.0 6379 2
     sentinel down-after-milliseconds cache 5000
     sentinel failover-timeout cache 60000
     sentinel parallel-syncs cache 1
-  set.sh: Sentinel/scripts/set.sh
+
+    # A master that has restarted and loads its data counts as down.
+    sentinel master-reboot-down-after-period cache 5000
+
+    # Applications can publish in the Sentinels' channel. Messages for a pattern are ignored.
+    sentinel rename-command cache SUBSCRIBE PSUBSCRIBE
   start.sh: Sentinel/scripts/sentinel/start.sh
-  tls.sh: Redis/scripts/tls.sh
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 workload: cache-sentinel
@@ -485,14 +505,17 @@ users:
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
     user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +replconf +ping
-    user redisinfra-sentinel reset on #ef73f6ea9edf921ac5c1b86c2b67d2f21d7f78aba6bd38a7dbd0411cdcb48646 &* +multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill
+    user redisinfra-sentinel reset on #ef73f6ea9edf921ac5c1b86c2b67d2f21d7f78aba6bd38a7dbd0411cdcb48646 &* +multi +slaveof +ping +exec +subscribe +psubscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill
     user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels ~redisinfra:* +get +info +ping
 ---
 # Preflight cache-preflight
 certificates: []
 claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}]
+images:
+- {name: 'docker.io/library/redis:8.8.2', argument: Image}
+- {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}
+- {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
 kubernetes: {namespace: default, deployment: cache}
 lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
@@ -511,8 +534,6 @@ rules:
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
 - {resources: [pods/portforward], verbs: [get, create]}
-- {resources: [pods], verbs: [patch]}
-- {resources: [pods/exec], verbs: [get, create]}
 service: cache
 sizes: {cache: "3", cache-sentinel: "3"}
 subject: RedisSentinel "cache"
@@ -703,28 +724,56 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: redis
-        command: [sh, /etc/redisinfra/start.sh]
-        env:
-        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
-        - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
-        - {name: MASTER_NAME, value: cache}
+        command: [redis-server, /etc/redisinfra/redis.conf]
+        env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
         image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
-        lifecycle: {preStop: {exec: {command: [timeout, "25", sh, /etc/redisinfra/stop.sh, "30000"]}}}
+        lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
-        readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
         - {name: run, mountPath: /run/redisinfra}
         - {name: tmp, mountPath: /tmp}
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
-        - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
       enableServiceLinks: false
+      initContainers:
+      - name: agent
+        args: [member]
+        command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+        env:
+        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+        - {name: DOTNET_EnableDiagnostics, value: "0"}
+        - {name: DOTNET_GCgen0size, value: "40000"}
+        - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+        - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+        - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
+        - {name: MASTER_NAME, value: cache}
+        image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+        imagePullPolicy: IfNotPresent
+        lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
+        livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        restartPolicy: Always
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: data, mountPath: /data}
+        - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
+        - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
       - labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
@@ -735,6 +784,8 @@ spec:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+      - {name: set, configMap: {name: cache-set}}
       - name: access
         secret:
           defaultMode: 288
@@ -750,7 +801,6 @@ spec:
           - {key: tls.key, path: tls.key}
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
-      - {name: set, configMap: {name: cache-set}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
@@ -781,26 +831,52 @@ spec:
       containers:
       - name: sentinel
         command: [sh, /etc/redisinfra/start.sh]
-        env:
-        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
-        - {name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}
-        - {name: REDIS_DOMAIN, value: cache-sentinels.default.svc.cluster.local}
-        - {name: MASTER_NAME, value: cache}
+        env: [{name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}]
         image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         ports: [{name: sentinel, containerPort: 26379, protocol: TCP}]
-        readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
         - {name: run, mountPath: /run/redisinfra}
         - {name: tmp, mountPath: /tmp}
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
-        - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
       enableServiceLinks: false
+      initContainers:
+      - name: agent
+        args: [sentinel]
+        command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+        env:
+        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+        - {name: DOTNET_EnableDiagnostics, value: "0"}
+        - {name: DOTNET_GCgen0size, value: "40000"}
+        - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+        - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+        - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: POD_HOST, value: $(POD_NAME).cache-sentinels.default.svc.cluster.local}
+        - {name: MASTER_NAME, value: cache}
+        - {name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}
+        image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+        imagePullPolicy: IfNotPresent
+        livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        restartPolicy: Always
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
+        - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 20
       topologySpreadConstraints:
       - labelSelector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}
@@ -811,6 +887,8 @@ spec:
       - {name: config, configMap: {name: cache-sentinel-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+      - {name: set, configMap: {name: cache-set}}
       - name: access
         secret:
           defaultMode: 288
@@ -825,7 +903,6 @@ spec:
           - {key: tls.key, path: tls.key}
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
-      - {name: set, configMap: {name: cache-set}}
   updateStrategy: {type: OnDelete}
 ---
 # VolumeExpansion cache-member-volumes

@@ -1,13 +1,5 @@
 #!/bin/sh
-# Runs HAProxy. Beside it, a loop gives it a new password or certificate, also while nobody runs an update.
-set -eu
-# shellcheck source=login.sh
-. /etc/redisinfra/login.sh
-
-read_login
-confirm_login
-while sleep 5 && kill -0 $$; do
-    if is_outdated || [ -e "$tls/since" ]; then sh /etc/redisinfra/access.sh || :; fi
-done &
-export any
+# Runs HAProxy. It listens on IPv6, which includes IPv4, or only on IPv4 if the kernel has no IPv6.
+export any=::
+[ -e /proc/net/if_inet6 ] || any=0.0.0.0
 exec haproxy -db -f /etc/redisinfra/haproxy.cfg

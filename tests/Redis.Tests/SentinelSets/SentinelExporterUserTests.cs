@@ -1,35 +1,23 @@
+using Redis.Tests.Scripts;
 using RedisInfra.Components;
 
-namespace Redis.Tests.Scripts;
+namespace Redis.Tests.SentinelSets;
 
-/// <summary>The user that a Sentinel's start.sh makes for an exporter, in real Sentinels.</summary>
-public sealed class SentinelExporterUserTests : IDisposable
+/// <summary>The user that a Sentinel has for an exporter, in real Sentinels.</summary>
+public sealed class SentinelExporterUserTests : SetTest
 {
     /// <summary>What redis_exporter sends to Sentinels.</summary>
     private static readonly string[] s_wanted =
         ["client|setname", "info", "sentinel|ckquorum", "sentinel|masters", "sentinel|sentinels", "sentinel|slaves"];
 
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(120));
-    private readonly SetServers _set;
-
-    public SentinelExporterUserTests() =>
-        _set = new SetServers(RedisPersistence.None, _deadline.Token);
-
-    public void Dispose()
-    {
-        _set.Dispose();
-        _deadline.Dispose();
-    }
-
     /// <summary>Asked for each command that a Sentinel has.</summary>
     [Fact]
     public async Task ExporterUser_EveryCommand_MayWhatAnExporterSendsAndNothingMore()
     {
-        _set.StartAll();
-        await _set.FormedAsync();
-        await _set.CanFailOverAsync();
+        await Set.FormAsync();
+        await Set.CanFailOverAsync();
 
-        var names = (await _set.AskAsync(0, "COMMAND", "LIST")).Split('\n');
+        var names = (await Set.AskAsync(Set.Sentinels[0], "COMMAND", "LIST")).Split('\n');
         // A command with subcommands is none by itself.
         var single = names.Where(name => !names.Any(
             other => other.StartsWith(name + "|", StringComparison.Ordinal)));
@@ -41,10 +29,13 @@ public sealed class SentinelExporterUserTests : IDisposable
         }
 
         Assert.Equal(s_wanted, allowed.Except(["auth", "hello", "quit", "reset"]).Order(StringComparer.Ordinal));
-        Assert.Contains("sentinel_masters:1", await _set.AskAsExporterAsync(0, "INFO"));
-        Assert.StartsWith("OK 3 usable Sentinels", await _set.AskAsExporterAsync(0, "SENTINEL", "CKQUORUM", "cache"));
-        Assert.StartsWith("NOPERM", await _set.AskAsExporterAsync(0, "SENTINEL", "FAILOVER", "cache"));
+        Assert.Contains("sentinel_masters:1", await AskAsExporterAsync("INFO"));
+        Assert.StartsWith("OK 3 usable Sentinels", await AskAsExporterAsync("SENTINEL", "CKQUORUM", "cache"));
+        Assert.StartsWith("NOPERM", await AskAsExporterAsync("SENTINEL", "FAILOVER", "cache"));
     }
+
+    private Task<string> AskAsExporterAsync(params string[] command) =>
+        Set.AskAsync(Set.Sentinels[0], (OwnUser.Exporter.Name, AccessFiles.PasswordOf(OwnUser.Exporter)), command);
 
     /// <summary>A dry run takes the right number of arguments only, so it is given more and more.</summary>
     private async Task<bool> MayAsync(string name)
@@ -52,7 +43,7 @@ public sealed class SentinelExporterUserTests : IDisposable
         List<string> command = ["ACL", "DRYRUN", OwnUser.Exporter.Name, .. name.Split('|')];
         for (var arguments = 0; arguments < 8; arguments++)
         {
-            var said = await _set.AskAsync(0, [.. command]);
+            var said = await Set.AskAsync(Set.Sentinels[0], [.. command]);
             if (said == "OK")
                 return true;
             if (said.Contains("no permissions", StringComparison.Ordinal))

@@ -1,6 +1,7 @@
-using RedisInfra.Components;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.SentinelSets;
 
-namespace Redis.Tests.Scripts;
+namespace Redis.Tests.SentinelSets;
 
 /// <summary>The proxies of a Sentinel set only close connections when the master has changed.</summary>
 public sealed class HaProxyTests
@@ -50,7 +51,7 @@ public sealed class HaProxyTests
         await KeepsConnectionsAsync(set, async () =>
         {
             set.Members.ForEach(member => member.Suspend());
-            await set.IsReadyAsync(false);
+            set.Agents.ForEach(agent => agent.Say(agent.Report with { Phase = MemberPhase.Silent }));
             var waiting = set.MemberAtAsync(set.WritePort);
             await Task.Delay(s_fault);
             set.Members.ForEach(member => member.Continue());
@@ -59,32 +60,17 @@ public sealed class HaProxyTests
     }
 
     [Fact]
-    public async Task TooManyClients_CloseNoConnection()
+    public async Task AgentsAreGone_NoConnectionIsClosed_AndNewOnesReachTheMaster()
     {
         using var set = new ProxiedSet();
         await set.StartAsync();
 
         await KeepsConnectionsAsync(set, async () =>
         {
-            await TellAllAsync(set, "CONFIG", "SET", "maxclients", "1");
-            await set.IsReadyAsync(false);
-            await Task.Delay(s_fault);
-        });
-    }
-
-    [Fact]
-    public async Task NewPassword_ThatArrivesLate_ClosesNoConnection()
-    {
-        using var set = new ProxiedSet();
-        await set.StartAsync();
-
-        await KeepsConnectionsAsync(set, async () =>
-        {
-            await TellAllAsync(set, "ACL", "SETUSER", OwnUser.Proxy.Name, "resetpass", ">another");
-            await set.IsReadyAsync(false);
-            Assert.Equal(0, await set.MemberAtAsync(set.WritePort));
-            set.Give("another");
+            set.Agents.ForEach(agent => agent.Dispose());
+            await set.LeadsToAsync(set.ReadPort, 0);
             await set.IsReadyAsync(true);
+            Assert.Equal(0, await set.MemberAtAsync(set.WritePort));
         });
     }
 
@@ -114,7 +100,7 @@ public sealed class HaProxyTests
 
         await KeepsConnectionsAsync(set, async () =>
         {
-            await set.Admins[1].ExecuteAsync(set.Deadline, "REPLICAOF", "127.0.0.1", "1");
+            set.Agents[1].Follow(isLinkUp: false);
             await set.LeadsToAsync(set.ReadPort, 0);
         });
     }
@@ -144,10 +130,10 @@ public sealed class HaProxyTests
         Assert.Equal(0, await set.MemberOfAsync(old));
 
         set.Members[0].Suspend();
-        await set.Admins[1].ExecuteAsync(set.Deadline, "REPLICAOF", "NO", "ONE");
+        set.Agents[1].Lead(11);
 
         Assert.Equal(-1, await set.MemberOfAsync(old).WaitAsync(TimeSpan.FromSeconds(10)));
-        await set.LeadsToAsync(set.WritePort, 1);
+        // At its first try.
         var current = await set.ConnectAsync(set.WritePort);
         // It still says that it is the master.
         set.Members[0].Continue();
@@ -156,23 +142,34 @@ public sealed class HaProxyTests
         Assert.Equal(1, await set.MemberAtAsync(set.WritePort));
     }
 
-    /// <summary>The Sentinels keep the master, so writes to the stale one would be lost.</summary>
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task MasterStallsForLessThanDownAfter_WhileAStaleOneAnswers_KeepsItsClients(bool hasTls)
+    /// <summary>It would stay with that server, which restarts as a replica.</summary>
+    [Fact]
+    public async Task MasterHasEnded_ANewClientIsClosed_AndDoesNotWaitForItsRestart()
     {
-        using var set = new ProxiedSet(hasTls) { DownAfter = TimeSpan.FromSeconds(15) };
+        using var set = new ProxiedSet();
         await set.StartAsync();
-        var client = await set.ConnectAsync(set.WritePort);
-        await set.Admins[1].ExecuteAsync(set.Deadline, "REPLICAOF", "NO", "ONE");
+        await Assert.ThrowsAsync<RedisConnectionException>(
+            () => set.Admins[0].ExecuteAsync(set.Deadline, "SHUTDOWN", "NOSAVE"));
 
-        set.Members[0].Suspend();
-        await Task.Delay(set.DownAfter / 2);
-        set.Members[0].Continue();
+        Assert.Equal(-1, await set.MemberAtAsync(set.WritePort).WaitAsync(TimeSpan.FromSeconds(2)));
+    }
 
-        Assert.Equal(0, await set.MemberOfAsync(client));
-        Assert.Equal(0, await set.MemberAtAsync(set.WritePort));
+    /// <summary>Writes to them would be lost.</summary>
+    [Fact]
+    public async Task MasterIsSilent_OneOfAnEarlierTermOrOfAnotherSetAnswers_ItKeepsItsClients()
+    {
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+
+        await KeepsConnectionsAsync(set, async () =>
+        {
+            set.Agents[0].Dispose();
+            set.Agents[1].Lead(9);
+            await Task.Delay(s_fault);
+            set.Agents[1].Say(set.Agents[1].Report with { Host = "other", Term = new(12, "other") });
+            await Task.Delay(s_fault);
+            Assert.Equal(0, await set.MemberAtAsync(set.WritePort));
+        });
     }
 
     [Fact]
@@ -182,32 +179,13 @@ public sealed class HaProxyTests
         await set.StartAsync();
         var old = await set.ConnectAsync(set.WritePort);
 
-        await set.Admins[0].ExecuteAsync(set.Deadline, "REPLICAOF", "127.0.0.1", "1");
+        set.Agents.ForEach(agent => agent.Follow(isLinkUp: false));
 
         await set.UntilAsync(async () => await set.MemberOfAsync(old) == -1).WaitAsync(s_fault);
         Assert.Equal(-1, await set.MemberAtAsync(set.WritePort));
-        await set.Admins[1].ExecuteAsync(set.Deadline, "REPLICAOF", "NO", "ONE");
-        await set.LeadsToAsync(set.WritePort, 1).WaitAsync(s_fault);
-    }
-
-    [Fact]
-    public async Task Check_CertificateOfAnotherNameOrAuthority_IsRefused_UntilThePodMountsThatAuthority()
-    {
-        using var set = new ProxiedSet(hasTls: true);
-        await set.StartAsync();
-        var other = ProxiedSet.NewAuthority();
-
-        await KeepsConnectionsAsync(set, async () =>
-        {
-            await set.PresentAsync(set.Authority, "others.test");
-            await set.IsReadyAsync(false);
-            await set.PresentAsync(set.Authority);
-            await set.IsReadyAsync(true);
-            await set.PresentAsync(other);
-            await set.IsReadyAsync(false);
-            set.Give(other);
-            await set.IsReadyAsync(true);
-        });
+        await set.IsReadyAsync(false);
+        set.Agents[0].Lead(10);
+        await set.LeadsToAsync(set.WritePort, 0).WaitAsync(s_fault);
     }
 
     /// <summary>A writer and a reader still have their connections after the fault.</summary>
@@ -219,11 +197,5 @@ public sealed class HaProxyTests
         await fault();
 
         Assert.Equal((0, 1), (await set.MemberOfAsync(writer), await set.MemberOfAsync(reader)));
-    }
-
-    private static async Task TellAllAsync(ProxiedSet set, params string[] words)
-    {
-        foreach (var admin in set.Admins)
-            Assert.Equal("OK", (await admin.ExecuteAsync(set.Deadline, words)).Text);
     }
 }

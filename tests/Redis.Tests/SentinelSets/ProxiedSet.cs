@@ -1,11 +1,13 @@
 using System.Diagnostics;
 using System.Net.Sockets;
+using Redis.Tests.Scripts;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
+using RedisInfra.Model.Agents;
 using RedisInfra.Provider.Certificates;
 
-namespace Redis.Tests.Scripts;
+namespace Redis.Tests.SentinelSets;
 
 /// <summary>Debian's HAProxy with the files of a proxy's pod, in front of a master and a replica on loopback.</summary>
 internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
@@ -18,11 +20,11 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
     private readonly int _live = FreePorts.Next(), _ready = FreePorts.Next();
     private Process? _proxy;
 
-    public TimeSpan DownAfter { get; init; } = TimeSpan.FromSeconds(5);
-
     public LoopbackDns Dns { get; } = new();
 
     public List<RedisServer> Members { get; } = [];
+
+    public List<FakeAgent> Agents { get; } = [];
 
     /// <summary>A connection to each member that doesn't go through the proxy.</summary>
     public List<RespConnection> Admins { get; } = [];
@@ -31,25 +33,25 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
 
     public int ReadPort { get; } = FreePorts.Next();
 
-    public KeyPair Authority { get; } = NewAuthority();
+    private KeyPair Authority { get; } =
+        CertificateMaker.Authority("test", TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(1));
 
     public CancellationToken Deadline => _deadline.Token;
-
-    public static KeyPair NewAuthority() =>
-        CertificateMaker.Authority($"{Guid.NewGuid()}", TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(1));
 
     /// <param name="address">The address of the members; their names unless set.</param>
     public async Task<ProxiedSet> StartAsync(string? address = null)
     {
         var ports = ServerPorts.With(hasTls ? new RedisTlsArgs() : null);
-        var config = HaProxyConfig.Render(["cache-0", "cache-1"], Domain, ports, DownAfter);
-        WriteCertificate(_folder, Authority);
+        var config = HaProxyConfig.Render(["cache-0", "cache-1"], Domain, ports, SentinelDefaults.DownAfter);
         for (var number = 0; number < 2; number++)
         {
             var (name, port) = ($"cache-{number}.{Domain}", await AddMemberAsync());
-            config = config.Replace($"{name}:{ports.Of(ServerDefaults.Port)}", $"{address ?? name}:{port}");
+            Agents.Add(new FakeAgent(name));
+            config = config.Replace($"{name}:{ports.Of(ServerDefaults.Port)}", $"{address ?? name}:{port}")
+                .Replace($"{name}:{PodLayout.ProbePort}", $"{address ?? name}:{Agents[^1].Port}");
         }
 
+        Agents[0].Lead(10);
         await Admins[1].ExecuteAsync(Deadline, "REPLICAOF", "127.0.0.1", $"{Members[0].Port}");
         await File.WriteAllTextAsync(Path.Combine(_folder, "haproxy.cfg"), Here(config)
             .Replace("parse-resolv-conf", $"nameserver test {Dns.Address}")
@@ -60,39 +62,12 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
             .Replace($":{SentinelDefaults.ReadyPort}\"", $":{_ready}\""), Deadline);
         foreach (var (name, text) in HaProxyConfig.Scripts)
             await File.WriteAllTextAsync(Path.Combine(_folder, name), Here(text), Deadline);
-        Give(AccessFiles.PasswordOf(OwnUser.Proxy));
         _proxy = Process.Start("setsid", ["sh", Path.Combine(_folder, "start.sh")]);
         await LeadsToAsync(WritePort, 0);
         // HAProxy takes a server for healthy until its first check.
         await Task.Delay(TimeSpan.FromSeconds(1), Deadline);
         await LeadsToAsync(ReadPort, 1);
         return this;
-    }
-
-    /// <summary>Changes the password that the proxy's pod mounts.</summary>
-    public void Give(string password)
-    {
-        File.WriteAllText(Path.Combine(_folder, OwnUser.Proxy.Task), password);
-        File.WriteAllText(Path.Combine(_folder, "revision"), $"{Guid.NewGuid()}\n");
-    }
-
-    /// <summary>Changes the certificate that the proxy's pod mounts.</summary>
-    public void Give(KeyPair authority)
-    {
-        WriteCertificate(_folder, authority);
-        Give(AccessFiles.PasswordOf(OwnUser.Proxy));
-    }
-
-    /// <summary>Gives all members a new certificate.</summary>
-    public async Task PresentAsync(KeyPair authority, string domain = Domain)
-    {
-        foreach (var (member, admin) in Members.Zip(Admins))
-        {
-            WriteCertificate(member.Folder, authority, domain);
-            var reply = await admin.ExecuteAsync(Deadline, "CONFIG", "SET", "tls-session-caching", "no");
-            Assert.False(reply.IsError, reply.Text);
-            await admin.ExecuteAsync(Deadline, "CONFIG", "SET", "tls-session-caching", "yes");
-        }
     }
 
     public void Signal(int signal) => Assert.Equal(0, Signals.Kill(_proxy!.Id, signal));
@@ -166,6 +141,7 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
         if (_proxy is not null)
             Signals.KillGroup(_proxy);
         Members.ForEach(member => member.Dispose());
+        Agents.ForEach(agent => agent.Dispose());
         _connections.ForEach(connection => _ = connection.DisposeAsync().AsTask());
         _proxy?.Dispose();
         Dns.Dispose();
@@ -178,13 +154,12 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
     {
         var (port, secure) = (FreePorts.Next(), FreePorts.Next());
         var folder = Directory.CreateDirectory(Path.Combine(_folder, $"{port}")).FullName;
-        WriteCertificate(folder, Authority);
+        WriteCertificate(folder);
         await File.WriteAllTextAsync(Path.Combine(folder, "redis.conf"), $"""
             port {port}
             logfile log
             save ""
             repl-diskless-sync-delay 0
-            {UserLines.Of(OwnUser.Proxy.Name, OwnUser.Proxy.Rules!, AccessFiles.PasswordOf(OwnUser.Proxy))}
             {(hasTls ? $"tls-port {secure}\ntls-cert-file tls.crt\ntls-key-file tls.key\ntls-auth-clients no" : "")}
             """, Deadline);
         Members.Add(RedisServer.Start(folder, port, "redis.conf"));
@@ -193,17 +168,15 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
         return hasTls ? secure : port;
     }
 
-    private void WriteCertificate(string folder, KeyPair authority, string domain = Domain)
+    private void WriteCertificate(string folder)
     {
         if (!hasTls)
             return;
         var pair = CertificateMaker.Server(
-            authority, [$"*.{domain}"], TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(1));
-        File.WriteAllText(Path.Combine(folder, ServerTls.Authority), authority.Certificate);
+            Authority, [$"*.{Domain}"], TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(1));
         File.WriteAllText(Path.Combine(folder, ServerTls.Certificate), pair.Certificate);
         File.WriteAllText(Path.Combine(folder, ServerTls.Key), pair.PrivateKey);
     }
 
-    private string Here(string text) =>
-        text.Replace(Logins.Folder, _folder).Replace("/etc/redisinfra", _folder).Replace("/run/redisinfra", _folder);
+    private string Here(string text) => text.Replace(PodLayout.ConfigFolder, _folder);
 }

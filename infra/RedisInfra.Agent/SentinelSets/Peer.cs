@@ -1,0 +1,111 @@
+using System.Net;
+using System.Net.Sockets;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Another pod of the set.</summary>
+internal sealed class Peer(Pod pod, string host)
+{
+    private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(1);
+
+    /// <summary>One that was silent the last time mustn't slow a handover down.</summary>
+    private static readonly TimeSpan s_afterSilence = TimeSpan.FromMilliseconds(100);
+
+    private Task<IPAddress[]>? _lookup;
+    private bool _hasAgentAnswered, _wasSilent;
+
+    /// <summary>What it says now; null if it doesn't answer in time.</summary>
+    public async Task<PeerMessage?> AskAsync(bool isSentinel, bool hasNews)
+    {
+        var wasSilent = _wasSilent;
+        var asking = TryAsync(isSentinel, hasNews);
+        return !wasSilent || await Task.WhenAny(asking, Task.Delay(s_afterSilence)) == asking ? await asking : null;
+    }
+
+    private async Task<PeerMessage?> TryAsync(bool isSentinel, bool hasNews)
+    {
+        using var deadline = new CancellationTokenSource(s_answerWithin);
+        var isAddressOld = _hasAgentAnswered;
+        // A name is only looked up after a failure. That blocks a thread, which mustn't be one that answers probes.
+        if (!isAddressOld && _lookup is not { IsCompleted: false })
+        {
+            _lookup = Task.Factory.StartNew(
+                () => Dns.GetHostAddresses(host), CancellationToken.None, TaskCreationOptions.LongRunning,
+                TaskScheduler.Default);
+        }
+
+        var answer = await OrNullAsync(() => AskAgentAsync(hasNews, deadline.Token));
+        _hasAgentAnswered = answer is not null;
+        if (!isAddressOld)
+            answer ??= await OrNullAsync(() => AskServerAsync(isSentinel, deadline.Token));
+        _wasSilent = answer is null && deadline.IsCancellationRequested;
+        return answer;
+    }
+
+    private async Task<PeerMessage?> AskAgentAsync(bool hasNews, CancellationToken token)
+    {
+        var password = pod.Access.AdminPassword;
+        var question = new PeerMessage(pod.Host, $"{Guid.NewGuid():N}") { HasNews = hasNews };
+        using var socket = await ConnectAsync(PodLayout.PeerPort, token);
+        await socket.SendAsync(question.Write(password), token);
+        var line = await LineServer.ReadAsync(socket, PeerMessage.MaxBytes, [(byte)'\n'], token) ?? default;
+        return PeerMessage.Read(line.Span, password) is { } answer && answer.Nonce == question.Nonce
+            && answer.Host == host ? answer : null;
+    }
+
+    /// <summary>
+    /// Its agent is restarting, has another password, or the pod is from before there were agents. Without its term, a
+    /// member's data can't be compared, so it only counts if it is a master.
+    /// </summary>
+    private async Task<PeerMessage?> AskServerAsync(bool isSentinel, CancellationToken token)
+    {
+        var access = pod.Access;
+        var port = access.InternalPort(isSentinel ? PodLayout.SentinelPort : PodLayout.ServerPort);
+        await using var server = await RespConnection.ConnectAsync(
+            new()
+            {
+                Name = host,
+                Host = host,
+                User = PodLayout.AdminUser,
+                Password = access.AdminPassword,
+                Tls = access.IsInternalTls && pod.Configure(pod.State).State.Certificates?.Used is { } used
+                    ? new() { CaCertificate = used.Authority, Own = (used.Certificate, used.Key) } : null,
+                Connect = async connecting => new NetworkStream(await ConnectAsync(port, connecting), ownsSocket: true),
+            },
+            token);
+        var reader = new ReportReader(host, commands => server.ExecuteManyAsync(commands, token));
+        return isSentinel ? new(host, "") { Sentinel = await reader.SentinelAsync(pod.MasterName, port) }
+            : new(host, "") { Member = await reader.MemberAsync() is { IsMaster: true } master ? master : null };
+    }
+
+    private async Task<Socket> ConnectAsync(int port, CancellationToken token)
+    {
+        var addresses = await _lookup!.WaitAsync(token);
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(addresses, port, token);
+            return socket;
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    private static async Task<PeerMessage?> OrNullAsync(Func<Task<PeerMessage?>> ask)
+    {
+        try
+        {
+            return await ask();
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception)
+            || exception is SocketException or OperationCanceledException or ArgumentException)
+        {
+            return null;
+        }
+    }
+}

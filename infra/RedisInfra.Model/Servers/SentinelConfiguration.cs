@@ -1,0 +1,40 @@
+using System.Globalization;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.SentinelSets;
+
+namespace RedisInfra.Model.Servers;
+
+/// <summary>The file that a Sentinel starts with. It writes its state into the same file.</summary>
+public static class SentinelConfiguration
+{
+    /// <summary>The content of <see cref="PodLayout.SentinelConfig"/>.</summary>
+    /// <param name="server">The pod's sentinel.conf, users and ports.</param>
+    /// <param name="id">The Sentinel's identity. With a new one, the others would count it twice.</param>
+    /// <param name="term">What it monitors.</param>
+    /// <param name="before">The file as the previous Sentinel in this pod has left it; "" if there was none.</param>
+    public static string Render(ServerConfiguration server, string id, Term term, string before)
+    {
+        var declared = ConfigText.Lines(server.Config).ToList();
+        var monitor = declared.Single(words => words is ["sentinel", "monitor", ..]);
+        var (name, password) = (monitor[2], ConfigText.Quote(server.Access.PeerPassword));
+        // It may have voted in an election that is still under way, and must not vote in it again.
+        var voted = ConfigText.Lines(before).Where(words => words is ["sentinel", "current-epoch", _])
+            .Select(words => long.Parse(words[2], CultureInfo.InvariantCulture)).Append(term.Number + 1).Max();
+        string[] lines =
+        [
+            $"sentinel monitor {name} {term.Master} {server.Access.InternalPort(PodLayout.ServerPort)} {monitor[5]}",
+            .. declared.Where(words => words != monitor).Select(words => string.Join(' ', words)),
+            $"sentinel config-epoch {name} {term.Number}",
+            $"sentinel leader-epoch {name} {voted}",
+            $"sentinel current-epoch {voted}",
+            $"sentinel myid {id}",
+            $"sentinel announce-ip {server.Host}",
+            $"sentinel auth-user {name} {PodLayout.SentinelUser}",
+            $"sentinel auth-pass {name} {password}",
+            $"sentinel sentinel-user {PodLayout.SentinelUser}",
+            $"sentinel sentinel-pass {password}",
+            server.Render([]),
+        ];
+        return string.Join('\n', lines);
+    }
+}

@@ -1,0 +1,17 @@
+namespace RedisInfra.Model.Servers;
+
+/// <summary>What the server in a pod is.</summary>
+public enum ServerKind
+{
+    /// <summary>A server without replication.</summary>
+    Server,
+
+    /// <summary>A server that is only started on trial. No client can connect.</summary>
+    Trial,
+
+    /// <summary>The master or a replica of a Sentinel set.</summary>
+    Member,
+
+    /// <summary>A Sentinel.</summary>
+    Sentinel,
+}
