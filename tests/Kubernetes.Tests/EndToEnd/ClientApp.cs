@@ -1,15 +1,16 @@
 using System.Diagnostics;
 using System.Text.Json;
+using RedisInfra.Cli.Common;
 using RedisInfra.Client;
 
 namespace Kubernetes.Tests.EndToEnd;
 
 /// <summary>
-/// An application that writes through StackExchange.Redis all the time, as a process where clients are.
+/// An application that writes through StackExchange.Redis or ioredis all the time, as a process where clients are.
 /// </summary>
 internal sealed class ClientApp : IAsyncDisposable
 {
-    private const string Keys = "200";
+    private const string Keys = "200", Ioredis = "ioredis@6.2.0";
 
     /// <summary>The names that pods resolve, and only they. $1 is the namespace.</summary>
     private const string InsideScript = """
@@ -24,10 +25,10 @@ internal sealed class ClientApp : IAsyncDisposable
     private readonly CliProject _project;
     private readonly Process _process;
 
-    private ClientApp(CliProject project, bool isOutside, TimeSpan pause = default)
+    private ClientApp(CliProject project, bool isOutside, TimeSpan pause = default, string[]? application = null)
     {
         _project = project;
-        string[] application = ["dotnet", Path.Combine(AppContext.BaseDirectory, "Client.dll"), Keys, $"{pause}"];
+        application ??= ["dotnet", Path.Combine(AppContext.BaseDirectory, "Client.dll"), Keys, $"{pause}"];
         string[] command = isOutside
             ? ["nsenter", "--net=/run/netns/k8s-outside", .. application]
             :
@@ -49,6 +50,24 @@ internal sealed class ClientApp : IAsyncDisposable
     /// <summary>With the names and addresses that a pod of the deployment's namespace has.</summary>
     public static Task<ClientApp> InsideAsync(CliProject project, string name, TimeSpan pause = default) =>
         StartAsync(new ClientApp(project, isOutside: false, pause), name);
+
+    /// <summary>The same with ioredis, without TLS. It installs Node.js and the package.</summary>
+    public static async Task<ClientApp> IoredisAsync(CliProject project, string name)
+    {
+        var folder = Path.Combine(LabScripts.Home, Ioredis);
+        if (!Directory.Exists($"{folder}/node_modules/ioredis"))
+        {
+            if (!File.Exists("/usr/bin/npm"))
+                Assert.Equal(0, await LabScripts.RunAsync("packages.sh", ["npm"], null, CancellationToken.None));
+            using var npm = Process.Start(
+                "npm", ["install", "--silent", "--ignore-scripts", "--prefix", folder, Ioredis]);
+            await npm.WaitForExitAsync();
+        }
+
+        string[] command =
+            ["env", $"NODE_PATH={folder}/node_modules", "node", $"{AppContext.BaseDirectory}/ioredis/app.js", Keys];
+        return await StartAsync(new ClientApp(project, isOutside: false, application: command), name);
+    }
 
     /// <summary>Uses what the stack's outputs say now, as an application does after it was deployed again.</summary>
     /// <param name="name">The key of the connection string.</param>
@@ -87,9 +106,11 @@ internal sealed class ClientApp : IAsyncDisposable
     /// <summary>Waits until many more writes are acknowledged.</summary>
     public async Task GoesOnAsync()
     {
-        var writes = (await ReportAsync()).Writes;
+        var report = await ReportAsync();
+        var writes = report.Writes;
         await Poll.UntilAsync(
-            async () => (await ReportAsync()).Writes > writes + 2000, Poll.Healing, () => "more writes");
+            async () => (report = await ReportAsync()).Writes > writes + 2000, Poll.Healing,
+            () => $"more writes than {report}");
     }
 
     /// <summary>Stops writing, and reads all keys back.</summary>
