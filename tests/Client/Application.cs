@@ -70,7 +70,7 @@ internal sealed class Application(int keys, TimeSpan pause) : IAsyncDisposable
         _stopping.Dispose();
     }
 
-    private string Key(int writer, long number) => $"app{Environment.ProcessId}:{writer}:{number % keys}";
+    private string Key(int writer, long number) => $"app:{Environment.ProcessId}:{writer}:{number % keys}";
 
     private async Task WriteAsync(int writer)
     {
