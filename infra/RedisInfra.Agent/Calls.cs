@@ -3,6 +3,7 @@ using System.Net;
 using System.Text.Json;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 
@@ -62,10 +63,13 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
     private async Task<AgentReply> DescribeAsync()
     {
         var (info, settings) = (await Server.SendAsync("INFO"), await Server.SettingsAsync("save", "databases"));
+        var nodes = pod.Kind == ServerKind.Cluster // It may refuse while it loads its data.
+            && await Server.SendManyAsync([RespCommand.Of("CLUSTER", "NODES")]) is [{ IsError: false } all]
+            ? all.Text : "";
         return AgentReply.Done with
         {
             Server = new(
-                info.Text, "", settings.GetValueOrDefault("save", "") != "",
+                info.Text, nodes, settings.GetValueOrDefault("save", "") != "",
                 int.Parse(settings.GetValueOrDefault("databases", "0"), CultureInfo.InvariantCulture)),
         };
     }

@@ -8,7 +8,8 @@ namespace RedisInfra.Agent;
 internal sealed class DataFolder(string path)
 {
     /// <summary>What a killed server was writing. Redis only uses such a file after renaming it.</summary>
-    private static readonly string[] s_temporary = ["temp-rewriteaof-*.aof", "temp-appendonly.aof.*"];
+    private static readonly string[] s_temporary =
+        ["temp-rewriteaof-*.aof", "temp-appendonly.aof.*", "nodes.conf.tmp-*"];
 
     private string Snapshot => $"{path}/dump.rdb";
 

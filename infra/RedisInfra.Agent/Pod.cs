@@ -59,9 +59,10 @@ internal sealed partial class Pod
                 Read("tls.crt") is { Length: > 0 } own ? new(own, Read("tls.key"), Read("ca.crt")) : null)
             {
                 IsInternalTls = Read("internal") == "tls",
+                External = Kind == ServerKind.Cluster ? Read("external") : "",
                 PeerPassword = Kind switch
                 {
-                    ServerKind.Member => Read("replica"),
+                    ServerKind.Member or ServerKind.Cluster => Read("replica"),
                     ServerKind.Sentinel => Read("sentinel"),
                     _ => "",
                 },
@@ -80,7 +81,13 @@ internal sealed partial class Pod
         var certificates =
             CertificateRotation.Next(state.Certificates, access.Certificates, TimeProvider.System.GetUtcNow());
         state = state with { Certificates = certificates };
-        return new(Config, access, state) { Root = Root, Kind = Kind, Host = Host };
+        return new(Config, access, state)
+        {
+            Root = Root,
+            Kind = Kind,
+            Host = Host,
+            Announcement = Kind == ServerKind.Cluster ? new NodeFiles(this).Announcement : null,
+        };
     }
 
     public void Save(ServerState state)

@@ -42,7 +42,7 @@ internal sealed class Probes(Supervisor supervisor)
     {
         try
         {
-            await supervisor.MayStop.WaitAsync(MemberPlanner.StopWithin, token);
+            await supervisor.MayStop.WaitAsync(supervisor.StopWithin, token);
             return "the server may stop";
         }
         catch (TimeoutException)

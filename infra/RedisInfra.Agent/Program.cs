@@ -18,6 +18,7 @@ switch (args)
         {
             ServerKind.Sentinel => new SentinelSupervisor(pod),
             ServerKind.Member => new MemberSupervisor(pod, new ServerPlanner(hangTimeout)),
+            ServerKind.Cluster => new NodeSupervisor(pod, new ServerPlanner(hangTimeout)),
             _ => new ServerSupervisor(pod, new ServerPlanner(hangTimeout)),
         };
         Log.Write("begin", $"this is build {Upgrade.Build} of the agent");

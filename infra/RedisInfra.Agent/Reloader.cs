@@ -47,6 +47,8 @@ internal sealed class Reloader(Pod pod, LocalServer server)
         await server.SetAsync(settings);
         Pod.Write(wanted.TlsFiles);
         await server.SetAsync(ports);
+        if (ports.TryGetValue(Announcement.BusDirective, out var busPort))
+            await new NodeLinks(pod, server).RelinkAsync(busPort);
 
         now = await server.ReadSetupAsync();
         var expected = now.Settings.ToDictionary(one => one.Key, one => manual.GetValueOrDefault(one.Key, one.Value));

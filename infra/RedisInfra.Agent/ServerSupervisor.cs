@@ -59,7 +59,7 @@ internal class ServerSupervisor : Supervisor
             Pod.Save(ServerPlanner.Seen(Pod.State, info));
         }
 
-        var decision = _planner.Next(server, Pod.State, CurrentCheck(), Pod.Data.List, Copy);
+        var decision = await ReviewAsync(_planner.Next(server, Pod.State, CurrentCheck(), Pod.Data.List, Copy), server);
         try
         {
             // Before the server counts as ready, because this may open its ports.
@@ -81,6 +81,10 @@ internal class ServerSupervisor : Supervisor
             _ => _check?.Result.Damage is null ? WhileWaiting : WhileServing,
         };
     }
+
+    /// <summary>Lets a topology hold a server back.</summary>
+    protected virtual Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerSighting server) =>
+        Task.FromResult(decision);
 
     /// <summary>Called before a server starts without any files.</summary>
     protected virtual void StartsEmpty()

@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.SentinelSets;
 
 namespace RedisInfra.Agent;
 
@@ -27,6 +28,9 @@ internal abstract class Supervisor
 
     /// <summary>Completes when the server may be stopped.</summary>
     public virtual Task MayStop => Task.CompletedTask;
+
+    /// <summary>The time after which it is stopped anyway.</summary>
+    public virtual TimeSpan StopWithin => MemberPlanner.StopWithin;
 
     protected Pod Pod { get; }
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Pulumi;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
@@ -35,15 +35,9 @@ internal static class ClusterIps
         return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Logins.Secret))];
     }
 
-    public static void Mount(ClusterScope scope, PodSpecArgs pod, ContainerArgs server)
-    {
-        if (scope.Spec.EndpointType == RedisEndpointType.PodIp)
-            return;
-        pod.Volumes.Add(
-            new VolumeArgs { Name = Role, ConfigMap = new ConfigMapVolumeSourceArgs { Name = NameOf(scope) } });
-        server.VolumeMounts.Add(
-            new VolumeMountArgs { Name = Role, MountPath = "/etc/redisinfra-ips", ReadOnly = true });
-    }
+    /// <summary>The ConfigMap with the IPs, for the agent.</summary>
+    public static IReadOnlyList<(string Volume, string ConfigMap, string Path)> Folders(ClusterScope scope) =>
+        scope.Spec.EndpointType == RedisEndpointType.PodIp ? [] : [(Role, NameOf(scope), PodLayout.IpsFolder)];
 
     private static string NameOf(ClusterScope scope) => $"{scope.Name}-{Role}";
 }

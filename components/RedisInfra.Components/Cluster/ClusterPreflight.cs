@@ -13,6 +13,7 @@ internal static class ClusterPreflight
             options);
         needs.ClusterDomain = args.ClusterDomain;
         needs.Images.Add(PreflightParts.Image("Image", args.Image));
+        PreflightParts.AddAgent(needs, args.Agent);
         PreflightParts.AddStorage(needs, "", spec.Storage);
         foreach (var set in scope.Layout.Workloads)
             PreflightParts.AddSize(needs, set.Name, set.Replicas);
@@ -20,8 +21,6 @@ internal static class ClusterPreflight
         PreflightParts.AddPlaces(needs, "members", workload.Replicas, scope.PlacementOf(workload.Shard));
         needs.Rules.Add(PreflightParts.Awaited("apps", "statefulsets"));
         needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
-        needs.Rules.Add(PreflightParts.Streams("portforward"));
-        PreflightParts.AddLogins(needs);
         if (args.Monitoring is not null)
             needs.Rules.Add(PreflightParts.Made("apps", "deployments"));
         PreflightParts.AddCertificate(

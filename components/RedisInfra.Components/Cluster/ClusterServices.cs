@@ -1,4 +1,5 @@
 using Pulumi.Kubernetes.Core.V1;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
@@ -34,7 +35,8 @@ internal static class ClusterServices
         var (network, members) = (new NetworkPolicies(scope, scope.Args), Labels.Selector(scope.Name));
         network.Declare(
             "policy", scope.Name, Labels.Of(scope.Name, "policy"), members,
-            NetworkPolicies.Pods([members], [.. ServerDefaults.Ports, RedisClusterDefaults.BusPort]),
+            NetworkPolicies.Pods(
+                [members], [.. ServerDefaults.Ports, RedisClusterDefaults.BusPort, PodLayout.PeerPort]),
             network.Clients(
                 [scope.Args.Service.Type, scope.Args.External?.ServiceType ?? RedisServiceType.ClusterIP],
                 ServerDefaults.Ports),

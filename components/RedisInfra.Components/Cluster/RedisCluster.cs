@@ -44,7 +44,8 @@ public sealed class RedisCluster : ComponentResource
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
         var drain = ClusterActions.Drain(scope, ClusterIps.Of(scope));
         var sets = ClusterWorkloads.Of(scope, config);
-        Resource[] files = [config.Files, scope.Logins.Secret, PodParts.Account(scope, Labels.Of(name, "account"))];
+        var account = PodParts.Account(scope, Labels.Of(name, "account"));
+        Resource[] files = [config.Files, AgentFiles.Of(scope), scope.Logins.Secret, account];
         var check = DataCheck.Of(
             "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(
@@ -130,7 +131,7 @@ public sealed class RedisCluster : ComponentResource
     public Output<string> CaCertificate { get; private set; }
 
     /// <summary>
-    /// The name of the ConfigMap with redis.conf and the scripts. It ends with a digest of the files.
+    /// The name of the ConfigMap with redis.conf. It ends with a digest of the files.
     /// </summary>
     [Output("configMapName")]
     public Output<string> ConfigMapName { get; private set; }

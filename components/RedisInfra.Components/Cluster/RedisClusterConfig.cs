@@ -5,15 +5,11 @@ namespace RedisInfra.Components;
 /// <summary>Creates the redis.conf of a Redis Cluster.</summary>
 internal static class RedisClusterConfig
 {
-    /// <summary>The scripts of a member's pod, by file name.</summary>
-    public static IReadOnlyDictionary<string, string> Scripts { get; } =
-        PodScripts.Of("Pods/scripts/common.sh", "Pods/scripts/cli.sh", "Redis/scripts", "Cluster/scripts");
-
     public static VersionedConfig Of(ClusterScope scope) => VersionedConfig.Of(
         scope, "config", scope.Name, Labels.Of(scope.Name, "config"), "redis.conf",
         Output.Tuple(ServerConfig.ValuesOf(scope.Namespace, scope.Args), scope.Args.NodeTimeout.ToOutput())
             .Apply(values => Render(scope.Spec, values.Item2, values.Item1)),
-        Scripts);
+        ServerConfig.Scripts);
 
     public static string Render(RedisClusterSpec spec, TimeSpan nodeTimeout, ServerConfigValues values)
     {
@@ -39,8 +35,7 @@ internal static class RedisClusterConfig
         conf.Line("shutdown-timeout", ServerDefaults.ShutdownSeconds);
 
         conf.Declared(values.Extra, values.Modules);
-        conf.Section("The pod's address and the password, in a file that start.sh writes into memory.");
-        conf.Line("include", "/run/redisinfra/node.conf");
+        conf.Gate();
         return conf.ToString();
     }
 }

@@ -1,3 +1,5 @@
+using RedisInfra.Model.ClusterMembers;
+
 namespace RedisInfra.Components;
 
 /// <summary>The defaults and limits of <see cref="RedisCluster"/>, with their sources.</summary>
@@ -13,17 +15,14 @@ internal static class RedisClusterDefaults
 
     public const int MaxReplicasPerShard = 5;
 
-    /// <summary>The maximum time that preStop tries to hand over a master's shard.</summary>
-    public const int HandoverSeconds = 20;
-
     /// <summary>
     /// The grace period. It is longer than handover and shutdown together, so that the kubelet doesn't interrupt them.
     /// </summary>
-    public const int GraceSeconds = HandoverSeconds + ServerDefaults.ShutdownSeconds + 30;
+    public static readonly int GraceSeconds =
+        (int)HandoverPlanner.StopWithin.TotalSeconds + ServerDefaults.ShutdownSeconds + 10;
 
     public static readonly TimeSpan NodeTimeout = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan MinNodeTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>The maximum. yield.sh must wait for at least twice this time.</summary>
     public static readonly TimeSpan MaxNodeTimeout = TimeSpan.FromSeconds(60);
 }

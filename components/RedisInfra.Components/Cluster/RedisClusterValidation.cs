@@ -49,6 +49,7 @@ internal static class RedisClusterValidation
             }
         });
         ServerRules.Check(args, ManagedDirectives.OfCluster, found);
+        AgentRules.Check(args.Agent, found);
         CheckMinReplicas(args, found);
         ServiceRules.Check("Service", args.Service, found);
         ServiceRules.External(args.External, found, first =>

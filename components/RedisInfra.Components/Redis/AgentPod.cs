@@ -29,6 +29,12 @@ internal sealed record AgentPod(
     /// <summary>The ConfigMap with the hosts of the server's set, and its place there; null without a set.</summary>
     public (string ConfigMap, Output<string> Domain, IReadOnlyList<EnvVarArgs> Env)? Set { get; init; }
 
+    /// <summary>More ports of the server.</summary>
+    public IReadOnlyList<ContainerPortArgs> Ports { get; init; } = [];
+
+    /// <summary>More ConfigMaps that the agent reads.</summary>
+    public IReadOnlyList<(string Volume, string ConfigMap, string Path)> Folders { get; init; } = [];
+
     /// <summary>The spec for Redis, without the volumes for access and data.</summary>
     /// <param name="graceSeconds">The time that the pod has to stop.</param>
     /// <param name="placement">The rules that spread the pods.</param>
@@ -40,9 +46,10 @@ internal sealed record AgentPod(
         (RedisStorage Storage, VolumeMountArgs Mount, string Folder) data)
     {
         var server = ServerContainer.Of(image, Args.ImagePullPolicy, Resources, data.Mount);
-        server.Command = new() { "redis-server", PodLayout.Config };
+        foreach (var port in Ports)
+            server.Ports.Add(port);
         var agent = Sidecar(data.Mount);
-        if (Kind == ServerKind.Member)
+        if (Kind is ServerKind.Member or ServerKind.Cluster)
         {
             // The kubelet runs both at once. A request over the network mustn't be able to start a handover.
             string[] leave = [.. Program, PodLayout.LeaveCommand];
@@ -81,6 +88,8 @@ internal sealed record AgentPod(
         });
         if (Set is { } set)
             spec.Volumes.Add(SetVolume.Of(set.ConfigMap));
+        foreach (var (name, map, _) in Folders)
+            spec.Volumes.Add(new VolumeArgs { Name = name, ConfigMap = new ConfigMapVolumeSourceArgs { Name = map } });
         spec.InitContainers = before;
         return spec;
     }
@@ -97,6 +106,8 @@ internal sealed record AgentPod(
                 agent.Env.Add(variable);
         }
 
+        foreach (var (name, _, path) in Folders)
+            agent.VolumeMounts.Add(new VolumeMountArgs { Name = name, MountPath = path, ReadOnly = true });
         agent.RestartPolicy = "Always";
         if (Agent.HangTimeout is { } time && Kind != ServerKind.Sentinel)
             agent.Env.Add(new EnvVarArgs { Name = PodLayout.HangTimeout, Value = $"{(int)time.TotalSeconds}" });

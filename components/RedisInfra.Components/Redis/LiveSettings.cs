@@ -21,7 +21,7 @@ internal static class LiveSettings
             $"maxmemory-policy {values.Item2}\n" + string.Concat(
                 values.Item3.Where(directive => LiveDirectives.Contains(directive.Key))
                     .OrderBy(directive => directive.Key, StringComparer.Ordinal)
-                    // As Redis reports them, because drift.sh compares names.
+                    // As Redis reports them, because the agent compares names.
                     .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n")));
 
     /// <summary>The declared directives that only change with a restart.</summary>

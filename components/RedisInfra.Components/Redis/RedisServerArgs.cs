@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 public abstract class RedisServerArgs : ComponentArgs, IRedisServer
 {
     /// <summary>
-    /// The image, with Redis 7.0 or newer. Clusters and Sentinel sets also need sh and coreutils. Sentinel needs Redis
+    /// The image, with Redis 7.0 or newer. Sentinel also needs sh, and Redis
     /// 7.0.6 or newer, which resolves the DNS names of servers again when their addresses change.
     /// </summary>
     /// <value>repository:tag, never latest; <see cref="Images.Redis"/> unless set.</value>
@@ -29,6 +29,10 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// <summary>Memory and CPU of each server.</summary>
     /// <value>512Mi and 250m unless set.</value>
     public RedisResourcesArgs Resources { get; set; } = new();
+
+    /// <summary>The agent beside each server and each Sentinel.</summary>
+    /// <value>Microsoft's image of the .NET runtime with 64Mi unless set.</value>
+    public RedisAgentArgs Agent { get; set; } = new();
 
     /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
     /// <value>Percent, 10 to 90; the share in the memory budget unless set, 35 for 512Mi.</value>

@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
@@ -14,12 +15,11 @@ internal static class ServerContainer
             Name = Name,
             Image = image,
             ImagePullPolicy = pullPolicy,
-            Command = { "sh", $"{ContainerParts.Folder}/start.sh" },
+            Command = { "redis-server", PodLayout.Config },
             Ports = { ContainerParts.Port("redis", ServerDefaults.Port) },
             Env = { ContainerParts.FromField("POD_NAME", "metadata.name") },
             Resources = ContainerParts.Resources(resources),
             VolumeMounts = PodParts.Mounts(Logins.Mount(), data),
             SecurityContext = ContainerParts.Restricted(),
-            ReadinessProbe = ContainerParts.Ready(),
         };
 }

@@ -64,10 +64,6 @@ public sealed class RedisSentinelArgs : RedisServerArgs
         Cpu = Quantity.Millicores(50),
     };
 
-    /// <summary>The agent beside each member and each Sentinel.</summary>
-    /// <value>Microsoft's image of the .NET runtime with 64Mi unless set.</value>
-    public RedisAgentArgs Agent { get; set; } = new();
-
     /// <summary>
     /// The password of the Sentinels. Clients such as StackExchange.Redis use the same password for Sentinels and
     /// members.

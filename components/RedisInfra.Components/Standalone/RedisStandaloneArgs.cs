@@ -13,8 +13,4 @@ public sealed class RedisStandaloneArgs : RedisServerArgs
     /// <summary>The Service for clients.</summary>
     /// <value>ClusterIP unless set.</value>
     public RedisServiceArgs Service { get; set; } = new();
-
-    /// <summary>The agent beside the server.</summary>
-    /// <value>Microsoft's image of the .NET runtime with 64Mi unless set.</value>
-    public RedisAgentArgs Agent { get; set; } = new();
 }

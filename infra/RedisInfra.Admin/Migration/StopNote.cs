@@ -5,7 +5,7 @@ using RedisInfra.Model.Topology;
 namespace RedisInfra.Admin.Migration;
 
 /// <summary>
-/// The note with which stop.sh marks a master whose pod stops. No new window is opened there, and the script waits
+/// The note with which the agent marks a master whose pod stops. No new window is opened there, and the agent waits
 /// until the open ones are closed before it hands over: its replica wouldn't know of them (hazard 7).
 /// </summary>
 internal static class StopNote

@@ -63,6 +63,12 @@ public static class PodLayout
     /// <summary>The lists in <see cref="SetFolder"/> of a Sentinel set.</summary>
     public const string Members = "members", Sentinels = "sentinels";
 
+    /// <summary>The folder with a file for each member of a Redis Cluster, which has the IP of its Service.</summary>
+    public const string IpsFolder = "/etc/redisinfra-ips";
+
+    /// <summary>The agent's environment variable with the IP of its pod.</summary>
+    public const string PodIp = "POD_IP";
+
     /// <summary>The key in the Secret of <see cref="Access"/> with <see cref="AgentRequest.Credential"/>.</summary>
     public const string Credential = "admin";
 
@@ -81,7 +87,7 @@ public static class PodLayout
     /// <summary>The port for calls. It is only open on loopback, where tunnels of the Kubernetes API end.</summary>
     public const int CallPort = 6377;
 
-    /// <summary>The port at which the agents of a Sentinel set ask each other.</summary>
+    /// <summary>The port at which the agents of a Sentinel set or a Redis Cluster ask each other.</summary>
     public const int PeerPort = 6376;
 
     /// <summary>The port of a Redis server without TLS. The next one is that with TLS.</summary>

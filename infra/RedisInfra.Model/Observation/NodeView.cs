@@ -24,7 +24,7 @@ public abstract record NodeView(Member Member)
     {
         /// <summary>
         /// The cluster-node-timeout that marks a member that has left. With it, the member neither marks the others as
-        /// failed nor meets them again, as Valkey would. stop.sh knows this number, too.
+        /// failed nor meets them again, as Valkey would. The agent knows this number, too.
         /// </summary>
         public const int RetiredTimeoutMs = 1_000_000_000;
 

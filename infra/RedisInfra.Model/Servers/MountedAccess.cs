@@ -18,6 +18,9 @@ public sealed record MountedAccess(
     /// <summary>The password with which the server logs in to others; "" if it doesn't.</summary>
     public string PeerPassword { get; init; } = "";
 
+    /// <summary>The addresses that members of a Redis Cluster report to clients outside; else "".</summary>
+    public string External { get; init; } = "";
+
     /// <summary>The port that servers use among themselves.</summary>
     /// <param name="plain">The one without TLS.</param>
     public int InternalPort(int plain) => IsInternalTls ? plain + 1 : plain;

@@ -26,6 +26,9 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     /// <summary>The name by which other servers reach it.</summary>
     public string Host { get; init; } = "";
 
+    /// <summary>What a member of a Redis Cluster reports; null for other servers.</summary>
+    public Announcement? Announcement { get; init; }
+
     /// <summary>The paths and contents of the files that the directives for TLS name.</summary>
     public IReadOnlyList<(string Directive, string Path, string Content)> TlsFiles =>
         State.Certificates?.Used is not { } used ? [] :
@@ -47,6 +50,8 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     {
         ServerKind.Sentinel => $"{Rules} +sentinel +publish &*",
         ServerKind.Member => $"{ServerRules} +replicaof +failover +client|kill +exists %R~redisinfra:*",
+        ServerKind.Cluster => $"{ServerRules} +cluster|nodes +cluster|info +cluster|meet +cluster|replicate"
+            + " +cluster|failover +cluster|saveconfig",
         _ => ServerRules,
     };
 
@@ -80,6 +85,13 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 replicaof {Nobody}
                 replica-priority 0
                 replica-announce-ip {Host}
+                masteruser {PodLayout.ReplicaUser}
+                masterauth {ConfigText.Quote(Access.PeerPassword)}
+                """,
+            Kind == ServerKind.Trial ? "cluster-enabled no" : "",
+            // A master hands over to this address, which a Service may hide from it.
+            Announcement is null ? "" : $"""
+                replica-announce-ip {Announcement.PodIp}
                 masteruser {PodLayout.ReplicaUser}
                 masterauth {ConfigText.Quote(Access.PeerPassword)}
                 """,
@@ -133,15 +145,22 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     private Dictionary<string, string> Ports()
     {
         var plain = Kind == ServerKind.Sentinel ? PodLayout.SentinelPort : PodLayout.ServerPort;
-        var isOpen = Kind != ServerKind.Trial && State.Conversion == Conversion.None;
+
+        // A member of a cluster would report closed ports to the others, so it converts its files while it serves.
+        var isOpen = Kind == ServerKind.Cluster || (Kind != ServerKind.Trial && State.Conversion == Conversion.None);
         var ports = TlsFiles.ToDictionary(file => file.Directive, file => file.Path);
         if (ports.Count > 0)
         {
             ports["tls-auth-clients"] = Access.Ports.Contains("mutual") ? "yes" : "optional";
             ports["tls-port"] = $"{(isOpen && Access.Ports.Contains("tls") ? plain + 1 : 0)}";
-            if (Kind is ServerKind.Member or ServerKind.Sentinel)
+            if (Kind is ServerKind.Member or ServerKind.Sentinel or ServerKind.Cluster)
                 ports["tls-replication"] = Access.IsInternalTls ? "yes" : "no";
+            if (Kind == ServerKind.Cluster)
+                ports["tls-cluster"] = ports["tls-replication"];
         }
+
+        foreach (var (name, value) in Announcement?.Directives(Host, Access, Config) ?? [])
+            ports[name] = value;
 
         ports["port"] = $"{(isOpen && Access.Ports.Contains("plain") ? plain : 0)}";
         return ports;

@@ -14,4 +14,7 @@ public enum ServerKind
 
     /// <summary>A Sentinel.</summary>
     Sentinel,
+
+    /// <summary>A member of a Redis Cluster.</summary>
+    Cluster,
 }

@@ -16,6 +16,7 @@ public sealed record ServerSetup(
     [
         "slave", "ziplist", "lua-time-limit", "requirepass", "replicaof", "replica-priority", "min-replicas-",
         "repl-diskless-sync-delay",
+        "proc-title-template", "cluster-node-timeout", "cluster-replica-no-failover", "cluster-allow-replica-migration",
     ];
 
     /// <summary>The settings of this report that have other values <paramref name="now"/>.</summary>

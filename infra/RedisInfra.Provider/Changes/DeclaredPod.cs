@@ -13,14 +13,6 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     private const decimal TrialMemory = 128 << 20;
     private const int TrialSeconds = 900;
 
-    /// <summary>A server with the declared image, modules and settings, without data and without a network.</summary>
-    private const string TryRedis = """
-        set -e
-        . /etc/redisinfra/server.sh
-        { modules; cat "$access/settings"; } > /run/redisinfra/node.conf
-        exec redis-server "$conf" --bind 127.0.0.1 --cluster-enabled no --appendonly no --save ''
-        """;
-
     /// <summary>The volumes with files that a server reads when it starts. All others have data, or places in it.
     /// </summary>
     private static readonly string[] s_files = ["config", PodLayout.Access, PodLayout.Agent];
@@ -84,7 +76,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         }
 
         // ZooKeeper needs the other servers, so only its image is tried. A pod that has ended well counts as ready.
-        server["command"] = IsRedis ? new JsonArray("sh", "-c", TryRedis) : new JsonArray("perl", "-e", "1");
+        server["command"] = new JsonArray("perl", "-e", "1");
         server["readinessProbe"] = new JsonObject
         {
             ["exec"] = new JsonObject { ["command"] = new JsonArray("redis-cli", "-e", "PING") },

@@ -15,7 +15,7 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     public const string Deployment = "orders";
 
     /// <summary>The number of resources of the stack that <see cref="Write"/> declares.</summary>
-    public const string Resources = "32";
+    public const string Resources = "33";
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-e2e-").FullName;
     private readonly LabNamespace _namespace = new(lab);

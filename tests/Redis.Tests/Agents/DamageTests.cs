@@ -127,6 +127,7 @@ public sealed class DamageTests : AgentTest
         [
             "temp-75.rdb", "temp-1798231218.9.rdb", "temp-rewriteaof-82.aof", "temp-rewriteaof-bg-82.aof",
             "appendonlydir/temp-appendonly.aof.incr", "appendonlydir.deleted/appendonly.aof.manifest",
+            "nodes.conf.tmp-9-1798231218000",
         ];
         string[] others = ["backup.rdb", "temp-notes.txt", "temp-backup.rdb", "cache-1/temp-75.rdb", "temp-1/dump.rdb"];
         await FillAsync(new());

@@ -73,7 +73,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
             : [OwnUser.Admin, OwnUser.Replica, OwnUser.Sentinel, OwnUser.Proxy, OwnUser.Exporter];
         var revision = AccessFiles.Write(
             $"{access}/{folder}", AccessFiles.Default(Password) + users, own, Kind == ServerKind.Sentinel, settings);
-        foreach (var (name, text) in others.Prepend(("tls.crt", "")))
+        foreach (var (name, text) in others.Prepend(("tls.crt", "")).Prepend(("external", "")))
             File.WriteAllText($"{access}/{folder}/{name}", text);
         File.CreateSymbolicLink($"{access}/..new", folder);
         Assert.Equal(0, Signals.Rename($"{access}/..new", $"{access}/..data"));
@@ -117,6 +117,16 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         WriteConfig();
         await StartAgentAsync(cancellationToken);
         StartServer();
+    }
+
+    /// <summary>Gives it an append-only file with these commands. Words are separated by |.</summary>
+    public void Seed(IEnumerable<string> commands)
+    {
+        var files = Directory.CreateDirectory(Path.Combine(Store, "appendonlydir")).FullName;
+        var text = string.Concat(commands.Select(command => command.Split('|')).Select(
+            words => $"*{words.Length}\r\n" + string.Concat(words.Select(word => $"${word.Length}\r\n{word}\r\n"))));
+        File.WriteAllText($"{files}/appendonly.aof.1.incr.aof", text);
+        File.WriteAllText($"{files}/appendonly.aof.manifest", "file appendonly.aof.1.incr.aof seq 1 type i\n");
     }
 
     public async Task StartAgentAsync(CancellationToken cancellationToken)
@@ -210,12 +220,18 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
             await _connection.DisposeAsync();
     }
 
-    /// <summary>As the kubelet does: first the hooks, then the server, then the agent.</summary>
-    public async Task StopAsync(CancellationToken cancellationToken)
+    /// <summary>Runs the hooks that come before a stop.</summary>
+    public async Task LeaveAsync(CancellationToken cancellationToken)
     {
         using var leave = LaunchAgent(PodLayout.LeaveCommand);
         await ProbeAsync(PodLayout.StopPath, cancellationToken);
         await leave.WaitForExitAsync(cancellationToken);
+    }
+
+    /// <summary>As the kubelet does: first the hooks, then the server, then the agent.</summary>
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await LeaveAsync(cancellationToken);
         Assert.Equal(0, Signals.Kill(Server!.Id, 15));
         await Server.WaitForExitAsync(cancellationToken);
         await KillAsync(cancellationToken);

@@ -1,7 +1,9 @@
 using Redis.Tests.Agents;
+using Redis.Tests.ClusterMembers;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
+using RedisInfra.Model.Servers;
 
 namespace Redis.Tests.Persistence;
 
@@ -218,18 +220,26 @@ public sealed class RestoreTests : IDisposable
     [InlineData("both", "rdb")]
     public async Task Persistence_ChangedInACluster_KeepsEveryKey(string before, string after)
     {
-        await using var server = new ClusterNodeFolder();
-        await server.StartAsync(s_all[before], _deadline.Token);
+        await using var server = new LocalPod { Kind = ServerKind.Cluster };
+        ClusterPods.Join(server, [$"0 {server.Address}"]);
+        await StartAsync(before);
         await server.SendAsync(_deadline.Token, RespCommand.Of("CLUSTER", "ADDSLOTSRANGE", "0", "16383"));
         await UntilAsync(server, ["CLUSTER", "INFO"], "cluster_state:ok");
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(200, _deadline.Token);
         await server.StopAsync(_deadline.Token);
 
-        await server.StartAsync(s_all[after], _deadline.Token);
+        await StartAsync(after);
 
         await UntilAsync(server, ["CLUSTER", "INFO"], "cluster_state:ok");
         Assert.Equal(200, await writes.KeptAsync(_deadline.Token));
+
+        async Task StartAsync(string persistence)
+        {
+            await server.CreateAsync(
+                ClusterPods.Config(server, s_all[persistence], RedisClusterDefaults.NodeTimeout), _deadline.Token);
+            await server.UntilReadyAsync(true, _deadline.Token);
+        }
     }
 
     private async Task ChangeAsync(string version, string before, string after)

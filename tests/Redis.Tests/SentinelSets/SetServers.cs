@@ -96,7 +96,7 @@ internal sealed class SetServers : IAsyncDisposable
     /// <summary>Gives a member that doesn't run an append-only file. Words are separated by |.</summary>
     public static void Seed(LocalPod member, Term? term, params IEnumerable<string> commands)
     {
-        ScriptPods.Seed(member.Store, commands);
+        member.Seed(commands);
         if (term is not null)
             File.WriteAllText(member.PathOf(PodLayout.Terms), JsonSerializer.Serialize(new TermHistory([term])));
     }

@@ -11,6 +11,7 @@ public sealed class ArgsTests
     [
         .. ArgsChanges.OfServers<RedisClusterArgs>(),
         .. ArgsChanges.Of("Resources", (RedisClusterArgs args) => args.Resources),
+        .. ArgsChanges.OfAgent((RedisClusterArgs args) => args.Agent),
         .. ArgsChanges.Of("Service", (RedisClusterArgs args) => args.Service),
         .. ArgsChanges.Of("Pod", (RedisClusterArgs args) => args.Pod),
         .. ArgsChanges.OfExternal<RedisClusterArgs>((args, external) => args.External = external),

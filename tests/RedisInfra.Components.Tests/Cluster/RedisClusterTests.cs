@@ -46,6 +46,7 @@ public sealed class RedisClusterTests
                 "cache > kubernetes:policy/v1:PodDisruptionBudget cache-shard-2-budget",
                 "cache > random:index/randomPassword:RandomPassword cache-auth-random",
                 "cache > random:index/randomPassword:RandomPassword cache-own-random",
+                "cache > redisinfra:index:AgentFiles cache-agent",
                 "cache > redisinfra:index:ClusterDrain cache-drain",
                 "cache > redisinfra:index:ClusterTopology cache-topology",
                 "cache > redisinfra:index:DataCheck cache-data-check",

@@ -1,3 +1,9 @@
+# AgentFiles cache-agent
+name: cache-agent
+kubernetes: {namespace: default, deployment: cache}
+labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+---
 # ClusterDrain cache-drain
 clusterName: cache
 kubernetes:
@@ -101,35 +107,65 @@ template:
     automountServiceAccountToken: false
     containers:
     - name: redis
-      command: [sh, /etc/redisinfra/start.sh]
-      env:
-      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
-      - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
-      - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
-      - {name: REDIS_RESTART_DELAY_SECONDS, value: "32"}
+      command: [redis-server, /etc/redisinfra/redis.conf]
+      env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
       image: docker.io/library/redis:8.8.2
       imagePullPolicy: IfNotPresent
-      lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "20"]}}}
+      lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
       ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
-      readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+      readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
       resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
       - {name: config, mountPath: /etc/redisinfra, readOnly: true}
       - {name: run, mountPath: /run/redisinfra}
       - {name: tmp, mountPath: /tmp}
       - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
       - {name: data, mountPath: /data}
+    enableServiceLinks: false
+    initContainers:
+    - name: agent
+      args: [cluster]
+      command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+      env:
+      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+      - {name: DOTNET_EnableDiagnostics, value: "0"}
+      - {name: DOTNET_GCgen0size, value: "40000"}
+      - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+      - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+      - {name: MALLOC_ARENA_MAX, value: "1"}
+      - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
+      - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+      image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+      imagePullPolicy: IfNotPresent
+      lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
+      livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+      resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+      restartPolicy: Always
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+      terminationMessagePolicy: FallbackToLogsOnError
+      volumeMounts:
+      - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+      - {name: run, mountPath: /run/redisinfra}
+      - {name: tmp, mountPath: /tmp}
+      - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+      - {name: data, mountPath: /data}
+      - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
       - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
       - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
-    enableServiceLinks: false
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: cache
+    shareProcessNamespace: true
     terminationGracePeriodSeconds: 60
     volumes:
     - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+    - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+    - {name: set, configMap: {name: cache-set}}
+    - {name: ips, configMap: {name: cache-ips}}
     - name: access
       secret:
         defaultMode: 288
@@ -146,8 +182,6 @@ template:
         - {key: tls.key, path: tls.key}
         - {key: ca.crt, path: ca.crt}
         secretName: cache-access
-    - {name: set, configMap: {name: cache-set}}
-    - {name: ips, configMap: {name: cache-ips}}
 workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
 ---
 # GeneratedPassword cache-auth-password
@@ -170,7 +204,7 @@ spec:
   - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}]
-    ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}, {port: 16379, protocol: TCP}]
+    ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}, {port: 16379, protocol: TCP}, {port: 6376, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]}
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   policyTypes: [Ingress, Egress]
@@ -229,14 +263,7 @@ spec:
 # PodFiles cache-config
 name: cache-config-(digest)
 files:
-  access.sh: Redis/scripts/access.sh
   cli.sh: Pods/scripts/cli.sh
-  common.sh: Pods/scripts/common.sh
-  copies.sh: Cluster/scripts/copies.sh
-  drift.sh: Redis/scripts/drift.sh
-  members.sh: Cluster/scripts/members.sh
-  pulse.sh: Redis/scripts/pulse.sh
-  recall.sh: Cluster/scripts/recall.sh
   redis.conf: |
     # Network. Protected mode isn't necessary, because every client needs the password.
     bind * -::*
@@ -271,15 +298,9 @@ files:
     # The time that a stopping master waits for lagging replicas.
     shutdown-timeout 10
 
-    # The pod's address and the password, in a file that start.sh writes into memory.
+    # The server waits here until the agent has written the next file, with users and ports.
+    include /run/redisinfra/gate
     include /run/redisinfra/node.conf
-  rejoin.sh: Cluster/scripts/rejoin.sh
-  repair.sh: Redis/scripts/repair.sh
-  server.sh: Redis/scripts/server.sh
-  start.sh: Cluster/scripts/start.sh
-  stop.sh: Cluster/scripts/stop.sh
-  tls.sh: Redis/scripts/tls.sh
-  yield.sh: Cluster/scripts/yield.sh
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 workload: cache
@@ -311,7 +332,7 @@ users:
 certificates: []
 claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}]
+images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}]
 kubernetes: {namespace: default, deployment: cache}
 lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
@@ -327,6 +348,7 @@ rules:
 - {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
+- {resources: [pods/portforward], verbs: [get, create]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
 - {resources: [pods/portforward], verbs: [get, create]}
@@ -452,35 +474,65 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: redis
-        command: [sh, /etc/redisinfra/start.sh]
-        env:
-        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
-        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
-        - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
-        - {name: REDIS_RESTART_DELAY_SECONDS, value: "32"}
+        command: [redis-server, /etc/redisinfra/redis.conf]
+        env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
         image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
-        lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "20"]}}}
+        lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
-        readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
         - {name: run, mountPath: /run/redisinfra}
         - {name: tmp, mountPath: /tmp}
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
+      enableServiceLinks: false
+      initContainers:
+      - name: agent
+        args: [cluster]
+        command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+        env:
+        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+        - {name: DOTNET_EnableDiagnostics, value: "0"}
+        - {name: DOTNET_GCgen0size, value: "40000"}
+        - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+        - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+        - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
+        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+        image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+        imagePullPolicy: IfNotPresent
+        lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
+        livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        restartPolicy: Always
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: data, mountPath: /data}
+        - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
-      enableServiceLinks: false
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       volumes:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+      - {name: set, configMap: {name: cache-set}}
+      - {name: ips, configMap: {name: cache-ips}}
       - name: access
         secret:
           defaultMode: 288
@@ -497,8 +549,6 @@ spec:
           - {key: tls.key, path: tls.key}
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
-      - {name: set, configMap: {name: cache-set}}
-      - {name: ips, configMap: {name: cache-ips}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
@@ -549,35 +599,65 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: redis
-        command: [sh, /etc/redisinfra/start.sh]
-        env:
-        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
-        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
-        - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
-        - {name: REDIS_RESTART_DELAY_SECONDS, value: "32"}
+        command: [redis-server, /etc/redisinfra/redis.conf]
+        env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
         image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
-        lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "20"]}}}
+        lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
-        readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
         - {name: run, mountPath: /run/redisinfra}
         - {name: tmp, mountPath: /tmp}
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
+      enableServiceLinks: false
+      initContainers:
+      - name: agent
+        args: [cluster]
+        command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+        env:
+        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+        - {name: DOTNET_EnableDiagnostics, value: "0"}
+        - {name: DOTNET_GCgen0size, value: "40000"}
+        - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+        - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+        - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
+        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+        image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+        imagePullPolicy: IfNotPresent
+        lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
+        livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        restartPolicy: Always
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: data, mountPath: /data}
+        - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
-      enableServiceLinks: false
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       volumes:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+      - {name: set, configMap: {name: cache-set}}
+      - {name: ips, configMap: {name: cache-ips}}
       - name: access
         secret:
           defaultMode: 288
@@ -594,8 +674,6 @@ spec:
           - {key: tls.key, path: tls.key}
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
-      - {name: set, configMap: {name: cache-set}}
-      - {name: ips, configMap: {name: cache-ips}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:
@@ -646,35 +724,65 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: redis
-        command: [sh, /etc/redisinfra/start.sh]
-        env:
-        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
-        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
-        - {name: REDIS_DOMAIN, value: cache-nodes.default.svc.cluster.local}
-        - {name: REDIS_RESTART_DELAY_SECONDS, value: "32"}
+        command: [redis-server, /etc/redisinfra/redis.conf]
+        env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
         image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
-        lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "20"]}}}
+        lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
-        readinessProbe: {failureThreshold: 1, periodSeconds: 2, successThreshold: 1, tcpSocket: {port: 6378}, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
         - {name: run, mountPath: /run/redisinfra}
         - {name: tmp, mountPath: /tmp}
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
+      enableServiceLinks: false
+      initContainers:
+      - name: agent
+        args: [cluster]
+        command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+        env:
+        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+        - {name: DOTNET_EnableDiagnostics, value: "0"}
+        - {name: DOTNET_GCgen0size, value: "40000"}
+        - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+        - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+        - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
+        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+        image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+        imagePullPolicy: IfNotPresent
+        lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
+        livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        restartPolicy: Always
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: data, mountPath: /data}
+        - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
-      enableServiceLinks: false
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       volumes:
       - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+      - {name: set, configMap: {name: cache-set}}
+      - {name: ips, configMap: {name: cache-ips}}
       - name: access
         secret:
           defaultMode: 288
@@ -691,8 +799,6 @@ spec:
           - {key: tls.key, path: tls.key}
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
-      - {name: set, configMap: {name: cache-set}}
-      - {name: ips, configMap: {name: cache-ips}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:

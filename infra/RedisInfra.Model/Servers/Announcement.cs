@@ -1,0 +1,56 @@
+using RedisInfra.Model.ClusterMembers;
+
+namespace RedisInfra.Model.Servers;
+
+/// <summary>The address that a member of a Redis Cluster reports: its name to clients, and its IP to others.</summary>
+/// <param name="Pod">The name of its pod.</param>
+/// <param name="PodIp">The IP of its pod.</param>
+/// <param name="StableIp">The IP of its Service; null if it has none.</param>
+/// <param name="BusPort">The port of the cluster bus at a Service.</param>
+public sealed record Announcement(string Pod, string PodIp, string? StableIp, string BusPort)
+{
+    /// <summary>The directive with the port of the cluster bus.</summary>
+    public const string BusDirective = "cluster-announce-bus-port";
+
+    /// <summary>The port of the cluster bus in the pod. Its Service has the next one, too.</summary>
+    public const string Bus = "16379";
+
+    private const string EndpointType = "cluster-preferred-endpoint-type";
+
+    /// <summary>What the pod's server was last given; null if there was none.</summary>
+    public IReadOnlyDictionary<string, string?>? Before { get; init; }
+
+    /// <summary>
+    /// The port that it didn't report last time. Other members may still be connecting to the old pod, which can take
+    /// minutes. They only start again when the address changes.
+    /// </summary>
+    public static string NextBusPort(NodeTable known) => known.Self?.BusPort == Bus ? "16380" : Bus;
+
+    /// <summary>The directives.</summary>
+    /// <param name="host">The DNS name of its pod.</param>
+    /// <param name="access">The files that the pod mounts now.</param>
+    /// <param name="config">The pod's redis.conf.</param>
+    public Dictionary<string, string> Directives(string host, MountedAccess access, string config)
+    {
+        var all = ExternalAddress.Parse(access.External);
+        var own = all.FirstOrDefault(one => one.Pod == Pod);
+        var ip = own?.Ip ?? StableIp ?? PodIp;
+        var directives = new Dictionary<string, string>
+        {
+            ["cluster-announce-hostname"] = own?.Host ?? host,
+            ["cluster-announce-ip"] = ip,
+            ["cluster-announce-port"] = own?.Port ?? "0",
+            ["cluster-announce-tls-port"] = own?.TlsPort ?? "0",
+            [BusDirective] = ip == PodIp ? Bus : BusPort,
+        };
+
+        // This member isn't declared any more. Clients need its address until its slots have moved.
+        foreach (var name in own is null && all.Count > 0 ? directives.Keys.ToList() : [])
+            directives[name] = Before?.GetValueOrDefault(name) ?? directives[name];
+
+        // Certificates contain names, but no addresses of pods.
+        directives[EndpointType] = access.IsInternalTls || all.Count > 0
+            ? "hostname" : ConfigText.Settings(config).GetValueOrDefault(EndpointType, "ip");
+        return directives;
+    }
+}

@@ -1,0 +1,130 @@
+using System.Diagnostics;
+using Redis.Tests.Agents;
+using Redis.Tests.Servers;
+using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Migration;
+using RedisInfra.Components;
+using RedisInfra.Model.Observation;
+using RedisInfra.Model.Rebalancing;
+
+namespace Redis.Tests.ClusterMembers;
+
+/// <summary>Members of a Redis Cluster that stop, or can't write their files. Redis alone would elect nobody.</summary>
+public sealed class HandoverTests : IAsyncLifetime
+{
+    /// <summary>Whoever waits for a handover does so for 40 s.</summary>
+    private static readonly TimeSpan s_notForLong = TimeSpan.FromSeconds(18);
+
+    private readonly ClusterPods _pods = new(RedisPersistence.Both(), nodeTimeout: 60);
+
+    private LocalPod Master => _pods.Of(0, 0);
+
+    private LocalPod Replica => _pods.Of(0, 1);
+
+    public Task InitializeAsync() => _pods.FillAsync();
+
+    public async Task DisposeAsync() => await _pods.DisposeAsync();
+
+    /// <summary>A pod from before there were agents is like one whose agent is down.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task OneMaster_HandsOverToItsReplica(bool hasAgent)
+    {
+        if (!hasAgent)
+            Signals.KillGroup(Replica.Agent!);
+
+        await LeaveAsync(Master);
+
+        Assert.False(await _pods.IsMasterAsync(Master));
+        Assert.True(await _pods.IsMasterAsync(Replica));
+    }
+
+    [Fact]
+    public async Task AMasterThatStops_GetsNoOpenSlots_UntilItsAgentRestarts()
+    {
+        await LeaveAsync(Replica);
+        await LeaveAsync(Master);
+        using var waits = CancellationTokenSource.CreateLinkedTokenSource(_pods.Deadline);
+        var options = new MoveOptions
+        {
+            Say = text =>
+            {
+                if (text.Contains("cache-0-0 is about to stop"))
+                    waits.Cancel();
+            },
+        };
+        var request = new RebalanceRequest(_pods.Desired.WithWeights([1, 2, 2]));
+
+        await Assert.ThrowsAsync<MoveStoppedException>(
+            () => new Rebalancer(_pods.Connections, request, options).RunAsync(waits.Token));
+
+        var observed = await _pods.Connections.ObserveAsync(_pods.Desired, _pods.Deadline);
+        var self = observed.Of(_pods.Desired.Members.First())!.Self;
+        Assert.Equal((5461, 0), (self.Slots.Count, self.OpenSlots.Length));
+
+        // As after a failed liveness probe.
+        await Master.StartAgentAsync(_pods.Deadline);
+        await _pods.UntilAsync(async () =>
+            (await _pods.CliAsync(Master, "CONFIG", "GET", "cluster-replica-no-failover")).EndsWith("\nno"));
+        Assert.DoesNotContain("redisinfra", await _pods.CliAsync(Master, "CONFIG", "GET", "proc-title-template"));
+    }
+
+    [Fact]
+    public async Task AReplicaThatLeavesToo_IsNoCandidateAndTheMasterDoesNotWait()
+    {
+        await LeaveAsync(Replica);
+        await LeaveAsync(Master);
+
+        Assert.True(await _pods.IsMasterAsync(Master));
+    }
+
+    [Fact]
+    public Task AllAtOnce_NobodyWaitsForLong() => Task.WhenAll(_pods.All.Select(LeaveAsync));
+
+    [Fact]
+    public async Task AMasterWithoutReplicas_EndsAtOnce()
+    {
+        await Replica.KillAsync(_pods.Deadline);
+        await _pods.UntilAsync(async () => !(await _pods.CliAsync(Master, "INFO", "replication")).Contains("=online"));
+
+        await LeaveAsync(Master);
+    }
+
+    [Fact]
+    public async Task AMasterThatCannotSave_HandsOver()
+    {
+        File.Delete($"{Master.Store}/dump.rdb");
+        Directory.CreateDirectory($"{Master.Store}/dump.rdb/in-the-way");
+
+        await _pods.CliAsync(Master, "BGSAVE");
+
+        await _pods.UntilAsync(() => _pods.IsMasterAsync(Replica));
+        Assert.Equal("100", await _pods.CliAsync(Replica, "DBSIZE"));
+    }
+
+    [Fact]
+    public async Task ARetiredMember_EmptiesItsDisk_UnlessItHasSlots()
+    {
+        foreach (var pod in new[] { Replica, Master })
+        {
+            await _pods.CliAsync(pod, "CONFIG", "SET", "cluster-node-timeout", $"{NodeView.Live.RetiredTimeoutMs}");
+            await LeaveAsync(pod);
+            foreach (var container in new[] { pod.Server!, pod.Agent! })
+            {
+                Assert.Equal(0, Signals.Kill(container.Id, 15));
+                await container.WaitForExitAsync(_pods.Deadline);
+            }
+        }
+
+        Assert.Equal(0, new FileInfo(Assert.Single(Directory.GetFileSystemEntries(Replica.Store))).Length);
+        Assert.True(Directory.Exists($"{Master.Store}/appendonlydir"));
+    }
+
+    private async Task LeaveAsync(LocalPod pod)
+    {
+        var start = Stopwatch.GetTimestamp();
+        await pod.LeaveAsync(_pods.Deadline);
+        Assert.InRange(Stopwatch.GetElapsedTime(start), TimeSpan.Zero, s_notForLong);
+    }
+}
