@@ -19,5 +19,7 @@ public class ClusterCommandTests
         where token.IsKind(SyntaxKind.StringLiteralToken) || token.IsKind(SyntaxKind.InterpolatedStringTextToken)
         from command in s_never
         where token.ValueText.Contains(command, StringComparison.Ordinal)
+        // Only on behalf of a master whose agent keeps it from starting: docs/cluster.md.
+        where (file.Path, command) is not ("infra/RedisInfra.Agent/ClusterMembers/NodeMessage.cs", "TAKEOVER")
         select file.At(token.Parent!, command));
 }

@@ -12,6 +12,7 @@ spread=150
 same() { [ "$(cat "$1" 2>/dev/null)" = "$(cat "$2" 2>/dev/null)" ]; }
 
 # Prints the folder with one version of the mounted files. The kubelet replaces it as a whole.
+# shellcheck disable=SC2154 # common.sh sets access
 mounted() { (cd -P "$access/..data" 2>/dev/null && pwd) || printf '%s\n' "$access"; }
 
 # Copies the mounted certificates. If the certificate and its authority change together, other pods don't know the new
