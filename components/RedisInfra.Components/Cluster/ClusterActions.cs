@@ -11,8 +11,8 @@ internal static class ClusterActions
         var args = new ClusterDrainArgs
         {
             ClusterName = scope.Spec.Name,
-            Username = OwnUser.Admin.Name,
-            Password = scope.Logins.PasswordOf(OwnUser.Admin),
+            Username = OwnUser.Provider.Name,
+            Password = scope.Logins.PasswordOf(OwnUser.Provider),
             Kubernetes = Reach(scope),
         };
         foreach (var member in Members(scope))
@@ -29,8 +29,8 @@ internal static class ClusterActions
         var args = new ClusterTopologyArgs
         {
             ClusterName = scope.Spec.Name,
-            Username = OwnUser.Admin.Name,
-            Password = scope.Logins.PasswordOf(OwnUser.Admin),
+            Username = OwnUser.Provider.Name,
+            Password = scope.Logins.PasswordOf(OwnUser.Provider),
             NodeTimeoutMs = scope.Args.NodeTimeout.Apply(timeout => (int)timeout.TotalMilliseconds),
             Kubernetes = Reach(scope),
         };

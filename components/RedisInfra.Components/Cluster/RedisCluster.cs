@@ -32,7 +32,8 @@ public sealed class RedisCluster : ComponentResource
         scope = scope with
         {
             Logins = Logins.Of(
-                scope, Labels.Text(Labels.Selector(name)), [OwnUser.Admin, OwnUser.Replica, .. scope.ExporterUser],
+                scope, Labels.Text(Labels.Selector(name)),
+                [OwnUser.Admin, OwnUser.Provider, OwnUser.Replica, .. scope.ExporterUser],
                 users.Lines, [(LiveSettings.File, LiveSettings.Of(scope.Namespace, args))], args.OwnUsersRevision,
                 tls: ServerTls.Of(
                     scope, args.Tls, args.ClusterDomain,

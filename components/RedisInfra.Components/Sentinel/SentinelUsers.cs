@@ -31,7 +31,8 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         IEnumerable<OwnUser> proxy = scope.Spec.HasProxies ? [OwnUser.Proxy] : [];
         return new SentinelUsers(members, sentinels, Logins.Of(
             scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
-            [OwnUser.Admin, OwnUser.Replica, OwnUser.Sentinel, .. proxy, .. scope.ExporterUser], members.Lines,
+            [OwnUser.Admin, OwnUser.Provider, OwnUser.Replica, OwnUser.Sentinel, .. proxy, .. scope.ExporterUser],
+            members.Lines,
             [(LiveSettings.File, LiveSettings.Of(scope.Namespace, args))], args.OwnUsersRevision, lines,
             tls: ServerTls.Of(
                 scope, args.Tls, args.ClusterDomain,

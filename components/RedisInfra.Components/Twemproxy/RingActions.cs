@@ -13,8 +13,8 @@ internal static class RingActions
             Hash = NutcrackerWords.Of(spec.Hash),
             Distribution = NutcrackerWords.Of(spec.Distribution),
             OnChange = spec.OnChange.ToString().ToLowerInvariant(),
-            Username = OwnUser.Admin.Name,
-            Password = scope.Logins.PasswordOf(OwnUser.Admin),
+            Username = OwnUser.Provider.Name,
+            Password = scope.Logins.PasswordOf(OwnUser.Provider),
             // Shards with replicas manage their own claims.
             Kubernetes = ring.HasReplicas ? scope.Kubernetes : VolumeParts.Access(
                 scope, scope.DataOf(ring).ClaimLabels, spec.Storage),

@@ -21,7 +21,7 @@ internal static class TwemproxyUsers
             Labels.Text(
                 replicated.Select(shard => shard.Pod).Prepend(scope.Name), Labels.NodeComponent,
                 Labels.SentinelComponent, Labels.ProxyComponent),
-            [OwnUser.Admin, OwnUser.Proxy, .. ofReplicas, .. scope.ExporterUser], lines,
+            [OwnUser.Admin, OwnUser.Provider, OwnUser.Proxy, .. ofReplicas, .. scope.ExporterUser], lines,
             scope.Layout.Rings.Select(ring => (
                 SettingsOf(ring), LiveSettings.Of(scope.Namespace, scope.ArgsOf(ring)))),
             args.OwnUsersRevision,

@@ -11,8 +11,8 @@ public sealed record ClusterAccess
     /// <summary>The password; null for none.</summary>
     public string? Password { get; init; }
 
-    /// <summary>Another password, which servers have before or after a change; null for none.</summary>
-    public string? OtherPassword { get; init; }
+    /// <summary>Another login, which servers have before or after a change; null for none.</summary>
+    public Login? Other { get; init; }
 
     /// <summary>TLS, or null for none.</summary>
     public TlsSettings? Tls { get; init; }

@@ -138,21 +138,17 @@ public sealed class RespConnection : IAsyncDisposable
         {
             try
             {
-                await ExecuteAsync(Login(password), cancellationToken);
+                await ExecuteAsync(new Login(_options.User, password).Command, cancellationToken);
             }
-            catch (RedisErrorException refusal) when (refusal.Code == "WRONGPASS" && _options.OtherPassword is not null)
+            catch (RedisErrorException refusal) when (refusal.Code == "WRONGPASS" && _options.Other is { } other)
             {
-                await ExecuteAsync(Login(_options.OtherPassword), cancellationToken);
+                await ExecuteAsync(other.Command, cancellationToken);
             }
         }
 
         if (_options.Push is not null)
             await ExecuteAsync(RespCommand.Of("HELLO", "3"), cancellationToken);
     }
-
-    private RespCommand Login(string password) => _options.User is null
-        ? RespCommand.Of("AUTH", password)
-        : RespCommand.Of("AUTH", _options.User, password);
 
     private async Task SendAsync(IReadOnlyList<RespCommand> commands, Batch batch, CancellationToken cancellationToken)
     {

@@ -21,8 +21,8 @@ public sealed record RespConnectionOptions
     /// <summary>The password; null for none.</summary>
     public string? Password { get; init; }
 
-    /// <summary>The password that is tried when the server refuses <see cref="Password"/>; null for none.</summary>
-    public string? OtherPassword { get; init; }
+    /// <summary>What is tried when the server refuses <see cref="Password"/>; null for nothing.</summary>
+    public Login? Other { get; init; }
 
     /// <summary>From the start to having signed in. 5 s by default.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(5);

@@ -103,7 +103,7 @@ internal sealed record TopologyInputs(DesiredCluster Desired, ClusterAccess Acce
         {
             User = user,
             Password = password,
-            OtherPassword = reader.OtherPassword("password"),
+            Other = reader.OtherLogin("username", "password"),
             Tls = TlsInputs.Read(reader),
         };
     }

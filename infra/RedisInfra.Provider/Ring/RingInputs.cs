@@ -75,7 +75,7 @@ internal sealed record RingInputs(
         {
             User = reader.Text("username"),
             Password = password,
-            OtherPassword = reader.OtherPassword("password"),
+            Other = reader.OtherLogin("username", "password"),
         };
         return !reader.IsComplete ? null
             : new RingInputs(pool!, ring!, onChange!, access, kubernetes!, proxies!, members);

@@ -111,7 +111,7 @@ internal sealed record SentinelInputs(
         {
             User = reader.Text("sentinelUsername"),
             Password = reader.Text("sentinelPassword"),
-            OtherPassword = reader.OtherPassword("sentinelPassword"),
+            Other = reader.OtherLogin("sentinelUsername", "sentinelPassword"),
             Tls = tls,
         };
         var kubernetes = KubernetesSettings.Read(reader);
@@ -127,7 +127,7 @@ internal sealed record SentinelInputs(
             {
                 User = user,
                 Password = password,
-                OtherPassword = reader.OtherPassword("password"),
+                Other = reader.OtherLogin("username", "password"),
                 Tls = tls,
             },
             own,

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
@@ -65,9 +66,14 @@ internal sealed class InputReader
     }
 
     /// <summary>
-    /// The password that servers may also have: during an update, they have the old one first, then the new one.
+    /// The login that servers may also have: during an update, they have the old one first, then the new one.
     /// </summary>
-    public string? OtherPassword(string name) => _other.Find(name)?.TryGetString(out var text) is true ? text : null;
+    public Login? OtherLogin(string user, string password)
+    {
+        return Other(password) is { } secret ? new(Other(user), secret) : null;
+
+        string? Other(string name) => _other.Find(name)?.TryGetString(out var text) is true ? text : null;
+    }
 
     public int? Number(string name, int min, int max)
     {

@@ -18,8 +18,8 @@ members:
 - {name: cache-1-1, host: cache-1-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 1}
 - {name: cache-2-0, host: cache-2-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 2}
 - {name: cache-2-1, host: cache-2-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 2}
-password: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
-username: redisinfra-admin
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+username: redisinfra-provider
 ---
 # ClusterTopology cache-topology
 clusterName: cache
@@ -36,8 +36,8 @@ members:
 - {name: cache-2-0, host: cache-2-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 2}
 - {name: cache-2-1, host: cache-2-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 2}
 nodeTimeoutMs: 15000
-password: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
-username: redisinfra-admin
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+username: redisinfra-provider
 workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
 ---
 # ConfigMap cache-mark
@@ -314,6 +314,7 @@ files:
   external: ""
   internal: plain
   ports: plain
+  provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
   replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
   settings: |
     maxmemory-policy noeviction
@@ -326,6 +327,7 @@ users:
   users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
+    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +hset +hmget +dump +restore +restore-asking +migrate +del +unlink +flushall
     user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +replconf +ping
 ---
 # Preflight cache-preflight
@@ -351,9 +353,6 @@ rules:
 - {resources: [pods/portforward], verbs: [get, create]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
-- {resources: [pods/portforward], verbs: [get, create]}
-- {resources: [pods], verbs: [patch]}
-- {resources: [pods/exec], verbs: [get, create]}
 service: cache
 sizes: {cache-0: "2", cache-1: "2", cache-2: "2"}
 subject: RedisCluster "cache"

@@ -347,6 +347,7 @@ files:
     maxmemory-policy noeviction
   password: (the password)
   ports: plain
+  provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
   proxy: e6c2b3eb33e8350e602c22c025ac5f5a9bcfe3e7495641a81e8c2235b1d4ce59
   proxy-ca.crt: ""
   proxy-ports: plain
@@ -361,6 +362,7 @@ users:
   users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
+    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +hset +hmget +dump +restore +restore-asking +migrate +del +unlink +flushall
     user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels ~redisinfra:* +get +info +ping
 ---
 # Preflight cache-preflight
@@ -412,14 +414,14 @@ kubernetes:
   deployment: cache
 members: {}
 onChange: move
-password: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 pool: cache/main
 proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/name=twemproxy
 servers:
 - cache-main-0.cache-shards.default.svc.cluster.local.:6379:1 cache-main-0
 - cache-main-1.cache-shards.default.svc.cluster.local.:6379:1 cache-main-1
 - cache-main-2.cache-shards.default.svc.cluster.local.:6379:1 cache-main-2
-username: redisinfra-admin
+username: redisinfra-provider
 ---
 # RingTopology cache-main-topology
 distribution: ketama
@@ -432,14 +434,14 @@ kubernetes:
   deployment: cache
 members: {}
 onChange: move
-password: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 pool: cache/main
 proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/name=twemproxy
 servers:
 - cache-main-0.cache-shards.default.svc.cluster.local.:6379:1 cache-main-0
 - cache-main-1.cache-shards.default.svc.cluster.local.:6379:1 cache-main-1
 - cache-main-2.cache-shards.default.svc.cluster.local.:6379:1 cache-main-2
-username: redisinfra-admin
+username: redisinfra-provider
 workloads: [cache-main@(digest)]
 ---
 # Rollout cache-main-rollout
