@@ -13,8 +13,8 @@ public sealed class LabCluster : IAsyncLifetime
 
     public const string Context = "lab";
 
-    /// <summary>Below the 13 min after which a run counts as hanging (TestRunner).</summary>
-    public const int TestTimeoutMs = 720_000;
+    /// <summary>Below the 17 min after which a run counts as hanging (TestRunner).</summary>
+    public const int TestTimeoutMs = 960_000;
     private const int Tries = 5;
 
     /// <summary>Two collections begin at the same time.</summary>

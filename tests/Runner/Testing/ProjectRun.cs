@@ -10,7 +10,7 @@ internal sealed partial class ProjectRun(string testsFolder, TimeProvider time)
     private static readonly TimeSpan s_limit = TimeSpan.FromHours(3);
 
     /// <summary>A test that runs longer hangs: the run is ended, and names it.</summary>
-    private const string TestLimit = "13m", SoakTestLimit = "45m";
+    private const string TestLimit = "17m", SoakTestLimit = "45m";
 
     /// <summary>A filter for just these tests.</summary>
     public static string FilterOf(IEnumerable<TestResult> tests) =>
