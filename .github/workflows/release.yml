@@ -1,4 +1,4 @@
-# Publishes the packages and the provider for a tag such as v1.2.3: docs/releases.md.
+# Publishes the packages, the provider and the image of twemproxy for a tag such as v1.2.3: docs/releases.md.
 name: Release
 on:
   push:
@@ -36,6 +36,11 @@ jobs:
           dotnet tool restore
           dotnet CycloneDX Dependencies.csproj --disable-package-restore --set-name RedisInfra \
             --set-version "${GITHUB_REF_NAME#v}" --output-format json --output ../../release --filename sbom.cdx.json
+      - name: Build the image of twemproxy
+        run: |
+          docker build --tag twemproxy infra/images/twemproxy
+          docker run --rm twemproxy sh -c 'nutcracker --version && haproxy -v'
+          docker save --output release/twemproxy.tar twemproxy
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: release
@@ -50,6 +55,7 @@ jobs:
       contents: write
       id-token: write
       attestations: write
+      packages: write
     steps:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
@@ -68,6 +74,16 @@ jobs:
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
+      - name: Publish the image of twemproxy
+        run: |
+          image="$REGISTRY/${GITHUB_REPOSITORY,,}/twemproxy:${GITHUB_REF_NAME#v}"
+          docker load --input twemproxy.tar
+          docker tag twemproxy "$image"
+          docker login "$REGISTRY" --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
+          docker push "$image"
+        env:
+          REGISTRY: ${{ vars.IMAGE_REGISTRY }}
+          TOKEN: ${{ github.token }}
       # Last, because a package can't be taken back, and it names the provider's files.
       - run: dotnet nuget push "packages/*.nupkg" --source "$SOURCE" --api-key "$KEY"
         env:
