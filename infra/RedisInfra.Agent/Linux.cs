@@ -7,7 +7,7 @@ namespace RedisInfra.Agent;
 /// <summary>The system calls that .NET doesn't offer.</summary>
 internal static class Linux
 {
-    private const int OwnerOnly = 0x180, WriteWithoutWaiting = 0x801, NoReader = 6, Exists = 17, Sigkill = 9;
+    private const int OwnerOnly = 0x180, WriteWithoutWaiting = 0x801, Gone = 3, NoReader = 6, Exists = 17, Sigkill = 9;
 
     public static uint UserId => getuid();
 
@@ -25,8 +25,8 @@ internal static class Linux
 
     public static void Kill(int process)
     {
-        if (kill(process, Sigkill) != 0)
-            throw Failure($"process {process}", Marshal.GetLastPInvokeError());
+        if (kill(process, Sigkill) != 0 && Marshal.GetLastPInvokeError() is not Gone and var error)
+            throw Failure($"process {process}", error);
     }
 
     /// <summary>Runs another program in this process. It only returns by throwing.</summary>

@@ -140,18 +140,6 @@ internal sealed class LocalServer(Pod pod)
         ConnectTimeout = s_answerWithin,
         CommandTimeout = s_answerWithin,
         Connect = async token =>
-        {
-            var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-            try
-            {
-                await socket.ConnectAsync(new UnixDomainSocketEndPoint(Pod.PathOf(PodLayout.Socket)), token);
-                return new NetworkStream(socket, ownsSocket: true);
-            }
-            catch
-            {
-                socket.Dispose();
-                throw;
-            }
-        },
+            new NetworkStream(await Network.ConnectAsync(Pod.PathOf(PodLayout.Socket), token), ownsSocket: true),
     });
 }

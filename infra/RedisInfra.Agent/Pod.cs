@@ -1,15 +1,12 @@
 using System.Net;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 
 /// <summary>The files of the pod: those that it mounts, and those that the agent writes into memory.</summary>
-internal sealed partial class Pod
+internal sealed class Pod
 {
-    private const string StateFile = $"{PodLayout.RunFolder}/agent.json";
     private MountedAccess? _access;
 
     public Pod(ServerKind kind)
@@ -18,20 +15,20 @@ internal sealed partial class Pod
         Config = File.ReadAllText(PathOf(kind == ServerKind.Sentinel ? PodLayout.SentinelTemplate : PodLayout.Config));
         Data = new DataFolder(PathOf(PodLayout.DataFolder));
         // Guids come from the kernel's random source, and need no library for cryptography.
-        State = ReadState() ?? new ServerState($"{Guid.NewGuid():N}{Guid.NewGuid():N}");
-        Directory.CreateDirectory(PathOf(PodLayout.TlsFolder));
-        Linux.CreatePipe(PathOf(PodLayout.Gate));
+        State = StateFile.Read(StateFile.Default.ServerState)
+            ?? new ServerState($"{Guid.NewGuid():N}{Guid.NewGuid():N}");
     }
 
     /// <summary>The folder that the pod's paths are in. Only tests have one: they run pods as processes.</summary>
     public static string Root { get; } = Variable("POD_ROOT");
 
     /// <summary>The address of loopback that such a pod has; null in Kubernetes.</summary>
-    public IPAddress? Address { get; } = Variable("POD_ADDRESS") is [_, ..] text ? IPAddress.Parse(text) : null;
+    public static IPAddress? Address { get; } =
+        Variable("POD_ADDRESS") is [_, ..] text ? IPAddress.Parse(text) : null;
 
     public ServerKind Kind { get; }
 
-    public string Name { get; } = Variable("POD_NAME");
+    public static string Name { get; } = Variable("POD_NAME");
 
     /// <summary>The name by which other pods of a set reach it.</summary>
     public string Host { get; } = Variable(PodLayout.Host);
@@ -46,29 +43,26 @@ internal sealed partial class Pod
 
     public ServerState State { get; private set; }
 
-    /// <summary>The files that are mounted now, all of one version: the kubelet replaces a link to them.</summary>
+    /// <summary>The files that are mounted now.</summary>
     public MountedAccess Access
     {
         get
         {
-            var folder = PathOf(PodLayout.AccessFolder);
-            var version = new FileInfo($"{folder}/..data").LinkTarget ?? throw new IOException($"{folder} is empty");
-            return _access is { } known && known.Version == version ? known : _access = new MountedAccess(
-                version, Read("revision").Trim(), Read("users"), Kind == ServerKind.Sentinel ? "" : Read("settings"),
-                Read("ports").Split(' '), Read(PodLayout.Credential),
-                Read("tls.crt") is { Length: > 0 } own ? new(own, Read("tls.key"), Read("ca.crt")) : null)
+            var files = AccessFolder.Now;
+            return _access is { } known && known.Version == files.Version ? known : _access = new MountedAccess(
+                files.Version, files.Revision, files.Read("users"),
+                Kind == ServerKind.Sentinel ? "" : files.Read("settings"), files.Read("ports").Split(' '),
+                files.Read(PodLayout.Credential), files.Certificates)
             {
-                IsInternalTls = Read("internal") == "tls",
-                External = Kind == ServerKind.Cluster ? Read("external") : "",
+                IsInternalTls = files.Read("internal") == "tls",
+                External = Kind == ServerKind.Cluster ? files.Read("external") : "",
                 PeerPassword = Kind switch
                 {
-                    ServerKind.Member or ServerKind.Cluster => Read("replica"),
-                    ServerKind.Sentinel => Read("sentinel"),
+                    ServerKind.Member or ServerKind.Cluster => files.Read("replica"),
+                    ServerKind.Sentinel => files.Read("sentinel"),
                     _ => "",
                 },
             };
-
-            string Read(string file) => File.ReadAllText($"{folder}/{version}/{file}");
         }
     }
 
@@ -93,7 +87,7 @@ internal sealed partial class Pod
     public void Save(ServerState state)
     {
         if (state != State)
-            Write(PathOf(StateFile), JsonSerializer.Serialize(state, StateJson.Default.ServerState));
+            StateFile.Write(state, StateFile.Default.ServerState);
         State = state;
     }
 
@@ -122,21 +116,18 @@ internal sealed partial class Pod
             Write(path, content);
     }
 
-    private static string Variable(string name) => Environment.GetEnvironmentVariable(name) ?? "";
-
-    private static ServerState? ReadState()
+    /// <summary>Null only if there is no such file: one that can't be read must never look missing.</summary>
+    public static string? Read(string path)
     {
         try
         {
-            return JsonSerializer.Deserialize(File.ReadAllBytes(PathOf(StateFile)), StateJson.Default.ServerState);
+            return File.ReadAllText(path);
         }
-        catch (FileNotFoundException)
+        catch (Exception exception) when (exception is FileNotFoundException or DirectoryNotFoundException)
         {
             return null;
         }
     }
 
-    [JsonSourceGenerationOptions(UseStringEnumConverter = true, GenerationMode = JsonSourceGenerationMode.Metadata)]
-    [JsonSerializable(typeof(ServerState))]
-    private sealed partial class StateJson : JsonSerializerContext;
+    public static string Variable(string name) => Environment.GetEnvironmentVariable(name) ?? "";
 }

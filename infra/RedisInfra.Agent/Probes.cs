@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.SentinelSets;
 
 namespace RedisInfra.Agent;
 
@@ -10,18 +9,14 @@ internal sealed class Probes(Supervisor supervisor)
 {
     private const int MaxRequestBytes = 4096;
 
-    public Task ListenAsync(IPAddress? address) =>
-        new LineServer(MaxRequestBytes, "\r\n\r\n"u8.ToArray(), AnswerAsync).ListenAsync(address, PodLayout.ProbePort);
+    public Task ListenAsync() => new LineServer(MaxRequestBytes, "\r\n\r\n"u8.ToArray(), AnswerAsync)
+        .ListenAsync(Pod.Address, PodLayout.ProbePort);
 
     private async Task<byte[]> AnswerAsync(ReadOnlyMemory<byte> request, CancellationToken token)
     {
         var path = Encoding.ASCII.GetString(request.Span).Split(' ', 3) is ["GET", var given, _] ? given : "";
-        if (supervisor is MemberSupervisor member && ProxyCheck.Parse(path) is { } check)
-        {
-            var (answer, term) = await member.AnswerAsync(check, token);
-            return Response((HttpStatusCode)answer, "", $"{ProxyCheck.TermHeader}: {term}\r\n");
-        }
-
+        if (supervisor.RespondAsync(path, token) is { } response)
+            return await response;
         var status = supervisor.Status;
         return path switch
         {
@@ -33,9 +28,9 @@ internal sealed class Probes(Supervisor supervisor)
         };
     }
 
-    private static byte[] Response(HttpStatusCode code, string text, string headers = "") => Encoding.UTF8.GetBytes(
-        $"HTTP/1.1 {(int)code} \r\nContent-Type: text/plain\r\nContent-Length: {Encoding.UTF8.GetByteCount(text)}\r\n"
-        + $"{headers}Connection: close\r\n\r\n{text}");
+    public static byte[] Response(HttpStatusCode code, string text, string headers = "") => Encoding.UTF8.GetBytes(
+        $"HTTP/1.1 {(int)code} \r\nContent-Type: text/plain; version=0.0.4\r\n"
+        + $"Content-Length: {Encoding.UTF8.GetByteCount(text)}\r\n{headers}Connection: close\r\n\r\n{text}");
 
     /// <summary>It only waits: anybody may ask. <see cref="PodLayout.LeaveCommand"/> starts a handover.</summary>
     private async Task<string> AwaitStopAsync(CancellationToken token)

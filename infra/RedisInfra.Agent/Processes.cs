@@ -10,11 +10,17 @@ internal static class Processes
     private const string ModuleFolder = "/usr/local/lib/redis/modules";
 
     /// <summary>The server that still has its command line. It replaces that when it has read its files.</summary>
-    public static ServerProcess? FindWaiting(string config) => (
+    public static ServerProcess? FindWaiting(string config) => All()
+        .Where(one => one.Words is [.., var program, var last]
+            && program.EndsWith("-server", StringComparison.Ordinal) && last == config)
+        .Select(one => Find(one.Id)).FirstOrDefault();
+
+    /// <summary>All processes with their command lines. Those that have ended have none.</summary>
+    public static IEnumerable<(int Id, string[] Words)> All() =>
         from folder in Directory.EnumerateDirectories("/proc")
         let id = int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var number) ? number : 0
-        where id > 0 && Read(id, "cmdline").EndsWith($"-server\0{config}\0", StringComparison.Ordinal)
-        select Find(id)).FirstOrDefault();
+        where id > 0
+        select (id, Read(id, "cmdline").Split('\0', StringSplitOptions.RemoveEmptyEntries));
 
     /// <summary>Null if it has ended.</summary>
     public static ServerProcess? Find(int id)

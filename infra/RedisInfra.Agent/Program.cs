@@ -13,19 +13,22 @@ switch (args)
     case [var command] when Enum.TryParse(command, ignoreCase: true, out ServerKind kind):
         TimeSpan? hangTimeout = Environment.GetEnvironmentVariable(PodLayout.HangTimeout) is { } seconds
             ? TimeSpan.FromSeconds(int.Parse(seconds, CultureInfo.InvariantCulture)) : null;
-        var pod = new Pod(kind);
+        Directory.CreateDirectory(Pod.PathOf(PodLayout.TlsFolder));
+        Linux.CreatePipe(Pod.PathOf(PodLayout.Gate));
         Supervisor supervisor = kind switch
         {
-            ServerKind.Sentinel => new SentinelSupervisor(pod),
-            ServerKind.Member => new MemberSupervisor(pod, new ServerPlanner(hangTimeout)),
-            ServerKind.Cluster => new NodeSupervisor(pod, new ServerPlanner(hangTimeout)),
-            _ => new ServerSupervisor(pod, new ServerPlanner(hangTimeout)),
+            ServerKind.Proxy => new ProxySupervisor(hangTimeout ?? ServerPlanner.DefaultHangTimeout),
+            ServerKind.Zookeeper => new ZookeeperSupervisor(hangTimeout ?? ServerPlanner.DefaultHangTimeout),
+            ServerKind.Sentinel => new SentinelSupervisor(new Pod(kind)),
+            ServerKind.Member => new MemberSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
+            ServerKind.Cluster => new NodeSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
+            _ => new ServerSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
         };
         Log.Write("begin", $"this is build {Upgrade.Build} of the agent");
         // None of them ends. If one fails, the kubelet starts the agent again, and the server doesn't notice.
         await await Task.WhenAny(
-            new Calls(pod, supervisor).ListenAsync(), new Probes(supervisor).ListenAsync(pod.Address),
-            supervisor.RunAsync(), Upgrade.WatchAsync(supervisor), ReturnMemoryAsync());
+            new Calls(supervisor).ListenAsync(), new Probes(supervisor).ListenAsync(), supervisor.RunAsync(),
+            Upgrade.WatchAsync(supervisor), ReturnMemoryAsync());
         return 1;
     default:
         await Console.Error.WriteLineAsync("This program only runs in the pods of RedisInfra: see docs/agent.md.");

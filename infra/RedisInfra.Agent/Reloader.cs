@@ -97,7 +97,7 @@ internal sealed class Reloader(Pod pod, LocalServer server)
         foreach (var (name, value) in all)
         {
             if (await RefusalAsync(() => check(value)) is { } refusal)
-                refusals.Add($"{name}: {refusal}");
+                refusals.Add($"{name}: {refusal.Split("') - ", 2)[^1]}"); // Before that, Redis repeats the name.
         }
 
         return refusals.Count == 0 ? AgentReply.Done : new(AgentOutcome.Refused, string.Join("; ", refusals));

@@ -4,7 +4,7 @@ using RedisInfra.Model.Servers;
 namespace RedisInfra.Agent;
 
 /// <summary>Supervises a Redis server, and does what <see cref="ServerPlanner"/> decides.</summary>
-internal class ServerSupervisor : Supervisor
+internal class ServerSupervisor : RedisSupervisor
 {
     private readonly ServerPlanner _planner;
     private ServerDecision _decision;
@@ -29,7 +29,7 @@ internal class ServerSupervisor : Supervisor
     /// <summary>Another server that is known to have the data, so that this one's isn't needed; else null.</summary>
     protected string? Copy { get; set; }
 
-    public override AgentReply Repair(bool discard)
+    protected override AgentReply Repair(bool discard)
     {
         if (CurrentCheck() is not { Damage: not null } check)
             return base.Repair(discard);

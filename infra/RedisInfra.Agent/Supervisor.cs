@@ -14,16 +14,6 @@ internal abstract class Supervisor
     private readonly SemaphoreSlim _changing = new(1, 1), _woken = new(0);
     private string? _failure;
 
-    protected Supervisor(Pod pod)
-    {
-        (Pod, Server) = (pod, new LocalServer(pod));
-        Reloader = new Reloader(pod, Server);
-    }
-
-    public LocalServer Server { get; }
-
-    public Reloader Reloader { get; }
-
     public abstract AgentStatus Status { get; }
 
     /// <summary>Completes when the server may be stopped.</summary>
@@ -31,8 +21,6 @@ internal abstract class Supervisor
 
     /// <summary>The time after which it is stopped anyway.</summary>
     public virtual TimeSpan StopWithin => MemberPlanner.StopWithin;
-
-    protected Pod Pod { get; }
 
     /// <summary>Whether an exception comes from the server or from files, so that trying again may help.</summary>
     public static bool IsExpected(Exception exception) => exception
@@ -81,21 +69,13 @@ internal abstract class Supervisor
         }
     }
 
-    /// <summary>Only for files that are known to be damaged. No server runs then.</summary>
-    public virtual AgentReply Repair(bool discard) =>
-        new(AgentOutcome.Refused, "no damage is known, so nothing was changed");
+    /// <summary>Answers the provider or the command line.</summary>
+    public virtual Task<AgentReply> AnswerAsync(AgentCall call) => Task.FromResult(call is AgentCall.GetStatus
+        ? AgentReply.Done with { Status = Status } : new(AgentOutcome.Refused, "its server has no such call"));
+
+    /// <summary>The response to an HTTP request that isn't from the kubelet; null for an unknown path.</summary>
+    public virtual Task<byte[]>? RespondAsync(string path, CancellationToken token) => null;
 
     /// <returns>The time until the next step.</returns>
     protected abstract Task<TimeSpan> StepAsync();
-
-    /// <summary>Gives a server that answers what the pod mounts, if it lacks something.</summary>
-    protected async Task ReloadAsync()
-    {
-        if (!Reloader.IsOutdated)
-            return;
-        var isFirst = Pod.State.Expected is null;
-        await Reloader.ReloadAsync(setsBack: false);
-        if (!isFirst)
-            Log.Write("reload", "users, settings, ports or certificates have changed");
-    }
 }

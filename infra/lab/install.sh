@@ -75,7 +75,7 @@ make_redis_image() {
   rm -rf img/redis
 }
 
-# It needs nutcracker, HAProxy and redis-cli. Outside the lab, infra/images/twemproxy builds this image.
+# It needs nutcracker and HAProxy. Outside the lab, infra/images/twemproxy builds this image.
 make_twemproxy_image() {
   has_image twemproxy "$TWEMPROXY_IMAGE" && return 0
   make_image img/twemproxy.tar rootfs-servers.tar '{"Cmd":["nutcracker"], "User":"999:999", "Env":['"$path"']}' \

@@ -25,7 +25,9 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
     {
         if (agent.Secret is not null)
             return Agent?.Invoke(agent.Pod, call) ?? throw new IOException($"pod {agent.Pod} isn't there");
-        var (code, said) = await ExecAsync(agent.Pod, agent.Container, ScriptCalls.Command(call), cancellationToken);
+        await Task.CompletedTask;
+        var (code, said) = Exec?.Invoke(agent.Pod, ScriptCalls.Command(call))
+            ?? throw new IOException($"pod {agent.Pod} isn't there");
         return ScriptCalls.Reply(call, code, said);
     }
 
@@ -37,10 +39,6 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
 
     public Task<IReadOnlyList<PodState>> PodsAsync(string selector, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<PodState>>([.. Running]);
-
-    public Task<(int Code, string Said)> ExecAsync(
-        string pod, string container, IReadOnlyList<string> command, CancellationToken cancellationToken) =>
-        Task.FromResult(Exec?.Invoke(pod, command) ?? throw new IOException($"pod {pod} isn't there"));
 
     public Task<IReadOnlyDictionary<string, string>> SecretAsync(string name, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyDictionary<string, string>>(new Dictionary<string, string>());

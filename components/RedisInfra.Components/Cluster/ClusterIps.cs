@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
@@ -36,8 +37,9 @@ internal static class ClusterIps
     }
 
     /// <summary>The ConfigMap with the IPs, for the agent.</summary>
-    public static IReadOnlyList<(string Volume, string ConfigMap, string Path)> Folders(ClusterScope scope) =>
-        scope.Spec.EndpointType == RedisEndpointType.PodIp ? [] : [(Role, NameOf(scope), PodLayout.IpsFolder)];
+    public static IReadOnlyList<(string Volume, ConfigMapVolumeSourceArgs Source, string Path)> Folders(
+        ClusterScope scope) => scope.Spec.EndpointType == RedisEndpointType.PodIp ? []
+        : [(Role, new() { Name = NameOf(scope) }, PodLayout.IpsFolder)];
 
     private static string NameOf(ClusterScope scope) => $"{scope.Name}-{Role}";
 }

@@ -12,7 +12,8 @@ internal static class ClusterPod
         var (args, data) = (scope.Args, scope.Data);
         var pod = new AgentPod(scope, args, args.Agent, args.Resources, ServerKind.Cluster)
         {
-            Set = (scope.Layout.SetName, scope.Domain, [ContainerParts.FromField(PodLayout.PodIp, "status.podIP")]),
+            Set = (scope.Layout.SetName, scope.Domain),
+            Env = [ContainerParts.FromField(PodLayout.PodIp, "status.podIP")],
             Ports = [ContainerParts.Port("bus", RedisClusterDefaults.BusPort)],
             Folders = ClusterIps.Folders(scope),
         };

@@ -13,20 +13,19 @@ namespace RedisInfra.Components;
 /// An exporter, which reads the metrics of any pod that Prometheus names. It has a pod of its own, because a pod isn't
 /// ready while one of its containers is down. Nothing waits for it (ADR 0022).
 /// </summary>
-/// <param name="Role">The suffix in the names of its objects, after the component's name.</param>
 /// <param name="Image">Its image.</param>
 /// <param name="Variables">Its environment variables.</param>
 /// <param name="Files">Its files in <see cref="ContainerParts.Folder"/>. It restarts when they change.</param>
 internal sealed record Exporter(
-    string Role, Input<string> Image, IEnumerable<(string Name, string Value)> Variables,
+    Input<string> Image, IEnumerable<(string Name, string Value)> Variables,
     Output<ImmutableDictionary<string, string>> Files)
 {
+    /// <summary>The suffix in the names of its objects, after the component's name.</summary>
+    public const string Role = "exporter";
+
     private const int GraceSeconds = 5;
     private const int DigestLength = 12;
     private const string Volume = "files";
-
-    /// <summary>Its command; null for that of the image.</summary>
-    public string[]? Command { get; init; }
 
     /// <summary>Its certificates in <see cref="Logins.Folder"/>; null if it needs none.</summary>
     public VolumeArgs? Certificates { get; init; }
@@ -95,8 +94,6 @@ internal sealed record Exporter(
             LivenessProbe = Health(),
             ReadinessProbe = Health(),
         };
-        if (Command is not null)
-            container.Command = Command;
         var pod = PodParts.Spec(scope.Name, GraceSeconds, args);
         pod.Volumes.Add(new VolumeArgs
         {

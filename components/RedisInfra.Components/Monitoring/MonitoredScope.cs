@@ -19,8 +19,8 @@ internal abstract record MonitoredScope(
     public Logins Logins { get; init; } = null!;
 
     /// <summary>Connections from an exporter to these ports; null without monitoring.</summary>
-    public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports, string role = RedisExporter.Role) =>
-        Monitoring is null ? null : NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(role))], ports);
+    public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports) =>
+        Monitoring is null ? null : NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(Exporter.Role))], ports);
 
     /// <summary>The user of the exporters, if there are any.</summary>
     public IEnumerable<OwnUser> ExporterUser => Monitoring is null ? [] : [OwnUser.Exporter];

@@ -20,13 +20,13 @@ internal static class MonitoringManifests
             ["port"] = MonitoringDefaults.PortName,
             ["interval"] = string.Create(CultureInfo.InvariantCulture, $"{(int)interval.TotalSeconds}s"),
         };
-        if (source.Route is { } route)
+        if (source.Route is not null)
         {
             // Prometheus discovers the pods, so each series has the labels of its pod, but it asks the exporter.
-            var exporter = $"{owner.Name}-{route.Role}.{owner.Namespace}.svc:{source.Port}";
+            var exporter = $"{owner.Name}-{Exporter.Role}.{owner.Namespace}.svc:{source.Port}";
             endpoint["path"] = ExporterRoute.Path;
             endpoint["relabelings"] = new JsonArray(
-                Relabeling(route.From, route.To, target),
+                Relabeling(ExporterRoute.PodName, "__param_target", target),
                 Relabeling(ExporterRoute.PodName, "instance", ExporterRoute.Pod),
                 Relabeling(ExporterRoute.PodName, "__address__", exporter));
         }

@@ -6,8 +6,6 @@ namespace RedisInfra.Components;
 /// <summary>redis_exporter: one for all Redis servers and Sentinels of a component.</summary>
 internal static class RedisExporter
 {
-    public const string Role = "exporter";
-
     private const string Passwords = "passwords.json";
 
     /// <summary>The route to pods with names in a domain.</summary>
@@ -24,14 +22,13 @@ internal static class RedisExporter
     {
         var ports = scope.Logins.Ports;
         var address = host.Apply(name => $"{(ports.HasTls ? "rediss" : "redis")}://{name}:{ports.Of(port)}");
-        return new ExporterRoute(Role, ExporterRoute.PodName, "__param_target", address) { Pods = [scope.Name] };
+        return new ExporterRoute(address) { Pods = [scope.Name] };
     }
 
     /// <summary>Declares it for the sources whose route leads to it; nothing if there are none.</summary>
     public static void Declare(MonitoredScope scope, ComponentArgs args, Watched watched)
     {
-        var routes = watched.Sources.Select(source => source.Route).OfType<ExporterRoute>()
-            .Where(route => route.Role == Role).ToList();
+        var routes = watched.Sources.Select(source => source.Route).OfType<ExporterRoute>().ToList();
         if (routes.Count == 0)
             return;
         var logins = scope.Logins;
@@ -41,7 +38,7 @@ internal static class RedisExporter
             select route.Value.Apply(value => value.Replace(ExporterRoute.Pod, pod, StringComparison.Ordinal)));
         var files = Output.Tuple(addresses, logins.PasswordOf(OwnUser.Exporter)).Apply(pair =>
             ImmutableDictionary<string, string>.Empty.Add(Passwords, PasswordsOf(pair.Item1, pair.Item2)));
-        new Exporter(Role, scope.Monitoring!.Image, Variables(logins.Ports), files)
+        new Exporter(scope.Monitoring!.Image, Variables(logins.Ports), files)
         {
             Certificates = logins.Tls is null ? null : logins.OfExporters(),
         }.Declare(scope, args);

@@ -30,9 +30,9 @@ internal static class TwemproxyAlerts
                 + $"-n {ns} logs {Pod} -c nutcracker."),
         new(
             "TwemproxyNotScraped", $"up{series} == 0", "5m", AlertSeverity.Warning,
-            $"The exporter of the proxy {Pod} can't be reached",
-            $"There are no metrics of this proxy. Look at kubectl -n {ns} describe deployment {name}-proxy-exporter: "
-                + "its pod may be failing, or metricsClients may not name Prometheus."),
+            $"The agent of the proxy {Pod} can't be reached",
+            $"There are no metrics of this proxy. Look at kubectl -n {ns} logs {Pod} -c agent: "
+                + "it may be failing, or metricsClients may not name Prometheus."),
         new(
             "TwemproxyProxiesMissing", $"(count(nutcracker_up{series} == 1) or vector(0)) < {proxies}", "5m",
             AlertSeverity.Critical,

@@ -154,13 +154,6 @@ internal static class PreflightParts
         });
     }
 
-    /// <summary>Adds the permissions to give new users and passwords to running pods with scripts.</summary>
-    public static void AddLogins(PreflightArgs needs)
-    {
-        needs.Rules.Add(Rule("", ["pods"], ["patch"]));
-        needs.Rules.Add(Streams("exec"));
-    }
-
     /// <summary>Adds the agent's image, and the permissions to call it.</summary>
     public static void AddAgent(PreflightArgs needs, RedisAgentArgs agent)
     {

@@ -85,23 +85,9 @@ internal static class SecurityWarnings
                 "Set NetworkPolicy = true, or close these ports to other pods in another way");
         }
 
-        OfProbes(args, found);
         OfIssuer(args.Tls, found);
         OfImage("Image", args.Image, found);
         return found;
-    }
-
-    /// <summary>Warns that other pods reach the port of health.pl, which serves one client at a time.</summary>
-    public static void OfProbes(ComponentArgs args, Violations found)
-    {
-        if (!args.NetworkPolicy)
-        {
-            found.Add(
-                "RI2395", "NetworkPolicy = false",
-                $"port {ContainerParts.HealthPort} answers one probe at a time, so any pod can make the probes fail "
-                + "with silent connections",
-                "Set NetworkPolicy = true, or close this port to other pods in another way");
-        }
     }
 
     private static void OfIssuer(RedisTlsArgs? tls, Violations found) => found.Check(tls?.Issuer?.Kind, kind =>

@@ -13,8 +13,8 @@ internal static class SentinelProxies
         Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
         var config = SentinelConfigs.OfProxies(scope);
         var spec = PodParts.Spec(
-            scope, scope.Args, SentinelDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, volumes: [],
-            [Container(scope, proxy)]);
+            scope, scope.Args, SentinelDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config,
+            Container(scope, proxy));
         return Workloads.Proxies(
             scope, scope.Layout.ProxyName, labels, selector, scope.Spec.Proxies,
             PodParts.Template(scope.Args.Pod, labels, config.Annotations(), spec),

@@ -66,7 +66,8 @@ internal static class SentinelWorkloads
         };
         return new AgentPod(scope, scope.Args, scope.Args.Agent, resources, kind)
         {
-            Set = (scope.Layout.SetName, domain, [name, .. env]),
+            Set = (scope.Layout.SetName, domain),
+            Env = [name, .. env],
         };
     }
 }

@@ -4,16 +4,11 @@ using RedisInfra.Model.Ring;
 
 namespace RedisInfra.Components;
 
-/// <summary>Creates nutcracker.yml without the password, which render.sh inserts.</summary>
+/// <summary>Creates nutcracker.yml without the password, which the agent inserts.</summary>
 internal static class NutcrackerConfig
 {
-    /// <summary>The scripts of a proxy's pod, by file name.</summary>
-    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Of(
-        "Pods/scripts/common.sh", "Pods/scripts/cli.sh", "Pods/scripts/health.pl", "Pods/scripts/http.pl",
-        "Twemproxy/scripts");
-
-    /// <summary>The line after which render.sh inserts the password.</summary>
-    public const string AuthFollows = "  redis: true";
+    /// <summary>The start script of a proxy, by file name.</summary>
+    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Of("Twemproxy/scripts");
 
     /// <param name="layout">The names of the objects and rings.</param>
     /// <param name="domain">The domain of the shards' DNS names.</param>
@@ -50,7 +45,7 @@ internal static class NutcrackerConfig
         Line("tcpkeepalive", "true");
         // With more than one connection, a client's requests could be executed in the wrong order.
         Line("server_connections", "1");
-        text.Append(AuthFollows).Append('\n');
+        Line("redis", "true");
         text.Append("  servers:\n");
         foreach (var shard in ring.Shards)
             text.Append("   - ").Append(Server(ring, shard, domain)).Append('\n');
@@ -58,7 +53,7 @@ internal static class NutcrackerConfig
 
     /// <summary>The line of a shard in the file, without the dash.</summary>
     // A name with a final dot doesn't use the search list: nutcracker blocks all requests while it resolves a name. The
-    // name of a shard with replicas has no dot: see follow.pl.
+    // name of a shard with replicas has no dot: see PodLayout.Masters.
     public static string Server(RingLayout ring, RingShard shard, string domain)
     {
         var host = ring.HasReplicas ? shard.Pod : $"{shard.Pod}.{domain}.";

@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
@@ -53,9 +54,10 @@ internal static class ProxyServices
         network.Declare(
             "shards-policy", layout.ShardsName, Labels.Of(name, "policy"), shards,
             NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports));
+        int[] ofAgent = scope.Monitoring is null ? [] : [PodLayout.ProbePort];
         network.Declare(
             "proxy-policy", layout.ProxyName, Labels.OfProxy(name), proxies,
             network.Clients([scope.Args.Service.Type], scope.Spec.Rings.Select(ring => ring.Port)),
-            network.Metrics(scope.Spec.StatsPort), scope.FromExporter([scope.Spec.StatsPort], ProxyMonitoring.Role));
+            network.Metrics([scope.Spec.StatsPort, .. ofAgent]));
     }
 }

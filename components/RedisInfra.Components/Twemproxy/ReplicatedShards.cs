@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
@@ -27,6 +28,12 @@ internal static class ReplicatedShards
         return scope.NamespaceDomain.Apply(domain => string.Join(',', layout.MemberPods.Select(
             pod => $"{pod}.{layout.NodesName}.{domain}:{ServerDefaults.Port}")));
     }
+
+    /// <summary>The Sentinels of any shard, with * for its name: "host:port host:port".</summary>
+    public static Output<string> SentinelsOfAny(TwemproxyScope scope) => scope.NamespaceDomain.Apply(ns => string.Join(
+        ' ',
+        Enumerable.Range(0, Sentinels).Select(number =>
+            $"{RedisSentinelLayout.SentinelWorkload("*")}-{number}.*-sentinels.{ns}.:{PodLayout.SentinelPort}")));
 
     private static RedisSentinelArgs Args(TwemproxyScope scope, RingLayout ring, RedisAuth auth, RingDrain drain)
     {

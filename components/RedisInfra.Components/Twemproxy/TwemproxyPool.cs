@@ -31,12 +31,12 @@ public sealed class TwemproxyPool : ComponentResource
         scope = scope with { Logins = TwemproxyUsers.Of(scope, auth) };
         var account = PodParts.Account(scope, Labels.Of(name, "account"));
         var names = ProxyServices.Shards(scope);
-        Resource[] ofPods = scope.Layout.Rings.All(ring => ring.HasReplicas) ? [] : [account, AgentFiles.Of(scope)];
+        Resource[] ofPods = [account, AgentFiles.Of(scope, Labels.ProxyComponent)];
         var shards = scope.Layout.Rings.Select(ring => Ring(scope, ring, auth, [names, .. ofPods])).ToList();
         var config = TwemproxyConfiguration.OfProxies(scope);
         // The proxies depend on the rings, because the shards tell a proxy which ring to use, and it is only ready when
         // it reaches one of them.
-        var proxies = ProxyWorkload.Workload(scope, config, [account, .. shards]);
+        var proxies = ProxyWorkload.Workload(scope, config, [.. ofPods, .. shards]);
         ProxyServices.Protect(scope);
         ProxyServices.Stats(scope);
         var service = ProxyServices.Client(scope, proxies);
@@ -97,7 +97,7 @@ public sealed class TwemproxyPool : ComponentResource
     public Output<string> CaCertificate { get; private set; }
 
     /// <summary>
-    /// The name of the ConfigMap with nutcracker.yml and the proxies' scripts. It ends with a digest of the files.
+    /// The name of the ConfigMap with nutcracker.yml and the proxies' start script. It ends with a digest of the files.
     /// </summary>
     [Output("configMapName")]
     public Output<string> ConfigMapName { get; private set; }

@@ -32,7 +32,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.Redis;
 
-    /// <summary>The agent beside each Redis server and each Sentinel.</summary>
+    /// <summary>The agent beside each proxy, each Redis server and each Sentinel.</summary>
     /// <value>Microsoft's image of the .NET runtime with 64Mi unless set.</value>
     public RedisAgentArgs Agent { get; set; } = new();
 
@@ -70,7 +70,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     public RedisServiceArgs Service { get; set; } = new();
 
     /// <summary>
-    /// Metrics, alerts and a dashboard. The exporter of the proxies uses their image, which must contain perl.
+    /// Metrics, alerts and a dashboard.
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]

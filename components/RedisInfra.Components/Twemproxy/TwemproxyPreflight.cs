@@ -55,8 +55,6 @@ internal static class TwemproxyPreflight
     {
         needs.Rules.Add(PreflightParts.Awaited("apps", "deployments", "statefulsets"));
         needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
-        // When the ring changes, a script in the proxies' pods makes them use the new one.
-        PreflightParts.AddLogins(needs);
         if (!spec.Rings.Any(ring => ring.Storage is RedisStorage.Nfs))
             return;
         PreflightParts.AddVolumes(needs);

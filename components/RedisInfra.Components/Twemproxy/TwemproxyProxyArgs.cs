@@ -11,7 +11,7 @@ public sealed class TwemproxyProxyArgs : ResourceArgs
     public int Replicas { get; set; } = TwemproxyDefaults.MinProxies;
 
     /// <summary>
-    /// The image, with nutcracker 0.5 or newer, redis-cli, perl and sh. TLS and a previous password also need HAProxy
+    /// The image, with nutcracker 0.5 or newer, sh and sleep. TLS and a previous password also need HAProxy
     /// 2.4 or newer.
     /// </summary>
     /// <value>

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
@@ -55,7 +56,6 @@ internal static class TwemproxyValidation
                 SecurityWarnings.OfConfig($"Pools[\"{pool.Name}\"].", pool, found);
         }
 
-        SecurityWarnings.OfProbes(args, found);
         SecurityWarnings.OfImage("Image", args.Image, found);
         SecurityWarnings.OfImage("Proxy.Image", args.Proxy.Image, found);
         if (args.Tls is not null)
@@ -86,7 +86,8 @@ internal static class TwemproxyValidation
     {
         var ports = args.Pools.Select(pool => (Who: RingValidation.Prefix(pool.Name) + "Port", pool.Port))
             .Append((Who: "Proxy.StatsPort", Port: args.Proxy.StatsPort))
-            .Append((Who: "the port of the kubelet's probes", Port: ContainerParts.HealthPort)).ToList();
+            .Append((Who: "the port of the kubelet's probes", Port: PodLayout.ProbePort))
+            .Append((Who: "the port of the agent", Port: PodLayout.CallPort)).ToList();
         foreach (var (who, port) in ports)
         {
             if (port is < TwemproxyDefaults.MinPort or > TwemproxyDefaults.MaxPort)

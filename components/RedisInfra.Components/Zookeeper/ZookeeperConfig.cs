@@ -2,6 +2,7 @@ using System.Globalization;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
@@ -9,13 +10,10 @@ namespace RedisInfra.Components;
 internal static class ZookeeperConfig
 {
     /// <summary>
-    /// The scripts of a server's pod and the settings of its log, by file name. Images with ZooKeeper 3.8 or newer read
+    /// The start script of a server and the settings of its log, by file name. Images with ZooKeeper 3.8 or newer read
     /// logback.xml, and would log every detail without it. Older ones and that of Debian read log4j.properties.
     /// </summary>
-    public static IReadOnlyDictionary<string, string> Scripts { get; } =
-        PodScripts.Of(
-            "Pods/scripts/common.sh", "Pods/scripts/health.pl", "Pods/scripts/http.pl", "Redis/scripts/tls.sh",
-            "Zookeeper/scripts");
+    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Of("Zookeeper/scripts");
 
     private const long BytesPerMebibyte = 1024 * 1024;
 
@@ -31,7 +29,7 @@ internal static class ZookeeperConfig
         new ConfigMapArgs
         {
             Metadata = scope.Meta(scope.Spec.EnsembleName, scope.LabelsOf("ensemble")),
-            Data = { ["servers"] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) },
+            Data = { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) },
         },
         scope.Child());
 
@@ -44,7 +42,7 @@ internal static class ZookeeperConfig
         new ConfigMapArgs
         {
             Metadata = scope.Meta(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),
-            Data = { ["founded"] = "yes" },
+            Data = { [PodLayout.Founded] = "yes" },
         },
         scope.Child(servers));
 

@@ -1,3 +1,5 @@
+using RedisInfra.Model.EnsembleMembers;
+
 namespace RedisInfra.Components;
 
 /// <summary>The defaults and limits of <see cref="ZookeeperEnsemble"/>.</summary>
@@ -10,9 +12,9 @@ internal static class ZookeeperDefaults
     /// </summary>
     public const int MaxServers = 9;
 
-    public const int ClientPort = 2181;
-    public const int PeerPort = 2888;
-    public const int ElectionPort = 3888;
+    public const int ClientPort = JoinPlanner.ClientPort;
+    public const int PeerPort = JoinPlanner.PeerPort;
+    public const int ElectionPort = JoinPlanner.ElectionPort;
     public const int MetricsPort = 7000;
 
     public const int MinMemoryMebibytes = 256;
@@ -24,12 +26,6 @@ internal static class ZookeeperDefaults
     /// The grace period. A server stops quickly, because all acknowledged writes are already on disk.
     /// </summary>
     public const int GraceSeconds = 30;
-
-    /// <summary>
-    /// The maximum time to start. A server loads the snapshot and the log, and a new server copies them from the
-    /// leader.
-    /// </summary>
-    public const int StartupSeconds = 600;
 
     public static Quantity Memory { get; } = Quantity.Gibibytes(1);
 }

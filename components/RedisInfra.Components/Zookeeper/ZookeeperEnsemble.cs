@@ -35,7 +35,8 @@ public sealed class ZookeeperEnsemble : ComponentResource
         var exports = scope.Volumes.SelectMany(
             volume => volume.Exports(scope, scope.LabelsOf("volume"), scope.Name, set.Pods));
         var check = DataCheck.Of(
-            "data-check", [set], new() { AllowDataLoss = args.AllowDataLoss ?? "" }, drain, config.Files);
+            "data-check", [set], new() { AllowDataLoss = args.AllowDataLoss ?? "" },
+            [drain, config.Files, auth.Secret, AgentFiles.Of(scope, Labels.ZookeeperComponent)]);
         var servers = set.Declare(
             set.SizeOf(drain.Size), drain,
             [

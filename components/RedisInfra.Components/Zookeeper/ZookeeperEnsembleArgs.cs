@@ -41,12 +41,16 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
 
     /// <summary>
-    /// The image, with ZooKeeper 3.6 or newer, java, bash, perl, coreutils, sed and grep. zkServer.sh must be on the
-    /// PATH, like in the official image, or CLASSPATH must be set.
+    /// The image, with ZooKeeper 3.6 or newer, java and sh. zkServer.sh must be on the PATH, like in the official
+    /// image, or CLASSPATH must be set.
     /// </summary>
     /// <value>repository:tag, never latest; <see cref="Images.Zookeeper"/> unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.Zookeeper;
+
+    /// <summary>The agent beside each server.</summary>
+    /// <value>Microsoft's image of the .NET runtime with 64Mi unless set.</value>
+    public RedisAgentArgs Agent { get; set; } = new();
 
     /// <summary>Memory and CPU of each server.</summary>
     /// <value>At least 256Mi; 1Gi and 250m unless set.</value>

@@ -25,7 +25,7 @@ internal static class ZookeeperPreflight
             needs, scope, args.Tls, args.ClusterDomain, spec.ServiceName, $"{spec.Pod(0)}.{spec.ServersName}");
         needs.Rules.Add(PreflightParts.Awaited("apps", "statefulsets"));
         needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
-        needs.Rules.Add(PreflightParts.Streams("portforward"));
+        PreflightParts.AddAgent(needs, args.Agent);
         if (spec.Storage is RedisStorage.Nfs || spec.LogStorage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;

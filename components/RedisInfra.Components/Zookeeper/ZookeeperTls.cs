@@ -1,4 +1,3 @@
-using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
@@ -26,7 +25,7 @@ internal static class ZookeeperTls
 
         """;
 
-    /// <summary>The lines for zoo.cfg. Without sslQuorum, start.sh decides.</summary>
+    /// <summary>The lines for zoo.cfg. Without sslQuorum, the agent decides.</summary>
     public static string Lines(RedisTlsArgs? tls)
     {
         if (tls is null)
@@ -60,11 +59,4 @@ internal static class ZookeeperTls
             scope.Child());
         return tls with { Secret = secret.Urn.Apply(_ => $"{scope.Name}-tls") };
     }
-
-    /// <summary>The volume with the certificate.</summary>
-    public static VolumeArgs Volume(Output<string> secret) => new()
-    {
-        Name = Logins.Mount().Name,
-        Secret = new SecretVolumeSourceArgs { SecretName = secret, DefaultMode = Logins.ReadableByGroup },
-    };
 }

@@ -1,23 +1,24 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Components;
 
 /// <summary>Creates the StatefulSet of the servers.</summary>
 internal static class ZookeeperWorkload
 {
-    private const string EnsembleFolder = "/etc/redisinfra-ensemble";
-    private const string FoundedFolder = "/etc/redisinfra-founded";
-
     public static ServerSet Of(ZookeeperScope scope, VersionedConfig config, Output<string>? password, ServerTls? tls)
     {
         var args = scope.Args;
-        var spec = PodParts.Spec(
-            scope, args, ZookeeperDefaults.GraceSeconds, scope.Placement, config, scope.Volumes, [Container(scope)]);
-        spec.Volumes.Add(Words("ensemble", scope.Spec.EnsembleName, isOptional: false));
-        spec.Volumes.Add(Words("founded", scope.Spec.FoundedName, isOptional: true));
-        if (tls?.Secret is { } secret)
-            spec.Volumes.Add(ZookeeperTls.Volume(secret));
+        var founded = new ConfigMapVolumeSourceArgs { Name = scope.Spec.FoundedName, Optional = true };
+        var pod = new AgentPod(scope, args, args.Agent, args.Resources, ServerKind.Zookeeper)
+        {
+            Set = (scope.Spec.EnsembleName, scope.Domain),
+            Folders = [(PodLayout.Founded, founded, PodLayout.FoundedFolder)],
+        };
+        var spec = pod.Spec(ZookeeperDefaults.GraceSeconds, scope.Placement, config, Container(scope), scope.Volumes);
+        spec.Volumes.Add(Access(scope, tls));
         var labels = scope.LabelsOf(Labels.ZookeeperComponent);
         return new ServerSet(
             scope, "server", scope.Name, labels, scope.Selector, scope.Spec.ServersName,
@@ -26,30 +27,25 @@ internal static class ZookeeperWorkload
         { Volumes = scope.Volumes, HasReplicas = scope.Spec.Servers > 1 };
     }
 
-    private static VolumeArgs Words(string name, string map, bool isOptional) => new()
+    /// <summary>The password and the certificate, in one folder.</summary>
+    private static VolumeArgs Access(ZookeeperScope scope, ServerTls? tls)
     {
-        Name = name,
-        ConfigMap = new ConfigMapVolumeSourceArgs { Name = map, Optional = isOptional },
-    };
+        var password = Logins.Source(Output.Create(scope.Spec.AuthSecretName), [(RedisAuth.Key, PodLayout.Credential)]);
+        var files = new ProjectedVolumeSourceArgs { DefaultMode = Logins.ReadableByGroup, Sources = { password } };
+        string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.Authority];
+        if (tls?.Secret is { } secret)
+            files.Sources.Add(Logins.Source(secret, certificates.Select(name => (name, name))));
+        return new VolumeArgs { Name = PodLayout.Access, Projected = files };
+    }
 
     private static ContainerArgs Container(ZookeeperScope scope)
     {
-        var mounts = PodParts.Mounts();
-        mounts.Add(new VolumeMountArgs { Name = "ensemble", MountPath = EnsembleFolder, ReadOnly = true });
-        mounts.Add(new VolumeMountArgs { Name = "founded", MountPath = FoundedFolder, ReadOnly = true });
-        if (scope.Args.Tls is not null)
-            mounts.Add(Logins.Mount());
-        foreach (var volume in scope.Volumes)
-            mounts.Add(volume.Mount);
         var container = new ContainerArgs
         {
             Name = "zookeeper",
             Image = scope.Args.Image,
             ImagePullPolicy = scope.Args.ImagePullPolicy,
-            Command =
-            {
-                "perl", $"{ContainerParts.Folder}/health.pl", "bash", $"{ContainerParts.Folder}/start.sh",
-            },
+            Command = { "sh", $"{ContainerParts.Folder}/start.sh" },
             Ports =
             {
                 ContainerParts.Port("client", ZookeeperDefaults.ClientPort),
@@ -59,16 +55,11 @@ internal static class ZookeeperWorkload
             Env =
             {
                 ContainerParts.FromField("POD_NAME", "metadata.name"),
-                new EnvVarArgs { Name = "DOMAIN", Value = scope.Domain },
                 new EnvVarArgs { Name = "HEAP_MB", Value = ZookeeperConfig.HeapMebibytes(scope.Args) },
-                ContainerParts.Password(scope.Spec.AuthSecretName, "SUPER_PASSWORD"),
             },
             Resources = ContainerParts.Resources(scope.Args.Resources),
-            VolumeMounts = mounts,
+            VolumeMounts = PodParts.Mounts([.. scope.Volumes.Select(volume => volume.Mount)]),
             SecurityContext = ContainerParts.Restricted(),
-            StartupProbe = ContainerParts.Probe("/live", 2, ZookeeperDefaults.StartupSeconds / 2),
-            LivenessProbe = ContainerParts.Probe("/live", periodSeconds: 10, failureThreshold: 6),
-            ReadinessProbe = ContainerParts.Probe("/ready", periodSeconds: 3, failureThreshold: 2),
         };
         if (scope.Ports.HasTls)
             container.Ports.Add(ContainerParts.Port("client-tls", ZookeeperDefaults.ClientPort + 1));

@@ -14,15 +14,15 @@ internal sealed class NodeFiles(Pod pod)
     public MemberNames Names =>
         MemberNames.Parse(pod.Host, File.ReadAllLines(Pod.PathOf($"{PodLayout.SetFolder}/{PodLayout.Members}"))) with
         {
-            Domain = pod.Host[pod.Name.Length..],
+            Domain = pod.Host[Pod.Name.Length..],
             External = ExternalAddress.Parse(pod.Access.External),
         };
 
     /// <summary>It changes if the member's Service is created again.</summary>
-    public string? StableIp => Read(Pod.PathOf($"{PodLayout.IpsFolder}/{pod.Name}"))?.Trim() is [_, ..] ip ? ip : null;
+    public string? StableIp => Read(Pod.PathOf($"{PodLayout.IpsFolder}/{Pod.Name}"))?.Trim() is [_, ..] ip ? ip : null;
 
     public Announcement Announcement =>
-        new(pod.Name, Environment.GetEnvironmentVariable(PodLayout.PodIp) ?? "", StableIp, Read(s_bus) ?? "")
+        new(Pod.Name, Pod.Variable(PodLayout.PodIp), StableIp, Read(s_bus) ?? "")
         {
             Before = pod.State.Given,
         };
@@ -31,7 +31,7 @@ internal sealed class NodeFiles(Pod pod)
         TimeSpan.FromMilliseconds(long.Parse(Declared(NodeMessage.NodeTimeout, "15000"), CultureInfo.InvariantCulture));
 
     /// <exception cref="IOException">It can't be read. That must never look like a new member.</exception>
-    public static NodeTable ReadNodes() => NodeTable.Parse(Read(s_nodes) ?? "");
+    public static NodeTable ReadNodes() => NodeTable.Parse(Pod.Read(s_nodes) ?? "");
 
     public static void ChooseBusPort(NodeTable known) => Pod.Write(s_bus, Announcement.NextBusPort(known));
 
@@ -76,18 +76,6 @@ internal sealed class NodeFiles(Pod pod)
         Log.Write("empty", "this member has left the cluster");
     }
 
-    private static string? Read(string file)
-    {
-        // Exceptions are too slow for a file that is looked for each second.
-        if (file != s_nodes && !File.Exists(file))
-            return null;
-        try
-        {
-            return File.ReadAllText(file);
-        }
-        catch (FileNotFoundException)
-        {
-            return null;
-        }
-    }
+    /// <summary>Exceptions are too slow for a file that is looked for each second.</summary>
+    private static string? Read(string file) => File.Exists(file) ? Pod.Read(file) : null;
 }

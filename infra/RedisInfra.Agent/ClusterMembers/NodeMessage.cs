@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.ClusterMembers;
@@ -78,27 +75,15 @@ internal sealed partial record NodeMessage
     };
 
     /// <summary>Null unless the line is a message that was signed with this password.</summary>
-    public static NodeMessage? Read(ReadOnlySpan<byte> line, string password)
-    {
-        const int Length = 2 * HMACSHA256.HashSizeInBytes;
-        return line.Length > Length
-            && CryptographicOperations.FixedTimeEquals(line[..Length], Sign(line[Length..], password))
-            ? JsonSerializer.Deserialize(line[Length..], NodeJson.Default.NodeMessage) : null;
-    }
+    public static NodeMessage? Read(ReadOnlySpan<byte> line, string password) =>
+        SignedLine.Read(line, password, NodeJson.Default.NodeMessage);
 
     /// <summary>Null if the member may have data that it doesn't tell of.</summary>
     public NodeReport? ToReport() => (Info, Nodes) is ({ } info, { } nodes)
         ? NodeReport.Of(InfoText.Parse(info), nodes) with { Declines = Declines, HasDiskError = HasDiskError }
         : IsEmpty ? new(Nodes: null) { IsNew = IsNew } : null;
 
-    public byte[] Write(string password)
-    {
-        byte[] json = [.. JsonSerializer.SerializeToUtf8Bytes(this, NodeJson.Default.NodeMessage), (byte)'\n'];
-        return [.. Sign(json, password), .. json];
-    }
-
-    private static byte[] Sign(ReadOnlySpan<byte> json, string password) =>
-        Encoding.ASCII.GetBytes(Convert.ToHexString(HMACSHA256.HashData(Encoding.UTF8.GetBytes(password), json)));
+    public byte[] Write(string password) => SignedLine.Write(this, password, NodeJson.Default.NodeMessage);
 
     [JsonSourceGenerationOptions(UseStringEnumConverter = true, GenerationMode = JsonSourceGenerationMode.Metadata)]
     [JsonSerializable(typeof(NodeMessage))]

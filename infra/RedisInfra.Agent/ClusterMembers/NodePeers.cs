@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
 using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
@@ -17,8 +16,6 @@ internal sealed class NodePeers(Pod pod)
 
     private static readonly TimeSpan s_orderWithin = TimeSpan.FromSeconds(2);
 
-    private readonly ConcurrentDictionary<string, Task<IPAddress[]>> _lookups = [];
-
     /// <summary>Of the hosts whose agents have given their last answer.</summary>
     private readonly ConcurrentDictionary<string, string?> _tickets = [];
 
@@ -34,16 +31,16 @@ internal sealed class NodePeers(Pod pod)
     }
 
     /// <summary>Tells a replica that has just answered to take over. Its next answer shows whether it has.</summary>
-    public Task OrderAsync(string host, NodeStep order) => OrNullAsync(s_orderWithin, token =>
+    public Task OrderAsync(string host, NodeStep order) => Network.OrNullAsync(s_orderWithin, token =>
         _tickets.GetValueOrDefault(host) is { } ticket
             ? AskAgentAsync(host, new() { Order = order, Ticket = ticket }, token)
             : AskServerAsync(host, order, token));
 
     private async Task<NodeReport?> AskAsync(string host, TimeSpan within)
     {
-        var answer = await OrNullAsync(within, token => AskAgentAsync(host, new(), token));
+        var answer = await Network.OrNullAsync(within, token => AskAgentAsync(host, new(), token));
         _tickets[host] = answer?.Ticket;
-        answer ??= await OrNullAsync(within, token => AskServerAsync(host, order: null, token));
+        answer ??= await Network.OrNullAsync(within, token => AskServerAsync(host, order: null, token));
         return answer?.ToReport();
     }
 
@@ -84,38 +81,8 @@ internal sealed class NodePeers(Pod pod)
         return await NodeMessage.OfServerAsync(commands => server.ExecuteManyAsync(commands, token));
     }
 
-    private async Task<Socket> ConnectAsync(string host, int port, CancellationToken token)
-    {
-        var addresses = IPAddress.TryParse(host, out var address) ? [address] : await LookUpAsync(host, token);
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        try
-        {
-            await socket.ConnectAsync(addresses, port, token);
-            return socket;
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
-    }
-
-    /// <summary>It blocks a thread of its own, so probes go on. A late result is for the next call.</summary>
-    private async Task<IPAddress[]> LookUpAsync(string host, CancellationToken token)
-    {
-        var lookup = _lookups.GetOrAdd(host, _ => Task.Factory.StartNew(
-            () => Dns.GetHostAddresses(Short(host)), CancellationToken.None, TaskCreationOptions.LongRunning,
-            TaskScheduler.Default));
-        try
-        {
-            return await lookup.WaitAsync(token);
-        }
-        finally
-        {
-            if (lookup.IsCompleted)
-                _lookups.TryRemove(host, out _);
-        }
-    }
+    private Task<Socket> ConnectAsync(string host, int port, CancellationToken token) =>
+        Network.ConnectAsync(Short(host), port, token);
 
     /// <summary>The search list completes a pod's name, so it resolves even with a wrong declared domain.</summary>
     private string Short(string host) =>
@@ -123,19 +90,4 @@ internal sealed class NodePeers(Pod pod)
             && File.ReadLines("/etc/resolv.conf").Any(line => line.StartsWith("search ", StringComparison.Ordinal)
                 && line.Contains(".svc.", StringComparison.Ordinal))
             ? $"{name}.{service}" : host;
-
-    private static async Task<NodeMessage?> OrNullAsync(
-        TimeSpan within, Func<CancellationToken, Task<NodeMessage?>> ask)
-    {
-        using var deadline = new CancellationTokenSource(within);
-        try
-        {
-            return await ask(deadline.Token);
-        }
-        catch (Exception exception) when (Supervisor.IsExpected(exception)
-            || exception is SocketException or OperationCanceledException or ArgumentException)
-        {
-            return null;
-        }
-    }
 }

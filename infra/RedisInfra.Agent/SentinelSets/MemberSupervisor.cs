@@ -1,3 +1,4 @@
+using System.Net;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.SentinelSets;
@@ -51,15 +52,20 @@ internal sealed class MemberSupervisor : ServerSupervisor
 
     public override async Task RunAsync() => await await Task.WhenAny(_peers.ListenAsync(), base.RunAsync());
 
+    public override Task<byte[]>? RespondAsync(string path, CancellationToken token) =>
+        ProxyCheck.Parse(path) is { } check ? RespondAsync(check, token) : null;
+
     /// <summary>Answers from what the agent already knows, so it costs the server nothing.</summary>
-    public async Task<(int Status, long Term)> AnswerAsync(ProxyCheck check, CancellationToken token)
+    private async Task<byte[]> RespondAsync(ProxyCheck check, CancellationToken token)
     {
         var changed = _changed.Task;
         if (!check.IsUrgent(check.AnswerOf(_seen)))
             await changed.WaitAsync(ProxyCheck.Hold, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var member = _seen;
         // Proxies keep the clients of a former master until they know its successor.
-        return (_hasClientsOfMaster ? ProxyCheck.No : check.AnswerOf(member), member.Term.Number);
+        return Probes.Response(
+            (HttpStatusCode)(_hasClientsOfMaster ? ProxyCheck.No : check.AnswerOf(member)), "",
+            $"{ProxyCheck.TermHeader}: {member.Term.Number}\r\n");
     }
 
     protected override async Task<TimeSpan> StepAsync()
@@ -175,7 +181,7 @@ internal sealed class MemberSupervisor : ServerSupervisor
         if (hasJoined == Pod.State.HasJoined)
             return;
         Pod.Save(Pod.State with { HasJoined = hasJoined, Applied = null });
-        await Reloader.ReloadAsync(setsBack: false);
+        await ReloadAsync();
     }
 
     /// <summary>As Sentinels do with a former master, so that clients look for the new one.</summary>

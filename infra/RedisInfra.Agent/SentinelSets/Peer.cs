@@ -28,18 +28,14 @@ internal sealed class Peer(Pod pod, string host)
     {
         using var deadline = new CancellationTokenSource(s_answerWithin);
         var isAddressOld = _hasAgentAnswered;
-        // A name is only looked up after a failure. That blocks a thread, which mustn't be one that answers probes.
+        // A name is only looked up after a failure.
         if (!isAddressOld && _lookup is not { IsCompleted: false })
-        {
-            _lookup = Task.Factory.StartNew(
-                () => Dns.GetHostAddresses(host), CancellationToken.None, TaskCreationOptions.LongRunning,
-                TaskScheduler.Default);
-        }
+            _lookup = Network.LookUpAsync(host, CancellationToken.None);
 
-        var answer = await OrNullAsync(() => AskAgentAsync(hasNews, deadline.Token));
+        var answer = await Network.OrNullAsync(() => AskAgentAsync(hasNews, deadline.Token));
         _hasAgentAnswered = answer is not null;
         if (!isAddressOld)
-            answer ??= await OrNullAsync(() => AskServerAsync(isSentinel, deadline.Token));
+            answer ??= await Network.OrNullAsync(() => AskServerAsync(isSentinel, deadline.Token));
         _wasSilent = answer is null && deadline.IsCancellationRequested;
         return answer;
     }
@@ -80,32 +76,6 @@ internal sealed class Peer(Pod pod, string host)
             : new(host, "") { Member = await reader.MemberAsync() is { IsMaster: true } master ? master : null };
     }
 
-    private async Task<Socket> ConnectAsync(int port, CancellationToken token)
-    {
-        var addresses = await _lookup!.WaitAsync(token);
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        try
-        {
-            await socket.ConnectAsync(addresses, port, token);
-            return socket;
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
-    }
-
-    private static async Task<PeerMessage?> OrNullAsync(Func<Task<PeerMessage?>> ask)
-    {
-        try
-        {
-            return await ask();
-        }
-        catch (Exception exception) when (Supervisor.IsExpected(exception)
-            || exception is SocketException or OperationCanceledException or ArgumentException)
-        {
-            return null;
-        }
-    }
+    private async Task<Socket> ConnectAsync(int port, CancellationToken token) =>
+        await Network.ConnectAsync(await _lookup!.WaitAsync(token), port, token);
 }

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using RedisInfra.Model.SentinelSets;
 
@@ -24,22 +21,10 @@ internal sealed partial record PeerMessage(string Host, string Nonce)
     public SentinelReport? Sentinel { get; init; }
 
     /// <summary>Null unless the line is a message that was signed with this password.</summary>
-    public static PeerMessage? Read(ReadOnlySpan<byte> line, string password)
-    {
-        const int Length = 2 * HMACSHA256.HashSizeInBytes;
-        return line.Length > Length
-            && CryptographicOperations.FixedTimeEquals(line[..Length], Sign(line[Length..], password))
-            ? JsonSerializer.Deserialize(line[Length..], PeerJson.Default.PeerMessage) : null;
-    }
+    public static PeerMessage? Read(ReadOnlySpan<byte> line, string password) =>
+        SignedLine.Read(line, password, PeerJson.Default.PeerMessage);
 
-    public byte[] Write(string password)
-    {
-        byte[] json = [.. JsonSerializer.SerializeToUtf8Bytes(this, PeerJson.Default.PeerMessage), (byte)'\n'];
-        return [.. Sign(json, password), .. json];
-    }
-
-    private static byte[] Sign(ReadOnlySpan<byte> json, string password) =>
-        Encoding.ASCII.GetBytes(Convert.ToHexString(HMACSHA256.HashData(Encoding.UTF8.GetBytes(password), json)));
+    public byte[] Write(string password) => SignedLine.Write(this, password, PeerJson.Default.PeerMessage);
 
     [JsonSourceGenerationOptions(UseStringEnumConverter = true, GenerationMode = JsonSourceGenerationMode.Metadata)]
     [JsonSerializable(typeof(PeerMessage))]

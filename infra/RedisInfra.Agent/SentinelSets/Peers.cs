@@ -28,7 +28,7 @@ internal sealed class Peers(Pod pod, Func<PeerMessage, Task<PeerMessage>> report
     public bool AreDue(TimeSpan every) => !_callers.IsEmpty || TimeProvider.System.GetElapsedTime(_asked) >= every;
 
     public Task ListenAsync() => new LineServer(PeerMessage.MaxBytes, "\n"u8.ToArray(), AnswerAsync)
-        .ListenAsync(pod.Address, PodLayout.PeerPort);
+        .ListenAsync(Pod.Address, PodLayout.PeerPort);
 
     /// <summary>Asks all at the same time.</summary>
     /// <param name="own">The own report, and whether it is news for the others.</param>

@@ -6,7 +6,7 @@ using RedisInfra.Model.Servers;
 namespace RedisInfra.Agent;
 
 /// <summary>Starts a Sentinel, and does what <see cref="SentinelPlanner"/> decides.</summary>
-internal sealed class SentinelSupervisor : Supervisor
+internal sealed class SentinelSupervisor : RedisSupervisor
 {
     private static readonly TimeSpan s_reportWithin = TimeSpan.FromMilliseconds(500);
 

@@ -19,7 +19,7 @@ internal static class PoolStatusReader
         await using var masters = new ShardMasters(new PodReach(client, place.Namespace), access, record.Members);
         await using var nodes = new ClusterConnections(masters, access);
         var answers = await Task.WhenAll(record.Ring.Servers.Select((server, index) => ServerAnswers.AskAsync(
-            nodes, new Member(server.Name, index, 0, server.Host, server.Port), RingFence.Key, cancellationToken)));
+            nodes, new Member(server.Name, index, 0, server.Host, server.Port), cancellationToken)));
         return Of(record, ready.Count, all.Count, answers);
     }
 
@@ -27,8 +27,7 @@ internal static class PoolStatusReader
     public static PoolStatus Of(
         PoolRecord record, int proxiesReady, int proxies, IReadOnlyList<ServerAnswers> answers)
     {
-        var words = answers.Select(answer => answer.Key is null ? null
-            : RingFenceText.Read(record.Ring.Name, answer.Key)).ToList();
+        var words = answers.Select(answer => RingFenceText.Read(record.Ring.Name, answer.Fence)).ToList();
         // A server may have restarted with an old snapshot, so the highest generation counts.
         var fence = words.OfType<RingFence>().MaxBy(word => word.Generation);
         var ring = new KeyRing(record.Ring);

@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Ring;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Observation;
@@ -10,33 +11,27 @@ namespace RedisInfra.Cli.Status;
 /// <summary>The answers of one server that knows no others.</summary>
 /// <param name="Info">The answer to INFO; null when the server doesn't answer.</param>
 /// <param name="Persistence">The state of its persistence.</param>
-/// <param name="Key">The value of the requested key; null when it doesn't exist.</param>
+/// <param name="Fence">The ring that it allows, if it is a shard of twemproxy; else "".</param>
 /// <param name="Silence">The reason why the server doesn't answer; "" when it does.</param>
-internal sealed record ServerAnswers(InfoText? Info, PersistenceWords Persistence, string? Key, string Silence)
+internal sealed record ServerAnswers(InfoText? Info, PersistenceWords Persistence, string Fence, string Silence)
 {
     /// <summary>Asks a server.</summary>
-    /// <param name="nodes">The connections.</param>
-    /// <param name="member">The server.</param>
-    /// <param name="key">The key in its database 0 whose value is requested.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public static async Task<ServerAnswers> AskAsync(
-        INodes nodes, Member member, string key, CancellationToken cancellationToken)
+        INodes nodes, Member member, CancellationToken cancellationToken)
     {
         try
         {
             var replies = await nodes.SendAsync(
                 member,
-                [RespCommand.Of("INFO"), RespCommand.Of("CONFIG", "GET", "save"), RespCommand.Of("GET", key)],
+                [RespCommand.Of("INFO"), RespCommand.Of("CONFIG", "GET", "save"), ServerNote.Fence.Read],
                 default, cancellationToken);
             if (replies[0].IsError)
                 return Silent(replies[0].Text);
-            if (replies[2] is { IsError: true, ErrorCode: not "WRONGTYPE" })
+            if (replies[2].IsError)
                 return Silent(replies[2].Text);
             var info = InfoText.Parse(replies[0].Text);
             var save = replies[1].Items is [_, var value] ? value.Text : null;
-            return new ServerAnswers(
-                info, PersistenceWords.Of(info, save), replies[2].IsNull || replies[2].IsError ? null : replies[2].Text,
-                "");
+            return new ServerAnswers(info, PersistenceWords.Of(info, save), ServerNote.TextOf(replies[2]), "");
         }
         catch (Exception lost) when (lost is RedisConnectionException or RedisErrorException)
         {
@@ -53,5 +48,5 @@ internal sealed record ServerAnswers(InfoText? Info, PersistenceWords Persistenc
         return ([.. pods.Items.Select(PodFacts.Name)], [.. serving.Select(PodFacts.Name)]);
     }
 
-    private static ServerAnswers Silent(string why) => new(null, new(false, ""), null, why);
+    private static ServerAnswers Silent(string why) => new(null, new(false, ""), "", why);
 }

@@ -18,7 +18,7 @@ internal static class ServerStatusReader
             await PodReach.ToAsync(client, place, cancellationToken),
             new ClusterAccess { User = ServerRecord.User, Password = record.Password });
         var answers = await ServerAnswers.AskAsync(
-            nodes, new Member(pod, 0, 0, record.Host, ServerRecord.Port), "", cancellationToken);
+            nodes, new Member(pod, 0, 0, record.Host, ServerRecord.Port), cancellationToken);
         return Of(record, ready.Count, answers);
     }
 

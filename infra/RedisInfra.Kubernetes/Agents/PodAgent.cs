@@ -7,7 +7,7 @@ using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Kubernetes.Agents;
 
-/// <summary>Who answers calls in a pod: its agent, or else its scripts.</summary>
+/// <summary>Who answers calls in a pod: its agent, or the scripts of a pod from before there were agents.</summary>
 /// <param name="Pod">The pod's name.</param>
 /// <param name="Container">The container of its server; "" if it has none.</param>
 /// <param name="Secret">The Secret with the agent's credential; null if the pod has no agent.</param>
@@ -63,7 +63,9 @@ public sealed record PodAgent(string Pod, string Container, string? Secret = nul
         }
 
         var secret = await client.GetAsync("v1", "Secret", @namespace, Secret, cancellationToken);
-        var credential = secret?.SecretTexts().FirstOrDefault(file => file.Key == PodLayout.Credential).Value
+        // ZooKeeper has only one password.
+        var texts = secret?.SecretTexts().ToDictionary() ?? [];
+        var credential = texts.GetValueOrDefault(PodLayout.Credential) ?? texts.GetValueOrDefault("password")
             ?? throw new IOException($"the Secret {Secret} with the password of its agent is missing");
         await using var tunnel = await client.PortForwardAsync(Pod, PodLayout.CallPort, @namespace, cancellationToken);
         return await SendAsync(tunnel, new AgentRequest(credential, call), cancellationToken);

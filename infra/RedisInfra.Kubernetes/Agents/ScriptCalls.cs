@@ -2,7 +2,10 @@ using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Kubernetes.Agents;
 
-/// <summary>The calls of agents, for pods that still have scripts instead. It goes with the last of them.</summary>
+/// <summary>
+/// The calls of agents, for pods from before there were agents. Only the update that replaces them needs it: without
+/// it, that update couldn't check their data.
+/// </summary>
 public static class ScriptCalls
 {
     private const string Folder = PodLayout.ConfigFolder;

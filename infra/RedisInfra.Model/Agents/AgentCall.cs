@@ -15,6 +15,7 @@ namespace RedisInfra.Model.Agents;
 [JsonDerivedType(typeof(FindDrift), "findDrift")]
 [JsonDerivedType(typeof(RewriteLog), "rewriteLog")]
 [JsonDerivedType(typeof(Repair), "repair")]
+[JsonDerivedType(typeof(FollowShards), "followShards")]
 public abstract record AgentCall
 {
     private AgentCall()
@@ -52,4 +53,9 @@ public abstract record AgentCall
     /// <summary>Cuts damaged files off before the damage, after copying them, and lets the server start.</summary>
     /// <param name="Discard">Whether the server starts without any data instead.</param>
     public sealed record Repair(bool Discard) : AgentCall;
+
+    /// <summary>Has a proxy ask the shards of a pool again which ring it may use.</summary>
+    /// <param name="Pool">The name of the pool.</param>
+    /// <param name="IsClosed">Whether it is done when it doesn't serve the pool, or when it does.</param>
+    public sealed record FollowShards(string Pool, bool IsClosed) : AgentCall;
 }

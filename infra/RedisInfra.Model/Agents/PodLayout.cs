@@ -69,6 +69,39 @@ public static class PodLayout
     /// <summary>The agent's environment variable with the IP of its pod.</summary>
     public const string PodIp = "POD_IP";
 
+    /// <summary>The declared nutcracker.yml of a proxy, without the password.</summary>
+    public const string ProxyConfig = $"{ConfigFolder}/nutcracker.yml";
+
+    /// <summary>
+    /// The file with the master of each shard with replicas. nutcracker resolves the name of a shard for each new
+    /// connection, and the C library first looks up names without dots in the file that HOSTALIASES names.
+    /// </summary>
+    public const string Masters = $"{RunFolder}/masters";
+
+    /// <summary>The file that the start script of a proxy creates if its image has HAProxy.</summary>
+    public const string HasHaproxy = $"{RunFolder}/has-haproxy";
+
+    /// <summary>Environment variables of a proxy's agent: the IPs of its pod, and options of nutcracker.</summary>
+    public const string PodIps = "POD_IPS", StatsPort = "STATS_PORT", MbufBytes = "MBUF_BYTES";
+
+    /// <summary>Its variable with "host:port" of the Sentinels of a shard, with * for the shard's name.</summary>
+    public const string ShardSentinels = "SHARD_SENTINELS";
+
+    /// <summary>The path with the metrics of a proxy.</summary>
+    public const string MetricsPath = "/metrics";
+
+    /// <summary>The declared part of a ZooKeeper server's configuration.</summary>
+    public const string ZookeeperConfig = $"{ConfigFolder}/zoo.cfg";
+
+    /// <summary>The arguments of its Java. The agent writes them before it writes to <see cref="Gate"/>.</summary>
+    public const string JavaArguments = $"{RunFolder}/java.args";
+
+    /// <summary>The file in <see cref="SetFolder"/> with the declared number of ZooKeeper servers.</summary>
+    public const string Servers = "servers";
+
+    /// <summary>A folder, and the file that is in it once the ensemble has been formed.</summary>
+    public const string FoundedFolder = "/etc/redisinfra-founded", Founded = "founded";
+
     /// <summary>The key in the Secret of <see cref="Access"/> with <see cref="AgentRequest.Credential"/>.</summary>
     public const string Credential = "admin";
 
@@ -104,6 +137,9 @@ public static class PodLayout
 
     /// <summary>The user with which Sentinels connect to members and to one another.</summary>
     public const string SentinelUser = "redisinfra-sentinel";
+
+    /// <summary>The user with which the agent of a proxy asks shards and Sentinels.</summary>
+    public const string ProxyUser = "redisinfra-proxy";
 
     /// <summary>The agent's command that creates <see cref="Leaving"/>, and ends.</summary>
     public const string LeaveCommand = "leave";

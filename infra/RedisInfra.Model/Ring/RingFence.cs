@@ -10,8 +10,4 @@ namespace RedisInfra.Model.Ring;
 /// <param name="Ring">The ring in use, or the one in use before the fence was closed.</param>
 /// <param name="Other">While keys move: the ring that they move to, or, after the switch, the one that they came from.
 /// Otherwise null.</param>
-public sealed record RingFence(long Generation, bool IsClosed, RingPool Ring, RingPool? Other)
-{
-    /// <summary>The name of its key; see <see cref="RingOwnKeys"/>.</summary>
-    public const string Key = "redisinfra:ring";
-}
+public sealed record RingFence(long Generation, bool IsClosed, RingPool Ring, RingPool? Other);

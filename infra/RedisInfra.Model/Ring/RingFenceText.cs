@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Ring;
 
 /// <summary>
 /// Writes and reads a fence as servers store it: a line "7 open" or "7 closed", the ring's lines as in nutcracker.yml,
-/// and perhaps "other:" with the lines of that ring. A proxy's shell script copies the lines into its configuration.
+/// and perhaps "other:" with the lines of that ring.
 /// </summary>
 public static class RingFenceText
 {
@@ -34,7 +34,7 @@ public static class RingFenceText
         return $"{text}";
     }
 
-    /// <summary>The value of the key.</summary>
+    /// <summary>The text of the note.</summary>
     public static string Of(RingFence fence)
     {
         var head = string.Create(
@@ -44,7 +44,7 @@ public static class RingFenceText
 
     /// <summary>Reads the value; null if it isn't a fence.</summary>
     /// <param name="pool">The pool's name.</param>
-    /// <param name="text">The value of the key.</param>
+    /// <param name="text">The text of the note.</param>
     public static RingFence? Read(string pool, string text)
     {
         var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
@@ -56,17 +56,18 @@ public static class RingFenceText
         }
 
         var other = Array.IndexOf(lines, Other);
-        var ring = Pool(pool, lines[1..(other < 0 ? lines.Length : other)]);
-        var next = other < 0 ? null : Pool(pool, lines[(other + 1)..]);
+        var ring = ReadLines(pool, lines[1..(other < 0 ? lines.Length : other)]);
+        var next = other < 0 ? null : ReadLines(pool, lines[(other + 1)..]);
         return ring is null || (other >= 0 && next is null) ? null
             : new RingFence(generation, head[1] == Closed, ring, next);
     }
 
-    private static RingPool? Pool(string name, string[] lines)
+    /// <summary>Reads <see cref="Lines"/>; null if they aren't a ring.</summary>
+    public static RingPool? ReadLines(string name, IEnumerable<string> lines)
     {
         var servers = ImmutableArray.CreateBuilder<RingServer>();
         var pool = new RingPool(name, []) { IsRedis = true };
-        foreach (var line in lines)
+        foreach (var line in lines.Where(line => line != ""))
         {
             if (line.StartsWith(ServerIndent, StringComparison.Ordinal))
             {

@@ -9,8 +9,8 @@ public static class RingMoveChecks
     /// <summary>The factor by which a copy may need more memory at its new server, for allocation and tables.</summary>
     private const double Margin = 1.1;
 
-    /// <summary>The oldest supported version: RESP3 and tracking need 6.0, pausing only writers needs 6.2.</summary>
-    private static readonly Version s_oldest = new(6, 2);
+    /// <summary>The oldest supported version: the notes of a move are libraries of functions.</summary>
+    private static readonly Version s_oldest = new(7, 0);
 
     /// <summary>Lists the reasons not to start.</summary>
     /// <param name="change">The change.</param>
@@ -41,8 +41,7 @@ public static class RingMoveChecks
         if (Read(server.Version) < s_oldest)
         {
             yield return new Diagnostic("RI3440", Where(server), $"its version is {server.Version}",
-                $"moving needs key tracking and a pause for writers only, which exist since {s_oldest}",
-                "Upgrade it, or use --cache if keys may be lost");
+                $"a move stores its state in functions, which exist since {s_oldest}", "Upgrade it");
         }
         if (server.OtherDatabase is { } number)
         {

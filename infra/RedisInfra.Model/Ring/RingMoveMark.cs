@@ -4,8 +4,4 @@ namespace RedisInfra.Model.Ring;
 /// <param name="Fingerprint">The move: a hash of <see cref="RingMoveText.Of"/>.</param>
 /// <param name="Phase">Its phase.</param>
 /// <param name="Id">The run: the same move may happen more than once.</param>
-public sealed record RingMoveMark(string Fingerprint, RingMovePhase Phase, string Id)
-{
-    /// <summary>The name of its key; see <see cref="RingOwnKeys"/>.</summary>
-    public const string Key = "redisinfra:ring-move";
-}
+public sealed record RingMoveMark(string Fingerprint, RingMovePhase Phase, string Id);

@@ -17,4 +17,10 @@ public enum ServerKind
 
     /// <summary>A member of a Redis Cluster.</summary>
     Cluster,
+
+    /// <summary>A proxy of twemproxy.</summary>
+    Proxy,
+
+    /// <summary>A ZooKeeper server.</summary>
+    Zookeeper,
 }

@@ -67,22 +67,15 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         var memory = $"{Math.Min(TrialMemory, Amount(spec, "limits", "memory"))}";
         (requests["memory"], limits["memory"], requests["cpu"]) = (memory, memory, "10m");
         server["terminationMessagePolicy"] = "FallbackToLogsOnError";
-        if (agent is not null)
-        {
-            agent["args"] = new JsonArray(ServerKind.Trial.Command());
-            Remove(agent.AsObject(), "lifecycle");
-            spec["initContainers"] = new JsonArray(agent);
+        if (agent is null)
             return pod;
-        }
-
-        // ZooKeeper needs the other servers, so only its image is tried. A pod that has ended well counts as ready.
-        server["command"] = new JsonArray("perl", "-e", "1");
-        server["readinessProbe"] = new JsonObject
-        {
-            ["exec"] = new JsonObject { ["command"] = new JsonArray("redis-cli", "-e", "PING") },
-            ["periodSeconds"] = 1,
-            ["timeoutSeconds"] = 5,
-        };
+        Remove(agent.AsObject(), "lifecycle");
+        spec["initContainers"] = new JsonArray(agent);
+        // ZooKeeper needs the other servers, so only its images are tried. A pod that has ended well counts as ready.
+        if (IsRedis)
+            agent["args"] = new JsonArray(ServerKind.Trial.Command());
+        else
+            server["command"] = new JsonArray("sh", "-c", "java -version");
         return pod;
     }
 

@@ -28,7 +28,7 @@ internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjec
                 await objects.GetAsync(place, cancellationToken) ?? pod, s_readyWithin, progress, cancellationToken);
             if (!isRedis)
                 return (null, null);
-            var reply = await DescribeAsync(PodAgent.Of(pod), cancellationToken);
+            var reply = await pods.CallAsync(PodAgent.Of(pod), new AgentCall.Describe(), cancellationToken);
             return reply.Server is { } report && Holdings.Of(report) is { Version: not null } found
                 ? (found, null) : (null, reply.Message);
         }
@@ -44,14 +44,6 @@ internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjec
         {
             await DeleteAsync(place, CancellationToken.None);
         }
-    }
-
-    private async Task<AgentReply> DescribeAsync(PodAgent agent, CancellationToken cancellationToken)
-    {
-        if (agent.Secret is not null)
-            return await pods.CallAsync(agent, new AgentCall.Describe(), cancellationToken);
-        var (_, info) = await pods.ExecAsync(agent.Pod, agent.Container, ["redis-cli", "INFO"], cancellationToken);
-        return new AgentReply(AgentOutcome.Done, info.Trim()) { Server = new(info, "", false, 0) };
     }
 
     /// <summary>The end of the output of a server that has stopped.</summary>

@@ -1,16 +1,14 @@
 using RedisInfra.Admin.Ring.Serving;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Ring;
 
-/// <summary>The proxies' pods: in each, again.sh makes the proxy ask its shards again.</summary>
+/// <summary>The proxies' pods: the agent in each asks its shards again.</summary>
 internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, string pool, TimeProvider time)
     : IRingProxies
 {
-    private const string Container = "nutcracker";
-    private const string Again = "/etc/redisinfra/again.sh";
-
     /// <summary>
     /// Kubernetes reports a running container within this time. One that starts later asks the shards by itself.
     /// </summary>
@@ -20,7 +18,7 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         var all = await pods.PodsAsync(selector, cancellationToken);
-        var answers = await Task.WhenAll(all.Select(pod => StopAsync(pod.Name, cancellationToken)));
+        var answers = await Task.WhenAll(all.Select(pod => StopAsync(pod, cancellationToken)));
         var failed = answers.OfType<string>().ToList();
         if (failed.Count == 0)
             return;
@@ -32,10 +30,11 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        var all = (await pods.PodsAsync(selector, cancellationToken)).Where(pod => pod.IsRunning).ToList();
+        var all = (await pods.PodsAsync(selector, cancellationToken))
+            .Where(pod => pod is { IsRunning: true, HasAgent: true }).ToList();
         if (all.Count == 0)
             return;
-        var answers = await Task.WhenAll(all.Select(pod => AskAsync(pod.Name, cancellationToken, pool)));
+        var answers = await Task.WhenAll(all.Select(pod => AskAsync(pod, isClosed: false, cancellationToken)));
         // One is enough: the others learn of the new ring from the shards.
         if (answers.Any(answer => answer is null))
             return;
@@ -46,15 +45,17 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
     }
 
     /// <summary>Null when the proxy has stopped serving the old ring; else the reason why that isn't certain.</summary>
-    private async Task<string?> StopAsync(string name, CancellationToken cancellationToken)
+    private async Task<string?> StopAsync(PodState proxy, CancellationToken cancellationToken)
     {
+        if (proxy is { HasAgent: false, IsOver: false })
+            return $"{proxy.Name} has no agent yet: run up with the old ring first, which replaces it";
         var start = time.GetTimestamp();
         while (true)
         {
-            var why = await AskAsync(name, cancellationToken);
+            var why = await AskAsync(proxy, isClosed: true, cancellationToken);
             if (why is null)
                 return null;
-            var pod = (await pods.PodsAsync(selector, cancellationToken)).FirstOrDefault(one => one.Name == name);
+            var pod = (await pods.PodsAsync(selector, cancellationToken)).FirstOrDefault(one => one.Name == proxy.Name);
             if (pod is null || pod.IsOver)
                 return null;
             if (time.GetElapsedTime(start) > s_knownWithin)
@@ -63,16 +64,22 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
         }
     }
 
-    private async Task<string?> AskAsync(string pod, CancellationToken cancellationToken, params string[] arguments)
+    private async Task<string?> AskAsync(PodState pod, bool isClosed, CancellationToken cancellationToken)
     {
         try
         {
-            var (code, said) = await pods.ExecAsync(pod, Container, ["sh", Again, .. arguments], cancellationToken);
-            return code == 0 ? null : $"{pod}: {said.Trim()}";
+            using var deadline = new CancellationTokenSource(Timeouts.Plan, time);
+            using var any = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+            var reply = await pods.CallAsync(pod.Agent, new AgentCall.FollowShards(pool, isClosed), any.Token);
+            return reply.Outcome == AgentOutcome.Done ? null : $"{pod.Name}: {reply.Message}";
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return $"{pod.Name}: its agent doesn't answer";
         }
         catch (Exception exception) when (exception is IOException || KubernetesPods.IsError(exception))
         {
-            return $"{pod}: {exception.Message.TrimEnd('.')}";
+            return $"{pod.Name}: {exception.Message.TrimEnd('.')}";
         }
     }
 }

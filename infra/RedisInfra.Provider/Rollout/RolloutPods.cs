@@ -1,13 +1,16 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.EnsembleMembers;
 using RedisInfra.Model.Observation;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Topology;
+using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;
@@ -15,12 +18,6 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>The StatefulSets of a Rollout and their pods.</summary>
 internal sealed class RolloutPods : IAsyncDisposable
 {
-    /// <summary>Asks a Redis server or a ZooKeeper server for its role. Other pods have none.</summary>
-    private const string Role = """
-        [ ! -e /etc/redisinfra/cli.sh ] || exec sh /etc/redisinfra/cli.sh -h 127.0.0.1 ROLE
-        exec bash -c 'exec 3<> /dev/tcp/127.0.0.1/2181 && echo srvr >&3 && cat <&3'
-        """;
-
     private static readonly TimeSpan s_askAgain = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_createdWithin = TimeSpan.FromSeconds(10);
     private readonly RolloutInputs _inputs;
@@ -145,16 +142,18 @@ internal sealed class RolloutPods : IAsyncDisposable
     {
         if (pod.Container == "")
             throw new IOException(ServerContainers.Missing);
-        if (pod.HasAgent)
+        if (pod.Container == ServerContainers.Zookeeper)
         {
-            var reply = await _pods.CallAsync(pod.Agent, new AgentCall.Describe(), cancellationToken);
-            var info = InfoText.Parse(reply.Server?.Info ?? throw new IOException(reply.Message));
-            return info.Text("role") == "master" && info.Number("connected_slaves") > 0;
+            await using var tunnel = await _pods.TunnelAsync(pod.Name, JoinPlanner.ClientPort, cancellationToken);
+            var answer = await FourLetterWord.AskAsync(tunnel, "srvr", cancellationToken);
+            return FourLetterWord.RoleOf(answer) == ZookeeperRole.Leader;
         }
 
-        var (_, said) = await _pods.ExecAsync(pod.Name, pod.Container, ["sh", "-c", Role], cancellationToken);
-        return said.StartsWith("master", StringComparison.Ordinal)
-            || said.Contains("Mode: leader", StringComparison.Ordinal);
+        if (pod.Container != ServerContainers.Redis)
+            return false;
+        var reply = await _pods.CallAsync(pod.Agent, new AgentCall.Describe(), cancellationToken);
+        var info = InfoText.Parse(reply.Server?.Info ?? throw new IOException(reply.Message));
+        return info.Text("role") == "master" && info.Number("connected_slaves") > 0;
     }
 
     private ObjectText PlaceOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");

@@ -4,7 +4,7 @@ using RedisInfra.Model.Agents;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// The parts of Kubernetes that the provider needs: tunnels to pods, commands in them, their IPs, and claims.
+/// The parts of Kubernetes that the provider needs: tunnels to pods, their agents, their IPs, and claims.
 /// </summary>
 internal interface IKubernetesPods : IAsyncDisposable
 {
@@ -20,11 +20,6 @@ internal interface IKubernetesPods : IAsyncDisposable
     /// <summary>Asks the agent in a pod.</summary>
     /// <exception cref="IOException">It doesn't answer.</exception>
     Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken);
-
-    /// <summary>Runs a command in a pod's container and returns its exit code and output.</summary>
-    /// <exception cref="IOException">The connection was lost.</exception>
-    Task<(int Code, string Said)> ExecAsync(
-        string pod, string container, IReadOnlyList<string> command, CancellationToken cancellationToken);
 
     /// <summary>
     /// Makes the kubelet write the current content of Secrets into a pod now. Otherwise it takes up to two minutes.

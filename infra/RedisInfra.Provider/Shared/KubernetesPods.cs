@@ -40,13 +40,6 @@ internal sealed class KubernetesPods : IKubernetesPods
     public Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken) =>
         agent.CallAsync(_client, _namespace, call, cancellationToken);
 
-    public async Task<(int Code, string Said)> ExecAsync(
-        string pod, string container, IReadOnlyList<string> command, CancellationToken cancellationToken)
-    {
-        var result = await _client.ExecAsync(pod, container, command, null, _namespace, cancellationToken);
-        return (result.ExitCode, result.Output + result.Error);
-    }
-
     public async Task RefreshAsync(string pod, string mark, CancellationToken cancellationToken)
     {
         var patch = new JsonObject

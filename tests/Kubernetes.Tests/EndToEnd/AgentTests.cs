@@ -4,7 +4,7 @@ using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>A single server whose image has no shell, and what happens to its agent.</summary>
+/// <summary>Images with few programs, and what happens to agents.</summary>
 [Collection(LightLabCollection.Name)]
 public sealed class AgentTests(LabCluster lab)
 {
@@ -39,6 +39,29 @@ public sealed class AgentTests(LabCluster lab)
         await Poll.UntilAsync(
             async () => await client.CountAsync("key", Keys) == Keys, Poll.Healing, () => "every key");
         Assert.Contains("\"decision\":\"enable-log\"", await project.KubectlAsync("logs", Pod, "-c", "agent"));
+    }
+
+    [LabTheory]
+    [InlineData("topology: sentinel\nmembers: 2\nSMALL", 6379)]
+    [InlineData("topology: twemproxy\npools:\n  main:\n    shards: 2\n    storage: { ephemeral: {} }", 22121)]
+    public async Task Deployment_WithOnlyBusyBox_KeepsItsKeysWithNewOwnPasswords(string lines, int port)
+    {
+        const string Image = "docker.io/lab/servers:busybox";
+        Assert.Equal(ExitCodes.Done, await LabScripts.RunAsync("bare.sh", ["busybox"], null, CancellationToken.None));
+        await using var project = await CliProject.CreateAsync(lab);
+        lines = lines.Replace("SMALL", "storage: { ephemeral: {} }\nresources: { cpu: 20m, memory: 64Mi }")
+            + $"\nimage: {Image}\nproxy: {{ image: \"{Image}\" }}";
+        project.WriteDeployment(Name, lines);
+        (await project.UpAsync()).Succeeded();
+        await using var client = await project.ConnectAsync(Name, port);
+        await client.WriteAsync("key", Keys, Poll.Healing);
+        var starts = await project.PodStartsAsync();
+
+        project.WriteDeployment(Name, $"{lines}\nownUsersRevision: a");
+        (await project.UpAsync()).Succeeded();
+
+        Assert.Equal(Keys, await client.CountAsync("key", Keys));
+        Assert.Equal(starts, await project.PodStartsAsync());
     }
 
     private static void Write(CliProject project, string more) => project.WriteDeployment(Name, $$"""

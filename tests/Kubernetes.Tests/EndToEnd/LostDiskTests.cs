@@ -121,10 +121,11 @@ public sealed class LostDiskTests(LabCluster lab)
         await Task.WhenAll(
             LoseDiskAsync(project, "zk-0"), LoseDiskAsync(project, "zk-1"),
             project.KubectlAsync("delete", "pod", "zk-2"));
-        foreach (var (pod, text) in new[] { ("zk-0", "it waits"), ("zk-1", "it waits"), ("zk-2", "server 3: /data") })
+        foreach (var (pod, text) in new[] { ("zk-0", "it waits"), ("zk-1", "it waits"), ("zk-2", "has the list") })
         {
             await Poll.UntilAsync(
-                async () => (await lab.TryKubectlAsync("logs", "-n", project.Namespace, pod)).Output.Contains(text),
+                async () => (await lab.TryKubectlAsync("logs", "-n", project.Namespace, pod, "--all-containers"))
+                    .Output.Contains(text),
                 Poll.Healing, () => $"{pod} says: {text}");
         }
 

@@ -34,7 +34,7 @@ public sealed class MetricsFloodTests(LabCluster lab)
             "get", "pod", exporter.Name, "-o", "jsonpath={.status.containerStatuses[0].restartCount}"));
     }
 
-    /// <summary>Silent connections block the exporter of twemproxy, which serves one client at a time.</summary>
+    /// <summary>The agent of a proxy has its metrics at the port of the probes.</summary>
     private async Task SilenceAsync(TimeSpan time)
     {
         await using var project = await UpAsync($$"""
@@ -45,8 +45,7 @@ public sealed class MetricsFloodTests(LabCluster lab)
         var proxies = await project.PodsAsync("app.kubernetes.io/name=twemproxy");
         await project.MetricsAsync(lab, Name, proxies[0].Name);
         await project.MetricsAsync(lab, Name, $"{Name}-main-0");
-        var exporter = (await project.PodsAsync($"app.kubernetes.io/instance={Name}-proxy-exporter")).Single();
-        var ports = proxies.Select(proxy => (proxy.Address, 22222)).Append((exporter.Address, 9121));
+        var ports = proxies.SelectMany(proxy => new[] { (proxy.Address, 22222), (proxy.Address, 6378) });
 
         await WriteDuringAsync(project, 22121, time, ports.SelectMany(port => Enumerable.Repeat(port, 8)), []);
     }

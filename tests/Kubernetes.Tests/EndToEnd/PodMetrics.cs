@@ -12,15 +12,13 @@ internal static class PodMetrics
     public static async Task<string> MetricsAsync(
         this CliProject project, LabCluster lab, string deployment, string pod)
     {
-        var (exporter, path) = pod.StartsWith($"{deployment}-proxy-", StringComparison.Ordinal)
-            ? ($"{deployment}-proxy-exporter",
-                "scrape/" + await project.KubectlAsync("get", "pod", pod, "-o", "jsonpath={.status.podIP}"))
-            : ($"{deployment}-exporter", $"scrape?target={await TargetAsync(project, deployment, pod)}");
+        var path = pod.StartsWith($"{deployment}-proxy-", StringComparison.Ordinal) ? $"pods/{pod}:6378/proxy/metrics"
+            : $"services/{deployment}-exporter:9121/proxy/scrape?target={await TargetAsync(project, deployment, pod)}";
         var text = "";
         await Poll.UntilAsync(
             async () =>
             {
-                text = (await project.AskExporterAsync(lab, exporter, path)).Replace("\r", "");
+                text = (await AskAsync(project, lab, path)).Replace("\r", "");
                 return text.Contains("\nredis_up 1\n") || text.Contains("\nnutcracker_up 1\n");
             },
             TimeSpan.FromMinutes(2), () => $"metrics of {pod}: {text}");
@@ -28,9 +26,12 @@ internal static class PodMetrics
     }
 
     /// <summary>The answer of an exporter, or why there is none.</summary>
-    public static async Task<string> AskExporterAsync(
-        this CliProject project, LabCluster lab, string exporter, string path) => (await lab.TryKubectlAsync(
-        "get", "--raw", $"/api/v1/namespaces/{project.Namespace}/services/{exporter}:9121/proxy/{path}")).Output;
+    public static Task<string> AskExporterAsync(
+        this CliProject project, LabCluster lab, string exporter, string path) =>
+        AskAsync(project, lab, $"services/{exporter}:9121/proxy/{path}");
+
+    private static async Task<string> AskAsync(CliProject project, LabCluster lab, string path) =>
+        (await lab.TryKubectlAsync("get", "--raw", $"/api/v1/namespaces/{project.Namespace}/{path}")).Output;
 
     private static async Task<string> TargetAsync(CliProject project, string deployment, string pod)
     {

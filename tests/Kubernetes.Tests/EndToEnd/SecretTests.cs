@@ -29,12 +29,10 @@ public sealed class SecretTests(LabCluster lab)
         // redis-cli only reads a password from its environment or its arguments, and everyone can see arguments.
         ["redis"] = ["-access.admin"],
         ["sentinel"] = ["-access.admin"],
-        ["nutcracker"] = ["-access.proxy", "-access.password"],
-        // HAProxy reads nothing else. Its user has few permissions.
-        ["haproxy"] = ["-access.proxy"],
+        ["nutcracker"] = [],
+        ["haproxy"] = [],
         ["exporter"] = [],
-        // Only the start script has it.
-        ["zookeeper"] = ["zookeeper-auth.password"],
+        ["zookeeper"] = [],
     };
 
     private readonly Marks _marks = new();

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Net.Sockets;
 using Redis.Tests.Persistence;
-using Redis.Tests.Scripts;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
@@ -145,16 +144,31 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     {
         End(Server);
         var program = version is null ? "redis-server" : $"{NewerServers.Script} run {version} redis-server";
-        var loop = SentinelConfigs.SentinelScripts["start.sh"]
+        var loop = (Kind == ServerKind.Proxy ? NutcrackerConfig.Scripts : SentinelConfigs.SentinelScripts)["start.sh"]
             .Replace(PodLayout.RunFolder, PathOf(PodLayout.RunFolder));
         File.WriteAllText(PathOf("/loop"), loop.Replace("redis-server", program));
         WriteConfig();
-        Server = Launch(
-            Kind == ServerKind.Sentinel ? $"sh {PathOf("/loop")}" : $"{program} {PathOf(PodLayout.Config)}");
+        Server = Launch(Kind is ServerKind.Sentinel or ServerKind.Proxy
+            ? $"sh {PathOf("/loop")}" : $"{program} {PathOf(PodLayout.Config)}");
     }
 
     public Task<bool> IsReadyAsync(CancellationToken cancellationToken) =>
         ProbeAsync(PodLayout.ReadyPath, cancellationToken);
+
+    /// <summary>As the kubelet asks; status 0 if nobody listens.</summary>
+    public async Task<(int Status, string Said)> GetAsync(string path, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var answer = await s_kubelet.GetAsync(
+                $"http://{Address}:{PodLayout.ProbePort}{path}", cancellationToken);
+            return ((int)answer.StatusCode, await answer.Content.ReadAsStringAsync(cancellationToken));
+        }
+        catch (HttpRequestException)
+        {
+            return (0, "");
+        }
+    }
 
     public Task UntilReadyAsync(bool isReady, CancellationToken cancellationToken) =>
         UntilAsync(async () => await IsReadyAsync(cancellationToken) == isReady, cancellationToken);
@@ -250,25 +264,20 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         container?.Dispose();
     }
 
-    private async Task<bool> ProbeAsync(string path, CancellationToken cancellationToken)
-    {
-        try
-        {
-            using var answer = await s_kubelet.GetAsync(
-                $"http://{Address}:{PodLayout.ProbePort}{path}", cancellationToken);
-            return answer.IsSuccessStatusCode;
-        }
-        catch (HttpRequestException)
-        {
-            return false;
-        }
-    }
+    private async Task<bool> ProbeAsync(string path, CancellationToken cancellationToken) =>
+        (await GetAsync(path, cancellationToken)).Status == 200;
 
     /// <summary>In Kubernetes it is read-only. Here, Sentinels make the server rewrite it.</summary>
     private void WriteConfig() => File.WriteAllText(
-        PathOf(Kind == ServerKind.Sentinel ? PodLayout.SentinelTemplate : PodLayout.Config), _config);
+        PathOf(Kind switch
+        {
+            ServerKind.Sentinel => PodLayout.SentinelTemplate,
+            ServerKind.Proxy => PodLayout.ProxyConfig,
+            _ => PodLayout.Config,
+        }),
+        _config);
 
-    private Process LaunchAgent(string command) =>
+    public Process LaunchAgent(string command) =>
         Launch($"dotnet {PathOf(PodLayout.AgentFolder)}/{PodLayout.AgentProgram} {command}");
 
     private Process Launch(string command)

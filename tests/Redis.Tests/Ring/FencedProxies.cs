@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Ring;
 using RedisInfra.Admin.Ring.Serving;
 using RedisInfra.Model.Ring;
 
@@ -36,8 +37,8 @@ public sealed class FencedProxies(PlainServers servers, RingPool first) : IRingP
         var found = new List<RingFence?>();
         for (var i = 0; i < servers.Servers.Count; i++)
         {
-            var reply = await servers.SendAsync(i, cancellationToken, "GET", RingFence.Key);
-            found.Add(reply.IsNull ? null : RingFenceText.Read(first.Name, reply.Text));
+            var reply = await servers.SendAsync(i, ServerNote.Fence.Read, cancellationToken);
+            found.Add(RingFenceText.Read(first.Name, ServerNote.TextOf(reply)));
         }
 
         return found.OfType<RingFence>().MaxBy(fence => fence.Generation);

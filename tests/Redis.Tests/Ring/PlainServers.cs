@@ -90,6 +90,9 @@ public sealed class PlainServers : IAsyncDisposable
     public async Task<RespValue> SendAsync(int index, CancellationToken cancellationToken, params string[] words) =>
         (await Nodes.ExecuteAsync(Member(index), [RespCommand.Of(words)], cancellationToken))[0];
 
+    public async Task<RespValue> SendAsync(int index, RespCommand command, CancellationToken cancellationToken) =>
+        (await Nodes.ExecuteAsync(Member(index), [command], cancellationToken))[0];
+
     private RingPool Reached(RingPool pool) =>
         pool with { Servers = [.. pool.Servers.Select(server => server with { Port = Reached(server.Port) })] };
 

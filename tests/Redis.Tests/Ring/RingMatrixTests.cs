@@ -150,7 +150,7 @@ public sealed class RingMatrixTests : RingScene
     }
 
     /// <summary>All is copied, and servers are about to note that proxies may be stopped.</summary>
-    private bool IsBeforePause(RespCommand command) => _step == "following changes" && command.Name == "HSET";
+    private bool IsBeforePause(RespCommand command) => _step == "following changes" && command.Name == "FUNCTION LOAD";
 
     private async Task ThereAndBackAsync()
     {

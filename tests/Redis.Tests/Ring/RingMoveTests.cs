@@ -1,5 +1,6 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Ring;
 using RedisInfra.Admin.Ring.Moving;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Ring;
@@ -122,9 +123,9 @@ public sealed class RingMoveTests : RingScene
     public async Task RunAsync_ANoteOfLongAgo_DeletesNothing(string phase)
     {
         var fingerprint = Mover(Servers.Nodes, new DirectReach(), Six, Four).Fingerprint;
-        string[] note = ["HSET", RingMoveMark.Key, "fingerprint", fingerprint, "phase", phase, "id", "long ago"];
+        var note = ServerNote.Move.Write($"{fingerprint}\n{phase}\nlong ago");
         await MoveAsync(Six);
-        await Servers.SendAsync(5, Token, note);
+        await Servers.SendAsync(5, note, Token);
 
         var again = await Mover(Servers.Nodes, new DirectReach(), Six, from: Four).RunAsync(Token);
 
@@ -135,7 +136,7 @@ public sealed class RingMoveTests : RingScene
         var key = Enumerable.Range(0, 100).Select(i => $"stranger:{i}")
             .First(key => new KeyRing(Six).Of(key).Name != "cache-0");
         await Servers.SendAsync(0, Token, "SET", key, "x");
-        await Servers.SendAsync(5, Token, note);
+        await Servers.SendAsync(5, note, Token);
         foreach (var isUndo in new[] { true, false })
         {
             var mover = Mover(Servers.Nodes, new DirectReach(), Six, from: Four);
@@ -146,7 +147,7 @@ public sealed class RingMoveTests : RingScene
             Assert.Equal("RI3447", Assert.Single(refused.Diagnostics).Code);
         }
         await Servers.SendAsync(0, Token, "DEL", key);
-        await Servers.SendAsync(5, Token, "DEL", RingMoveMark.Key);
+        await Servers.SendAsync(5, ServerNote.Move.Delete, Token);
         await AssertAllAsync();
     }
 
@@ -256,9 +257,9 @@ public sealed class RingMoveTests : RingScene
     [Fact]
     public async Task RunAsync_AnotherMoveOrRun_Refuses()
     {
-        await Servers.SendAsync(2, Token, "HSET", RingMoveMark.Key, "fingerprint", "another", "phase", "copying");
+        await Servers.SendAsync(2, ServerNote.Move.Write("another\ncopying\nrun"), Token);
         await AssertRefusedAsync("RI3444");
-        await Servers.SendAsync(2, Token, "DEL", RingMoveMark.Key);
+        await Servers.SendAsync(2, ServerNote.Move.Delete, Token);
         await using var other = new ClusterConnections(new DirectReach(), new ClusterAccess());
         await other.NameAsync(Servers.Member(3), "redisinfra-ring:other", Token);
         await AssertRefusedAsync("RI3445");
@@ -269,23 +270,19 @@ public sealed class RingMoveTests : RingScene
     public async Task UndoAsync_Switched_Refuses()
     {
         var mover = Mover(Servers.Nodes, new DirectReach(), Six);
-        await Servers.SendAsync(
-            2, Token, "HSET", RingMoveMark.Key, "fingerprint", mover.Fingerprint, "phase", "switched");
+        await Servers.SendAsync(2, ServerNote.Move.Write($"{mover.Fingerprint}\nswitched\nrun"), Token);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => mover.UndoAsync(Token));
 
         Assert.Equal("RI3446", Assert.Single(refused.Diagnostics).Code);
     }
 
-    /// <summary>Keys of clients at the servers that are in both rings; a run's own note isn't one.</summary>
+    /// <summary>Keys of clients at the servers that are in both rings.</summary>
     private async Task<long> OldKeysAsync()
     {
         long keys = 0;
         for (var i = 0; i < 4; i++)
-        {
-            keys += (await Servers.SendAsync(i, Token, "DBSIZE")).Integer
-                - (await Servers.SendAsync(i, Token, "EXISTS", RingMoveMark.Key)).Integer;
-        }
+            keys += (await Servers.SendAsync(i, Token, "DBSIZE")).Integer;
         return keys;
     }
 }

@@ -161,6 +161,6 @@ public abstract class RingScene : IAsyncLifetime
         var reports = await new RingVerifier(nodes, change).RunAsync(Token);
         Assert.All(reports, report => Assert.Equal((report.Member.Name, 0L), (report.Member.Name, report.Wrong)));
         for (var i = 0; i < 6; i++)
-            Assert.Equal(0, (await Servers.SendAsync(i, Token, "EXISTS", RingMoveMark.Key)).Integer);
+            Assert.Empty((await Servers.SendAsync(i, ServerNote.Move.Read, Token)).Items);
     }
 }

@@ -112,7 +112,7 @@ public sealed class RingServingTests : RingServingScene
             await Task.Delay(20, Token);
         await Writers.StopAsync(Token);
         for (var i = 0; i < 6; i++)
-            await Servers.SendAsync(i, Token, "DEL", RingFence.Key);
+            await Servers.SendAsync(i, Token, "FUNCTION", "FLUSH");
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => LookAsync(Large));
         Assert.Equal("RI3466", Assert.Single(refused.Diagnostics).Code);
@@ -122,6 +122,5 @@ public sealed class RingServingTests : RingServingScene
         await AssertAllAsync(Large);
     }
 
-    private async Task<long> KeysAsync(int server) => (await Servers.SendAsync(server, Token, "DBSIZE")).Integer
-        - (await Servers.SendAsync(server, Token, "EXISTS", RingFence.Key)).Integer;
+    private async Task<long> KeysAsync(int server) => (await Servers.SendAsync(server, Token, "DBSIZE")).Integer;
 }

@@ -1,5 +1,4 @@
 using Redis.Tests.Agents;
-using Redis.Tests.Scripts;
 using RedisInfra.Components;
 using RedisInfra.Model.SentinelSets;
 

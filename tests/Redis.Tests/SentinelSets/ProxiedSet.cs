@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net.Sockets;
-using Redis.Tests.Scripts;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;

@@ -1,4 +1,4 @@
-using Redis.Tests.Scripts;
+using Redis.Tests.Agents;
 using RedisInfra.Components;
 
 namespace Redis.Tests.SentinelSets;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Redis.Tests.Agents;
-using Redis.Tests.Scripts;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;

@@ -64,7 +64,7 @@ public class PoolStatusTests
     [Fact]
     public void Of_ShardThatDoesNotAnswer_HasNoNumbers()
     {
-        var silent = new ServerAnswers(null, new(false, ""), null, "can't be reached");
+        var silent = new ServerAnswers(null, new(false, ""), "", "can't be reached");
 
         var pool = PoolStatusReader.Of(s_record, 2, 2, [Says(new RingFence(4, false, s_ring, null)), silent]);
 
@@ -113,5 +113,5 @@ public class PoolStatusTests
 
     private static ServerAnswers Says(RingFence? fence) => new(
         InfoText.Parse("used_memory:2048\ndb0:keys=7,expires=0"), new PersistenceWords(true, "append-only ok"),
-        fence is null ? null : RingFenceText.Of(fence), "");
+        fence is null ? "" : RingFenceText.Of(fence), "");
 }

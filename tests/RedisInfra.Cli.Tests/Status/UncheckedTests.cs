@@ -73,14 +73,14 @@ public sealed class UncheckedTests
 
     /// <summary>The key says whether a ring is closed, and a server that loads its data answers INFO.</summary>
     [Fact]
-    public async Task Status_KeyThatCantBeRead_IsntAMissingKey()
+    public async Task Status_RingThatCantBeRead_IsntAMissingRing()
     {
         var loading = RespValue.Of(RespKind.Error, Encoding.UTF8.GetBytes("LOADING the data"));
         var nodes = new Mock<INodes>();
         nodes.Setup(one => one.SendAsync(s_member, It.IsAny<IReadOnlyList<RespCommand>>(), default, default))
             .ReturnsAsync([RespValue.Bulk("loading:1"), RespValue.Null, loading]);
 
-        var answers = await ServerAnswers.AskAsync(nodes.Object, s_member, "key", default);
+        var answers = await ServerAnswers.AskAsync(nodes.Object, s_member, default);
 
         Assert.Equal("LOADING the data", answers.Silence);
     }

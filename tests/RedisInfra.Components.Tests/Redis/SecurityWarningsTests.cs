@@ -22,7 +22,7 @@ public sealed class SecurityWarningsTests
 
     [Fact]
     public async Task Warnings_RiskyArguments_AreAllReported() => Assert.Equal(
-        ["RI2390", "RI2391", "RI2395", "RI2392", "RI2393", "RI2394", "RI2395"],
+        ["RI2390", "RI2391", "RI2392", "RI2393", "RI2394"],
         [
             .. await CodesAsync(new() { Config = { ["Enable-Debug-Command"] = "local" } }),
             .. await CodesAsync(new() { NetworkPolicy = false, Config = { ["enable-module-command"] = "no" } }),
@@ -30,16 +30,6 @@ public sealed class SecurityWarningsTests
             .. await CodesAsync(new() { Tls = new() { Issuer = new() { Name = "all", Kind = "ClusterIssuer" } } }),
             .. await CodesAsync(new() { NetworkPolicy = false, Tls = new() }),
         ]);
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Warnings_Twemproxy_NameTheProbesOnlyWithoutAPolicy(bool policy)
-    {
-        var warnings = await TwemproxyValidation.Warn("cache", new() { NetworkPolicy = policy }).AllAsync();
-
-        Assert.Equal(!policy, warnings.Any(warning => warning.Code == "RI2395"));
-    }
 
     [Fact]
     public async Task Warnings_VulnerableImages_NameEachArgumentOnce()

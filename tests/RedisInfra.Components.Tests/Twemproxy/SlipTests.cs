@@ -49,14 +49,14 @@ public sealed class SlipTests
         var run = await ProxyRun.OfAsync(args);
 
         var container = ProxyRun.List(ProxyRun.PodOf(run, "cache-proxy")["containers"]).Single();
-        var told = ProxyRun.List(container["env"]).Single(v => (string)v["name"]! == "PROXY_STATS_PORT")["value"];
+        var agent = ProxyRun.List(ProxyRun.PodOf(run, "cache-proxy")["initContainers"]).Single();
+        var told = ProxyRun.List(agent["env"]).Single(v => (string)v["name"]! == "STATS_PORT")["value"];
         var declared = ProxyRun.List(container["ports"]).Single(p => (string)p["name"]! == "stats")["containerPort"];
         var published = ProxyRun.List(ProxyRun.Map(run.Mocks.InputsOf("cache-stats")["spec"])["ports"]).Single();
         Assert.Equal($"{port}", told);
         Assert.Equal((double)port, declared);
         Assert.Equal((double)port, published["port"]);
         Assert.Equal((double)port, published["targetPort"]);
-        Assert.Contains("-s \"$PROXY_STATS_PORT\"", NutcrackerConfig.Scripts["start.sh"]);
     }
 
     /// <summary>The password stood in the ConfigMap.</summary>

@@ -103,12 +103,12 @@ public sealed class TwemproxyPoolTests
         Assert.Equal(
             string.Join(',', members),
             (await OutputUtilities.GetValueAsync(ProxyRun.PoolOf(run).Shards))["alpha"][1]);
-        var container = ProxyRun.List(ProxyRun.PodOf(run, "cache-proxy")["containers"]).Single();
-        var told = ProxyRun.List(container["env"]).Where(one => one.Contains("value"))
+        var pod = ProxyRun.PodOf(run, "cache-proxy");
+        var told = ProxyRun.List(pod["containers"]).Concat(ProxyRun.List(pod["initContainers"]))
+            .SelectMany(container => ProxyRun.List(container["env"])).Where(one => one.Contains("value"))
             .ToDictionary(one => (string)one["name"]!, one => (string)one["value"]!);
-        Assert.Equal(
-            ("/run/redisinfra/masters", "3", "default.svc.cluster.local"),
-            (told["HOSTALIASES"], told["PROXY_SENTINELS"], told["PROXY_DOMAIN"]));
+        Assert.Equal("/run/redisinfra/masters", told["HOSTALIASES"]);
+        Assert.EndsWith(" *-sentinel-2.*-sentinels.default.svc.cluster.local.:26379", told["SHARD_SENTINELS"]);
     }
 
     [Fact]

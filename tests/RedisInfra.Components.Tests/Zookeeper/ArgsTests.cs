@@ -11,6 +11,7 @@ public sealed class ArgsTests
     internal static Dictionary<string, Action<ZookeeperEnsembleArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfComponents<ZookeeperEnsembleArgs>(),
+        .. ArgsChanges.OfAgent((ZookeeperEnsembleArgs args) => args.Agent),
         .. ArgsChanges.OfTls<ZookeeperEnsembleArgs>((args, tls) => args.Tls = tls),
         .. ArgsChanges.Of("Resources", (ZookeeperEnsembleArgs args) => args.Resources),
         .. ArgsChanges.Of("Service", (ZookeeperEnsembleArgs args) => args.Service),

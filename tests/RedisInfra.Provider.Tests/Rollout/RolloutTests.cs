@@ -24,7 +24,7 @@ public sealed class RolloutTests
 
     public RolloutTests()
     {
-        _pods.Exec = (pod, command) => (0, Answer(pod, command));
+        _pods.Exec = (pod, _) => (0, Answer(pod));
         foreach (var pod in (string[])["cache-0-0", "cache-0-1", "cache-1-0", "cache-1-1"])
         {
             _pods.Running.Add(new PodState(pod, IsRunning: true, IsOver: false) { Container = "redis" });
@@ -163,11 +163,11 @@ public sealed class RolloutTests
         Assert.False((await DiffAsync()).Changes);
     }
 
-    private string Answer(string pod, IReadOnlyList<string> command)
+    private string Answer(string pod)
     {
         var role = pod is "cache-0-1" or "cache-1-0" ? "master" : "slave";
-        return command[^1].Contains("ROLE") ? $"{role}\n"
-            : $"role:{role}\nmaster_replid:{(_lastCopies.Contains(pod) ? pod : pod[..7])}\ndb0:keys=1\nsave\n\nend\n";
+        return $"role:{role}\nconnected_slaves:1\nmaster_replid:{(_lastCopies.Contains(pod) ? pod : pod[..7])}\n"
+            + "db0:keys=1\nsave\n\nend\n";
     }
 
     private Task<DiffResponse> DiffAsync() => _provider.Diff(

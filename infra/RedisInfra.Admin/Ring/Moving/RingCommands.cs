@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Ring;
 
 namespace RedisInfra.Admin.Ring.Moving;
 
@@ -20,15 +19,6 @@ internal static class RingCommands
     public static RespCommand Unpause { get; } = RespCommand.Of("CLIENT", "UNPAUSE");
 
     public static RespCommand Clients { get; } = RespCommand.Of("CLIENT", "LIST", "TYPE", "normal");
-
-    public static RespCommand Marked { get; } =
-        RespCommand.Of("HMGET", RingMoveMark.Key, "fingerprint", "phase", "id");
-
-    public static RespCommand Unmark { get; } = RespCommand.Of("DEL", RingMoveMark.Key);
-
-    public static RespCommand Mark(RingMoveMark mark, DateTimeOffset at) => RespCommand.Of("HSET", RingMoveMark.Key,
-        "fingerprint", mark.Fingerprint, "phase", RingMoveStart.Word(mark.Phase), "id", mark.Id,
-        "at", at.ToString("O", CultureInfo.InvariantCulture));
 
     public static RespCommand Pause(TimeSpan time) =>
         RespCommand.Of("CLIENT", "PAUSE", Text((long)time.TotalMilliseconds), "WRITE");

@@ -14,32 +14,33 @@ internal static class RingMarks
     {
         var found = await Task.WhenAll(members.Select(async member =>
         {
-            var replies = await nodes.ExecuteAsync(member, [RingCommands.Marked], cancellationToken);
-            var fields = replies[0].Items;
-            return (member, fields[0].IsNull && fields[1].IsNull ? null
-                : new RingMoveMark(fields[0].Text, RingMoveStart.Read(fields[1].Text),
-                    fields[2].IsNull ? "" : fields[2].Text));
+            // A server that is too old for notes has none. It is refused later, with the reason.
+            var reply = await SendAsync(nodes, member, ServerNote.Move.Read, "ERR unknown command", cancellationToken);
+            return (member, ServerNote.TextOf(reply).Split('\n') is [var fingerprint, var phase, var id]
+                ? new RingMoveMark(fingerprint, RingMoveStart.Read(phase), id) : null);
         }));
         return [.. found];
     }
 
     /// <summary>Writes a phase at all servers. Afterwards everything that the phase allows may be done.</summary>
     public static Task WriteAsync(
-        RingContext context, RingMoveMark mark, Func<int, bool> gets, CancellationToken cancellationToken) =>
-        Task.WhenAll(context.Members.Select(async (member, i) =>
-        {
-            var replies = await context.Nodes.SendAsync(member,
-                [RingCommands.Mark(mark, context.Nodes.Time.GetUtcNow())], default, cancellationToken);
-            if (!replies[0].IsError)
-                return;
-            // A server that only gives keys may be full, which may be the reason for the move. The others have the
-            // note.
-            if (replies[0].Text.StartsWith("OOM", StringComparison.Ordinal) && !gets(i))
-                return;
-            throw new RedisErrorException($"HSET at {member.Name}", replies[0].Text);
-        }));
+        RingContext context, RingMoveMark mark, Func<int, bool> gets, CancellationToken cancellationToken)
+    {
+        var write = ServerNote.Move.Write($"{mark.Fingerprint}\n{RingMoveStart.Word(mark.Phase)}\n{mark.Id}");
+        // A server that only gives keys may be full, which may be the reason for the move. The others have the note.
+        return Task.WhenAll(context.Members.Select(
+            (member, i) => SendAsync(context.Nodes, member, write, gets(i) ? null : "OOM", cancellationToken)));
+    }
 
     public static Task RemoveAsync(RingContext context, CancellationToken cancellationToken) =>
         Task.WhenAll(context.Members.Select(member =>
-            context.Nodes.ExecuteAsync(member, [RingCommands.Unmark], cancellationToken)));
+            SendAsync(context.Nodes, member, ServerNote.Move.Delete, "ERR Library not found", cancellationToken)));
+
+    private static async Task<RespValue> SendAsync(
+        INodes nodes, Member member, RespCommand command, string? harmless, CancellationToken cancellationToken)
+    {
+        var reply = (await nodes.SendAsync(member, [command], default, cancellationToken))[0];
+        return !reply.IsError || (harmless is not null && reply.Text.StartsWith(harmless, StringComparison.Ordinal))
+            ? reply : throw new RedisErrorException($"{command.Name} at {member.Name}", reply.Text);
+    }
 }

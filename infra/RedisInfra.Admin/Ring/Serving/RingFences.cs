@@ -20,9 +20,8 @@ internal static class RingFences
     {
         var found = await Task.WhenAll(members.Select(async member =>
         {
-            var replies = await nodes.ExecuteAsync(
-                member, [RespCommand.Of("GET", RingFence.Key)], cancellationToken);
-            return replies[0].IsNull ? null : RingFenceText.Read(pool, replies[0].Text);
+            var replies = await nodes.ExecuteAsync(member, [ServerNote.Fence.Read], cancellationToken);
+            return RingFenceText.Read(pool, ServerNote.TextOf(replies[0]));
         }));
         return found.OfType<RingFence>().OrderByDescending(fence => fence.Generation).FirstOrDefault();
     }
@@ -35,22 +34,21 @@ internal static class RingFences
         INodes nodes, ImmutableArray<Member> members, RingFence? last, bool isClosed, RingPool ring, RingPool? other,
         CancellationToken cancellationToken)
     {
-        var text = RingFenceText.Of(new RingFence((last?.Generation ?? 0) + 1, isClosed, ring, other));
+        var write = ServerNote.Fence.Write(RingFenceText.Of(new((last?.Generation ?? 0) + 1, isClosed, ring, other)));
         var full = await Task.WhenAll(members.Select(async member =>
         {
-            var replies = await nodes.SendAsync(
-                member, [RespCommand.Of("SET", RingFence.Key, text)], default, cancellationToken);
+            var replies = await nodes.SendAsync(member, [write], default, cancellationToken);
             if (!replies[0].IsError)
                 return null;
             return replies[0].Text.StartsWith("OOM", StringComparison.Ordinal) ? replies[0].Text
-                : throw new RedisErrorException($"SET at {member.Name}", replies[0].Text);
+                : throw new RedisErrorException($"{write.Name} at {member.Name}", replies[0].Text);
         }));
         // A proxy starts if half of the servers answer, so more than half must have the fence.
         var refused = full.OfType<string>().Count();
         if (refused * 2 >= members.Length)
         {
             throw new RedisErrorException(
-                string.Create(CultureInfo.InvariantCulture, $"SET at {refused} of {members.Length} servers"),
+                string.Create(CultureInfo.InvariantCulture, $"{write.Name} at {refused} of {members.Length} servers"),
                 full.OfType<string>().First());
         }
     }

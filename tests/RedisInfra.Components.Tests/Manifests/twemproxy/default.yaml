@@ -2,7 +2,7 @@
 name: cache-agent
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,proxy)
 ---
 # ConfigMap cache-mark
 apiVersion: v1
@@ -136,41 +136,50 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: nutcracker
-        command: [perl, /etc/redisinfra/health.pl, sh, /etc/redisinfra/start.sh]
-        env:
-        - {name: PROXY_STATS_PORT, value: "22222"}
-        - {name: PROXY_MBUF_BYTES, value: "16384"}
-        - {name: POD_IPS, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIPs}}}
+        command: [sh, /etc/redisinfra/start.sh]
+        env: [{name: HOSTALIASES, value: /run/redisinfra/masters}]
         image: registry.example/twemproxy:0.5.0
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
-        livenessProbe: {failureThreshold: 6, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 10, successThreshold: 1, timeoutSeconds: 5}
         ports: [{name: main, containerPort: 22121, protocol: TCP}, {name: stats, containerPort: 22222, protocol: TCP}]
-        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 5, successThreshold: 1, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 256Mi}, requests: {cpu: 250m, memory: 256Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-        startupProbe: {failureThreshold: 60, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
-        volumeMounts:
-        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
-        - {name: run, mountPath: /run/redisinfra}
-        - {name: tmp, mountPath: /tmp}
-        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts: [{name: config, mountPath: /etc/redisinfra, readOnly: true}, {name: run, mountPath: /run/redisinfra}, {name: tmp, mountPath: /tmp}]
       dnsConfig: {options: [{name: timeout, value: "1"}, {name: attempts, value: "2"}]}
       enableServiceLinks: false
       initContainers:
-      - name: check
-        command: [sh, /etc/redisinfra/check.sh]
-        image: registry.example/twemproxy:0.5.0
+      - name: agent
+        args: [proxy]
+        command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+        env:
+        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+        - {name: DOTNET_EnableDiagnostics, value: "0"}
+        - {name: DOTNET_GCgen0size, value: "40000"}
+        - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+        - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+        - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: STATS_PORT, value: "22222"}
+        - {name: MBUF_BYTES, value: "16384"}
+        - {name: POD_IPS, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIPs}}}
+        image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
-        resources: {limits: {memory: 256Mi}, requests: {cpu: 250m, memory: 256Mi}}
+        livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        restartPolicy: Always
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
         - {name: run, mountPath: /run/redisinfra}
         - {name: tmp, mountPath: /tmp}
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 20
       topologySpreadConstraints:
       - labelSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
@@ -181,11 +190,13 @@ spec:
       - {name: config, configMap: {name: cache-proxy-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
       - name: access
         secret:
           defaultMode: 288
           items:
           - {key: password, path: password}
+          - {key: admin, path: admin}
           - {key: proxy, path: proxy}
           - {key: proxy-ports, path: ports}
           - {key: internal, path: internal}
@@ -303,16 +314,6 @@ workload: cache-main
 # PodFiles cache-proxy-config
 name: cache-proxy-config-(digest)
 files:
-  access.sh: Twemproxy/scripts/access.sh
-  again.sh: Twemproxy/scripts/again.sh
-  check.sh: Twemproxy/scripts/check.sh
-  checks.pl: Twemproxy/scripts/checks.pl
-  cli.sh: Pods/scripts/cli.sh
-  common.sh: Pods/scripts/common.sh
-  follow.pl: Twemproxy/scripts/follow.pl
-  front.sh: Twemproxy/scripts/front.sh
-  health.pl: Pods/scripts/health.pl
-  http.pl: Pods/scripts/http.pl
   nutcracker.yml: |
     main:
       listen: 0.0.0.0:22121
@@ -329,8 +330,6 @@ files:
        - cache-main-0.cache-shards.default.svc.cluster.local.:6379:1 cache-main-0
        - cache-main-1.cache-shards.default.svc.cluster.local.:6379:1 cache-main-1
        - cache-main-2.cache-shards.default.svc.cluster.local.:6379:1 cache-main-2
-  render.sh: Twemproxy/scripts/render.sh
-  settings.sh: Twemproxy/scripts/settings.sh
   start.sh: Twemproxy/scripts/start.sh
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
@@ -362,8 +361,8 @@ users:
   users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
-    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +hset +hmget +dump +restore +restore-asking +migrate +del +unlink +flushall
-    user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels ~redisinfra:* +get +info +ping
+    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
+    user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels +function|list ~redisinfra:* +get +info +ping
 ---
 # Preflight cache-preflight
 certificates: []
@@ -391,8 +390,6 @@ rules:
 - {resources: [pods/portforward], verbs: [get, create]}
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
-- {resources: [pods], verbs: [patch]}
-- {resources: [pods/exec], verbs: [get, create]}
 service: cache
 sizes: {cache-main: "3"}
 subject: TwemproxyPool "cache"

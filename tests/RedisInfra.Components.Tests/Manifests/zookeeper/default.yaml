@@ -1,3 +1,9 @@
+# AgentFiles zk-agent
+name: zk-agent
+kubernetes: {namespace: default, deployment: zk}
+labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+pods: app.kubernetes.io/instance in (zk),app.kubernetes.io/component in (node,server)
+---
 # ConfigMap zk-ensemble
 apiVersion: v1
 kind: ConfigMap
@@ -60,38 +66,64 @@ template:
     automountServiceAccountToken: false
     containers:
     - name: zookeeper
-      command: [perl, /etc/redisinfra/health.pl, bash, /etc/redisinfra/start.sh]
-      env:
-      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
-      - {name: DOMAIN, value: zk-servers.default.svc.cluster.local}
-      - {name: HEAP_MB, value: "614"}
-      - {name: SUPER_PASSWORD, valueFrom: {secretKeyRef: {name: zk-auth, key: password}}}
+      command: [sh, /etc/redisinfra/start.sh]
+      env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}, {name: HEAP_MB, value: "614"}]
       image: docker.io/library/zookeeper:3.9.5
       imagePullPolicy: IfNotPresent
-      livenessProbe: {failureThreshold: 6, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 10, successThreshold: 1, timeoutSeconds: 5}
       ports: [{name: client, containerPort: 2181, protocol: TCP}, {name: peer, containerPort: 2888, protocol: TCP}, {name: election, containerPort: 3888, protocol: TCP}]
-      readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 3, successThreshold: 1, timeoutSeconds: 5}
+      readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
       resources: {limits: {memory: 1Gi}, requests: {cpu: 250m, memory: 1Gi}}
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-      startupProbe: {failureThreshold: 300, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
+      terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
       - {name: config, mountPath: /etc/redisinfra, readOnly: true}
       - {name: run, mountPath: /run/redisinfra}
       - {name: tmp, mountPath: /tmp}
-      - {name: ensemble, mountPath: /etc/redisinfra-ensemble, readOnly: true}
-      - {name: founded, mountPath: /etc/redisinfra-founded, readOnly: true}
       - {name: data, mountPath: /data}
       - {name: log, mountPath: /log}
     enableServiceLinks: false
+    initContainers:
+    - name: agent
+      args: [zookeeper]
+      command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+      env:
+      - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+      - {name: DOTNET_EnableDiagnostics, value: "0"}
+      - {name: DOTNET_GCgen0size, value: "40000"}
+      - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+      - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+      - {name: MALLOC_ARENA_MAX, value: "1"}
+      - {name: POD_HOST, value: $(POD_NAME).zk-servers.default.svc.cluster.local}
+      image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+      imagePullPolicy: IfNotPresent
+      livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+      resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+      restartPolicy: Always
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+      terminationMessagePolicy: FallbackToLogsOnError
+      volumeMounts:
+      - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+      - {name: run, mountPath: /run/redisinfra}
+      - {name: tmp, mountPath: /tmp}
+      - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+      - {name: data, mountPath: /data}
+      - {name: log, mountPath: /log}
+      - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
+      - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
+      - {name: founded, mountPath: /etc/redisinfra-founded, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: zk
+    shareProcessNamespace: true
     terminationGracePeriodSeconds: 30
     volumes:
     - {name: config, configMap: {name: zk-config-(digest), defaultMode: 292}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-    - {name: ensemble, configMap: {name: zk-ensemble, optional: false}}
+    - {name: agent, configMap: {name: zk-agent, defaultMode: 292}}
+    - {name: set, configMap: {name: zk-ensemble}}
     - {name: founded, configMap: {name: zk-founded, optional: true}}
+    - {name: access, projected: {defaultMode: 288, sources: [{secret: {name: zk-auth, items: [{key: password, path: admin}]}}]}}
 workloads: [zk@(digest)]
 ---
 # GeneratedPassword zk-auth-password
@@ -129,10 +161,6 @@ spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: 
 # PodFiles zk-config
 name: zk-config-(digest)
 files:
-  checks.pl: Zookeeper/scripts/checks.pl
-  common.sh: Pods/scripts/common.sh
-  health.pl: Pods/scripts/health.pl
-  http.pl: Pods/scripts/http.pl
   log4j.properties: |
     log4j.rootLogger=INFO, CONSOLE
     log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender
@@ -146,7 +174,6 @@ files:
       <root level="INFO"><appender-ref ref="CONSOLE" /></root>
     </configuration>
   start.sh: Zookeeper/scripts/start.sh
-  tls.sh: Redis/scripts/tls.sh
   zoo.cfg: |
     # Separate volumes for snapshots and the transaction log, because every write waits for the log.
     dataDir=/data
@@ -174,7 +201,7 @@ workload: zk
 certificates: []
 claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/zookeeper:3.9.5', argument: Image}]
+images: [{name: 'docker.io/library/zookeeper:3.9.5', argument: Image}, {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}]
 kubernetes: {namespace: default, deployment: zk}
 lasting: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
 namespaceDeclared: false
@@ -289,38 +316,64 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: zookeeper
-        command: [perl, /etc/redisinfra/health.pl, bash, /etc/redisinfra/start.sh]
-        env:
-        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
-        - {name: DOMAIN, value: zk-servers.default.svc.cluster.local}
-        - {name: HEAP_MB, value: "614"}
-        - {name: SUPER_PASSWORD, valueFrom: {secretKeyRef: {name: zk-auth, key: password}}}
+        command: [sh, /etc/redisinfra/start.sh]
+        env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}, {name: HEAP_MB, value: "614"}]
         image: docker.io/library/zookeeper:3.9.5
         imagePullPolicy: IfNotPresent
-        livenessProbe: {failureThreshold: 6, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 10, successThreshold: 1, timeoutSeconds: 5}
         ports: [{name: client, containerPort: 2181, protocol: TCP}, {name: peer, containerPort: 2888, protocol: TCP}, {name: election, containerPort: 3888, protocol: TCP}]
-        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 3, successThreshold: 1, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 1Gi}, requests: {cpu: 250m, memory: 1Gi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-        startupProbe: {failureThreshold: 300, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
         - {name: run, mountPath: /run/redisinfra}
         - {name: tmp, mountPath: /tmp}
-        - {name: ensemble, mountPath: /etc/redisinfra-ensemble, readOnly: true}
-        - {name: founded, mountPath: /etc/redisinfra-founded, readOnly: true}
         - {name: data, mountPath: /data}
         - {name: log, mountPath: /log}
       enableServiceLinks: false
+      initContainers:
+      - name: agent
+        args: [zookeeper]
+        command: [dotnet, /opt/redisinfra/redisinfra-agent.dll]
+        env:
+        - {name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}
+        - {name: DOTNET_EnableDiagnostics, value: "0"}
+        - {name: DOTNET_GCgen0size, value: "40000"}
+        - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
+        - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
+        - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: POD_HOST, value: $(POD_NAME).zk-servers.default.svc.cluster.local}
+        image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
+        imagePullPolicy: IfNotPresent
+        livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        restartPolicy: Always
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: data, mountPath: /data}
+        - {name: log, mountPath: /log}
+        - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
+        - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
+        - {name: founded, mountPath: /etc/redisinfra-founded, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: zk
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 30
       volumes:
       - {name: config, configMap: {name: zk-config-(digest), defaultMode: 292}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: ensemble, configMap: {name: zk-ensemble, optional: false}}
+      - {name: agent, configMap: {name: zk-agent, defaultMode: 292}}
+      - {name: set, configMap: {name: zk-ensemble}}
       - {name: founded, configMap: {name: zk-founded, optional: true}}
+      - {name: access, projected: {defaultMode: 288, sources: [{secret: {name: zk-auth, items: [{key: password, path: admin}]}}]}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
   - metadata:

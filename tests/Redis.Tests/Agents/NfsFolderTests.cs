@@ -1,0 +1,30 @@
+using RedisInfra.Model.Agents;
+using RedisInfra.Provider.Agents;
+
+namespace Redis.Tests.Agents;
+
+/// <summary>The agent as the init container of a pod on NFS.</summary>
+public sealed class NfsFolderTests
+{
+    [Theory]
+    [InlineData("cache-0", "cache-0 other", "")]
+    [InlineData("", "other", "")]
+    [InlineData("other", "other", "cannot write to nfs.example:/export/other")]
+    public async Task Folder_OnAnExport_IsCreatedWithoutLeftovers_OrTheReasonIsTold(
+        string folder, string entries, string failure)
+    {
+        await using var pod = new LocalPod();
+        Directory.CreateDirectory(pod.PathOf(PodLayout.AgentFolder));
+        foreach (var (name, content) in AgentProgram.Files)
+            await File.WriteAllBytesAsync(pod.PathOf($"{PodLayout.AgentFolder}/{name}"), content);
+        await File.WriteAllTextAsync(Path.Combine(pod.Store, "other"), "kept");
+
+        using var agent = pod.LaunchAgent($"{PodLayout.FolderCommand} {pod.Store} '{folder}' nfs.example:/export");
+        await agent.WaitForExitAsync();
+
+        Assert.Equal(failure == "" ? 0 : 1, agent.ExitCode);
+        Assert.Matches(failure == "" ? "^$" : $"^RI2611 user \\d+ {failure}", pod.Log);
+        var found = Directory.GetFileSystemEntries(pod.Store, "*", SearchOption.AllDirectories);
+        Assert.Equal(entries.Split(' '), found.Select(Path.GetFileName).Order());
+    }
+}

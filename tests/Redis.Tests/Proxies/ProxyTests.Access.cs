@@ -1,0 +1,112 @@
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Ring;
+using RedisInfra.Provider.Certificates;
+using StackExchange.Redis;
+
+namespace Redis.Tests.Proxies;
+
+public sealed partial class ProxyTests
+{
+    /// <summary>nutcracker only knows one password.</summary>
+    [Fact]
+    public async Task Access_NewPassword_IsTheOnlyOneOfTheRunningProxy()
+    {
+        const string Young = "another-password";
+        await StartShardsAsync(1);
+        await StartAsync(Args());
+        Assert.Equal("OK", await CliAsync("SET", "a", "1"));
+        Assert.Equal("OK", await ShardAsync(0, "ACL", "SETUSER", "default", $">{Young}"));
+
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", Young)));
+
+        Assert.Equal("1", await CliWithAsync(Young, "GET", "a"));
+        Assert.NotEqual("1", await CliWithAsync(Password, "GET", "a"));
+        await _pod.UntilReadyAsync(true, Token);
+
+        // Without an update.
+        Mount(("password", Password));
+        await _pod.UntilAsync(async () => await TryGetAsync("a") == "1", Token);
+    }
+
+    /// <summary>
+    /// A client keeps its connection while the passwords change, and with it the nutcracker with its password.
+    /// </summary>
+    [Fact]
+    public async Task Access_WithHaProxy_ChangesPasswordsWithoutClosingAConnection()
+    {
+        const string Young = "another-password";
+        await StartShardsAsync(1);
+        Mount(("ports", "plain haproxy"));
+        await StartAsync(Args());
+        await using var client = await ConnectAsync(Password);
+        Assert.Equal("OK", await ShardAsync(0, "ACL", "SETUSER", "default", $">{Young}"));
+
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", $"{Young}\n{Password}")));
+        await using var another = await ConnectAsync(Password);
+        await using var young = await ConnectAsync(Young);
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", Young)));
+
+        await using var late = await ConnectAsync(Young);
+        foreach (var one in new[] { client, another, young, late })
+            Assert.Equal(1, await one.GetDatabase().StringIncrementAsync($"{one.GetHashCode()}"));
+        await Assert.ThrowsAsync<RedisConnectionException>(() => ConnectAsync(Password));
+        await _pod.UntilReadyAsync(true, Token);
+
+        // A change of the ring ends them all.
+        await SayAsync(new RingFence(1, true, Ring(0), null), 0);
+        Assert.Equal(AgentOutcome.Done, await FollowAsync(isClosed: true));
+        await _pod.UntilAsync(() => Task.FromResult(!client.IsConnected && !late.IsConnected), Token);
+    }
+
+    /// <summary>At the same port, with and without TLS, and at last only with it.</summary>
+    [Fact]
+    public async Task Access_Tls_IsSwitchedOnWithoutClosingAConnection()
+    {
+        await StartShardsAsync(1);
+        Mount(("ports", "plain haproxy"));
+        await StartAsync(Args());
+        await using var client = await ConnectAsync(Password);
+
+        var (now, month) = (TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(30));
+        var authority = CertificateMaker.Authority("CA", now, month);
+        var certificate = CertificateMaker.Server(authority, [_pod.Address], now, month);
+        _files["tls.crt"] = certificate.Certificate;
+        _files["tls.key"] = certificate.PrivateKey;
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("ports", "plain tls haproxy")));
+        await using var plain = await ConnectAsync(Password);
+        await using var first = await ConnectAsync(Password, authority.Certificate);
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("ports", "tls haproxy")));
+
+        await using var second = await ConnectAsync(Password, authority.Certificate);
+        foreach (var one in new[] { client, plain, first, second })
+            Assert.Equal(1, await one.GetDatabase().StringIncrementAsync($"{one.GetHashCode()}"));
+        await Assert.ThrowsAsync<RedisConnectionException>(() => ConnectAsync(Password));
+
+        // A certificate that can't be used leaves the one before.
+        Assert.Equal(AgentOutcome.Refused, await ReloadAsync(("tls.crt", "no certificate")));
+        await using var third = await ConnectAsync(Password, authority.Certificate);
+    }
+
+    private async Task<ConnectionMultiplexer> ConnectAsync(string password, string? authority = null)
+    {
+        var options = new ConfigurationOptions
+        {
+            EndPoints = { { _pod.Address, _port } },
+            Password = password,
+            Proxy = Proxy.Twemproxy,
+            Ssl = authority is not null,
+            CheckCertificateRevocation = false,
+        };
+        if (authority is not null)
+        {
+            var file = _pod.PathOf("/ca.crt");
+            await File.WriteAllTextAsync(file, authority, _deadline.Token);
+            options.TrustIssuer(file);
+        }
+
+        return await ConnectionMultiplexer.ConnectAsync(options);
+    }
+
+    private async Task<AgentOutcome> ReloadAsync(params (string Name, string Text)[] files) =>
+        (await _pod.CallAsync(new AgentCall.Reload(Mount(files)), Token)).Outcome;
+}

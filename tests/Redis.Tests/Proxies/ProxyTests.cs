@@ -1,0 +1,312 @@
+using System.Net.Sockets;
+using System.Text.RegularExpressions;
+using Redis.Tests.Agents;
+using Redis.Tests.Servers;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Ring;
+using RedisInfra.Components;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Ring;
+using RedisInfra.Model.Servers;
+
+namespace Redis.Tests.Proxies;
+
+/// <summary>A proxy with its agent and Debian's nutcracker, in front of servers on loopback.</summary>
+public sealed partial class ProxyTests : IAsyncLifetime
+{
+    private const string Password = LocalPod.Password;
+
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(120));
+    private readonly LocalPod _pod = new() { Kind = ServerKind.Proxy, HangSeconds = 10 };
+    private readonly List<RedisServer> _servers = [];
+    private readonly int _port = FreePorts.Next();
+    private readonly Dictionary<string, string> _files = new() { ["password"] = Password, ["ca.crt"] = "" };
+
+    private CancellationToken Token => _deadline.Token;
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        _servers.ForEach(server => server.Dispose());
+        await _pod.DisposeAsync();
+        _deadline.Dispose();
+    }
+
+    /// <summary>Whatever can be declared, nutcracker accepts.</summary>
+    [Fact]
+    public async Task Start_EveryHashAndDistribution_IsAccepted()
+    {
+        await StartShardsAsync(1);
+        var rings =
+            from hash in Enum.GetValues<TwemproxyHash>()
+            from distribution in Enum.GetValues<TwemproxyDistribution>()
+            select new TwemproxyRingArgs
+            {
+                Name = $"p{(int)hash}x{(int)distribution}",
+                Port = FreePorts.Next(),
+                Shards = 8,
+                Hash = hash,
+                Distribution = distribution,
+                HashTag = hash == TwemproxyHash.Md5 ? null : "\"\\",
+                Weights = new Dictionary<int, int> { [7] = 1000 },
+                Timeout = hash == TwemproxyHash.Md5 ? null : TimeSpan.FromMilliseconds(400),
+                Ejection = hash == TwemproxyHash.Md5 ? new TwemproxyEjection() : null,
+                Preconnect = true,
+            };
+
+        await StartAsync(new TwemproxyPoolArgs { Pools = [.. rings] });
+    }
+
+    [Fact]
+    public async Task Start_WhatNutcrackerRefuses_IsNeverReady()
+    {
+        await StartShardsAsync(1);
+
+        await CreateAsync(Config(Args()).Replace("timeout: 10000", "timeout: never"));
+
+        await _pod.UntilLoggedAsync("nutcracker doesn't start", Token);
+        Assert.False(await _pod.IsReadyAsync(Token));
+    }
+
+    [Fact]
+    public async Task Start_ServesWithThePassword_IsReadyThroughRedisOnly_AndEndsOnSigterm()
+    {
+        await StartShardsAsync(2);
+        await StartAsync(Args());
+
+        Assert.Equal("OK", await CliAsync("SET", "{user:7}:a", "1"));
+        Assert.Equal("1", await CliAsync("-h", "::1", "GET", "{user:7}:a"));
+
+        // Without a shard it isn't ready, and lives on. One is enough, whichever.
+        foreach (var server in _servers)
+        {
+            _servers.ForEach(one => one.Kill());
+            await UntilSaysAsync("no shard answers");
+            server.Restart();
+            await _pod.UntilReadyAsync(true, Token);
+        }
+
+        Assert.DoesNotContain("\"stop\"", _pod.Log);
+        Assert.Equal(0, Signals.Kill(_pod.Server!.Id, 15));
+        await UntilSaysAsync("the proxy's container doesn't run");
+        await Assert.ThrowsAsync<InvalidOperationException>(() => CliAsync("PING"));
+    }
+
+    [Fact]
+    public async Task Start_TwoPools_ServesBoth()
+    {
+        await StartShardsAsync(1);
+        var (args, port) = (Args(), FreePorts.Next());
+        var beta = new TwemproxyRingArgs { Name = "beta", Port = port, Shards = 1, Timeout = args.Pools[0].Timeout };
+        await StartAsync(new TwemproxyPoolArgs { Pools = [args.Pools[0], beta] });
+
+        Assert.Equal("OK", await CliAsync("SET", "a", "1"));
+        Assert.Equal("1", await CliAsync("-p", $"{port}", "GET", "a"));
+    }
+
+    /// <summary>A silent shard costs its own clients the timeout, and the others nothing.</summary>
+    [Fact]
+    public async Task Start_ASilentShard_IsAnErrorAfterTheTimeout()
+    {
+        await StartShardsAsync(1);
+        await StartAsync(Args(TwemproxyDefaults.Timeout));
+
+        _servers[0].Suspend();
+        var answer = await CliAsync("GET", "a");
+        _servers[0].Continue();
+
+        Assert.Contains("timed out", answer);
+    }
+
+    /// <summary>The table that previews warn by is what nutcracker does with each command of Redis.</summary>
+    [Fact]
+    public async Task ProxyCommands_EachCommandOfRedis_IsWhatNutcrackerDoes()
+    {
+        await StartShardsAsync(1);
+        await StartAsync(Args());
+        string[] commands = [.. (await RedisCli.RunAsync(
+                _deadline.Token, "-p", $"{_servers[0].Port}", "--pass", Password, "--no-auth-warning", "COMMAND",
+                "LIST"))
+            .ToUpperInvariant().Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(name => !name.Contains('|'))];
+        Assert.Contains("GET", commands);
+
+        foreach (var command in commands)
+            await SendAsync(command);
+
+        string[] refused = [.. commands.Where(command => !ProxyCommands.CanDo(command))
+            // It knows that one, but there is no other database to move a key to.
+            .Except(["MOVE"])];
+        await _pod.UntilAsync(() => Task.FromResult(Refusals().IsSupersetOf(refused)), Token);
+        Assert.Equal(refused.Order(), Refusals().Order());
+    }
+
+    /// <summary>A proxy with an old configuration serves what the shards say, and nothing while they say so.</summary>
+    [Fact]
+    public async Task Start_ShardsSayAnotherRing_ThatIsServed_AndTheNewestWordCounts()
+    {
+        await StartShardsAsync(3);
+        var all = Ring(0, 1, 2);
+        await SayAsync(new RingFence(7, false, Ring(1), all), 0, 1);
+        await SayAsync(new RingFence(6, true, all, null), 2);
+        await StartAsync(Args());
+        Assert.Equal("OK", await CliAsync("SET", "{a}", "1"));
+        Assert.Equal("OK", await CliAsync("SET", "{b}", "1"));
+        Assert.Equal("0 2 0", await KeysAsync());
+
+        Assert.Equal(AgentOutcome.Unavailable, await FollowAsync(isClosed: true));
+        await SayAsync(new RingFence(8, true, Ring(1), all), 2);
+        Assert.Equal(AgentOutcome.Done, await FollowAsync(isClosed: true));
+        await Assert.ThrowsAsync<InvalidOperationException>(() => CliAsync("GET", "{a}"));
+        await UntilSaysAsync("no pool may be served: alpha: it is closed while keys move");
+
+        // By itself.
+        await SayAsync(new RingFence(9, false, Ring(2), null), 0, 1, 2);
+        await _pod.UntilReadyAsync(true, Token);
+        Assert.Equal("OK", await CliAsync("SET", "{c}", "1"));
+        Assert.Equal("0 2 1", await KeysAsync());
+
+        await SayAsync(new RingFence(10, false, Ring(1), null), 1);
+        Assert.Equal(AgentOutcome.Done, await FollowAsync(isClosed: false));
+        Assert.Equal("1", await CliAsync("GET", "{a}"));
+    }
+
+    /// <summary>Two that come back from old snapshots, or none at all, must not decide for the others.</summary>
+    [Fact]
+    public async Task Start_LessThanHalfOfTheShardsAnswer_WaitsForMore()
+    {
+        await StartShardsAsync(3);
+        _servers[0].Kill();
+        _servers[1].Kill();
+        await CreateAsync(Config(Args()));
+        await UntilSaysAsync("only 1 of 3 shards answer");
+
+        _servers[1].Restart();
+
+        await _pod.UntilReadyAsync(true, Token);
+    }
+
+    private RingPool Ring(params int[] shards) => new(
+        "alpha", [.. shards.Select(i => new RingServer($"cache-alpha-{i}", "127.0.0.1", _servers[i].Port, 1))])
+    {
+        HashTag = "{}",
+    };
+
+    private async Task SayAsync(RingFence fence, params int[] shards)
+    {
+        foreach (var shard in shards)
+        {
+            await using var server = await RespConnection.ConnectAsync(
+                new()
+                {
+                    Name = "shard",
+                    Password = Password,
+                    Connect = _ => new(new TcpClient("127.0.0.1", _servers[shard].Port).GetStream()),
+                },
+                Token);
+            await server.ExecuteAsync(ServerNote.Fence.Write(RingFenceText.Of(fence)), Token);
+        }
+    }
+
+    /// <summary>How many keys each shard has.</summary>
+    private async Task<string> KeysAsync() =>
+        string.Join(' ', await Task.WhenAll(Enumerable.Range(0, _servers.Count).Select(i => ShardAsync(i, "DBSIZE"))));
+
+    private async Task<string> ShardAsync(int shard, params string[] words) => (await RedisCli.RunAsync(_deadline.Token,
+        ["-p", $"{_servers[shard].Port}", "--pass", Password, "--no-auth-warning", .. words])).Trim();
+
+    private HashSet<string> Refusals() => [.. _pod.Log.Split('\n')
+        .Where(line => line.Contains("unsupported command"))
+        .Select(line => line.Split('\'')[1].ToUpperInvariant())];
+
+    /// <summary>With a timeout that no shard misses only because the machine is busy.</summary>
+    private TwemproxyPoolArgs Args(TimeSpan? timeout = null) => new()
+    {
+        Pools =
+        [
+            new TwemproxyRingArgs
+            {
+                Name = "alpha", Port = _port, Shards = Math.Max(1, _servers.Count),
+                Timeout = timeout ?? TimeSpan.FromSeconds(10),
+            },
+        ],
+    };
+
+    private async Task StartShardsAsync(int count)
+    {
+        for (var shard = 0; shard < count; shard++)
+        {
+            var (port, proxy) = (FreePorts.Next(), AccessFiles.PasswordOf(OwnUser.Proxy));
+            _servers.Add(RedisServer.Start(
+                _pod.PathOf($"/shard-{shard}"), port,
+                [
+                    "--port", $"{port}", "--save", "", "--requirepass", Password, "--loglevel", "warning",
+                    .. $"--{UserLines.Of(OwnUser.Proxy.Name, OwnUser.Proxy.Rules!, proxy)}".Trim().Split(' '),
+                ]));
+        }
+
+        foreach (var server in _servers)
+            await server.WaitUntilListeningAsync(_deadline.Token);
+    }
+
+    /// <summary>nutcracker.yml, with the servers here in the place of the pods.</summary>
+    private string Config(TwemproxyPoolArgs args) => Shard().Replace(
+        NutcrackerConfig.Render(TwemproxyLayout.Of(TwemproxySpec.From("cache", args)), "shards"),
+        match => $"127.0.0.1:{_servers[(match.Groups[1].Value[0] - '0') % _servers.Count].Port}");
+
+    [GeneratedRegex(@"cache-\w+-(\d)\.shards\.:6379")]
+    private static partial Regex Shard();
+
+    private async Task StartAsync(TwemproxyPoolArgs args)
+    {
+        await CreateAsync(Config(args));
+        await _pod.UntilReadyAsync(true, Token);
+    }
+
+    private Task CreateAsync(string config)
+    {
+        Mount();
+        (_pod.Environment[PodLayout.StatsPort], _pod.Environment[PodLayout.MbufBytes]) = ($"{FreePorts.Next()}", "512");
+        _pod.Environment[PodLayout.PodIps] = _pod.Address;
+        return _pod.CreateAsync(config, Token);
+    }
+
+    /// <summary>Changes these files, and keeps the others.</summary>
+    private string Mount(params (string Name, string Text)[] files)
+    {
+        foreach (var (name, text) in files)
+            _files[name] = text;
+        return _pod.Mount(settings: $"{Guid.NewGuid()}", others: [.. _files.Select(file => (file.Key, file.Value))]);
+    }
+
+    private async Task<AgentOutcome> FollowAsync(bool isClosed) =>
+        (await _pod.CallAsync(new AgentCall.FollowShards("alpha", isClosed), Token)).Outcome;
+
+    private Task UntilSaysAsync(string reason) => _pod.UntilAsync(
+        async () => await _pod.GetAsync(PodLayout.ReadyPath, Token) is (503, var said) && said.Contains(reason), Token);
+
+    private Task<string> CliAsync(params string[] command) => CliWithAsync(Password, command);
+
+    private async Task<string> CliWithAsync(string password, params string[] command) => (await RedisCli.RunAsync(
+        _deadline.Token, ["-p", $"{_port}", "--pass", password, "--no-auth-warning", .. command])).Trim();
+
+    /// <summary>The command with one key. A connection of its own: nutcracker closes that of a command that it refuses.
+    /// </summary>
+    private async Task SendAsync(string command)
+    {
+        using var client = new TcpClient();
+        await client.ConnectAsync("127.0.0.1", _port, _deadline.Token);
+        var request = $"*2\r\n${command.Length}\r\n{command}\r\n$1\r\nk\r\n";
+        await client.GetStream().WriteAsync(System.Text.Encoding.ASCII.GetBytes(request), _deadline.Token);
+        using var wait = CancellationTokenSource.CreateLinkedTokenSource(_deadline.Token);
+        wait.CancelAfter(TimeSpan.FromMilliseconds(500));
+        try
+        {
+            _ = await client.Client.ReceiveAsync(new byte[4096], wait.Token);
+        }
+        catch (Exception closed) when (closed is SocketException or OperationCanceledException)
+        {
+            // Closed, as it does, or it waits for more words. What it says of the command is in its log.
+        }
+    }
+}
