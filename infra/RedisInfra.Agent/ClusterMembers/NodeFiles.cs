@@ -10,6 +10,10 @@ internal sealed class NodeFiles(Pod pod)
 {
     private static readonly string s_data = Pod.PathOf(PodLayout.DataFolder), s_nodes = $"{s_data}/nodes.conf";
     private static readonly string s_bus = Pod.PathOf($"{PodLayout.RunFolder}/bus");
+    private static readonly string s_id = $"{s_data}/redisinfra-replication-id";
+
+    /// <inheritdoc cref="StartTurn.ReplicationId"/>
+    public string? ReplicationId { get; private set; } = Read(s_id);
 
     public MemberNames Names =>
         MemberNames.Parse(pod.Host, File.ReadAllLines(Pod.PathOf($"{PodLayout.SetFolder}/{PodLayout.Members}"))) with
@@ -34,6 +38,22 @@ internal sealed class NodeFiles(Pod pod)
     public static NodeTable ReadNodes() => NodeTable.Parse(Pod.Read(s_nodes) ?? "");
 
     public static void ChooseBusPort(NodeTable known) => Pod.Write(s_bus, Announcement.NextBusPort(known));
+
+    /// <summary>Keeps <see cref="ReplicationId"/> for the next pod, unless the disk is full.</summary>
+    public void NoteReplicationId(string id)
+    {
+        if (id == ReplicationId)
+            return;
+        ReplicationId = id;
+        try
+        {
+            Pod.Write(s_id, id);
+        }
+        catch (IOException exception)
+        {
+            Log.Write("note", $"the replication id can't be saved: {exception.Message}");
+        }
+    }
 
     /// <summary>A value of redis.conf.</summary>
     public string Declared(string directive, string usual) =>
@@ -68,6 +88,7 @@ internal sealed class NodeFiles(Pod pod)
         if (ReadNodes().Self is not { HasSlots: false })
             return;
         File.Delete($"{s_data}/dump.rdb");
+        File.Delete(s_id);
         if (Directory.Exists($"{s_data}/appendonlydir"))
             pod.Data.DeleteLog();
 

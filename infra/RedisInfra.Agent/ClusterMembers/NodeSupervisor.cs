@@ -136,6 +136,7 @@ internal sealed class NodeSupervisor : ServerSupervisor
         {
             Round = _round++,
             Mark = _mark,
+            ReplicationId = _files.ReplicationId,
             Order = _actions.Order,
         };
         var hosts = StartPlanner.Hosts(turn);
@@ -178,6 +179,8 @@ internal sealed class NodeSupervisor : ServerSupervisor
         }
 
         var isBusy = await _handover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
+        if (info.Text("master_link_status") == "up" || info.Number("connected_slaves") > 0)
+            _files.NoteReplicationId(info.Text("master_replid"));
         var hasLink = info.Text("master_link_status") != "down";
         Pod.Save(Pod.State with { HasJoined = Pod.State.HasJoined || hasLink });
         if (hasLink)

@@ -18,6 +18,9 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <summary>How much of this history it has.</summary>
     public long Offset { get; init; }
 
+    /// <summary>The history that its own one continues, and how much of that it has.</summary>
+    public (string Id, long Offset) Previous { get; init; }
+
     /// <summary>Whether it is a replica whose link to its master is up.</summary>
     public bool IsLinkUp { get; init; }
 
@@ -39,9 +42,13 @@ public sealed record NodeReport(NodeTable? Nodes)
             HasData = info.KeyCount > 0 || info.Number("number_of_functions") > 0,
             ReplicationId = info.Text("master_replid"),
             Offset = info.Number(info.Text("role") == "master" ? "master_repl_offset" : "slave_repl_offset"),
+            Previous = (info.Text("master_replid2"), info.Number("second_repl_offset") - 1),
             IsLinkUp = info.Text("master_link_status") == "up",
             HasRestarted = info.Number("master_link_down_since_seconds") < 0,
         };
+
+    /// <summary>How much it has of a history; 0 of one that isn't its own.</summary>
+    public long OffsetIn(string? id) => id == ReplicationId ? Offset : id == Previous.Id ? Previous.Offset : 0;
 
     /// <summary>Whether it is a replica of this node.</summary>
     public bool Follows(NodeLine master) => Nodes?.Self?.MasterId == master.Id;

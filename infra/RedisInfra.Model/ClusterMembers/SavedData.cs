@@ -15,7 +15,8 @@ public abstract record SavedData
 
     /// <summary>A snapshot, which is outdated after a crash.</summary>
     /// <param name="Offset">Its replication offset; 0 if it has none, and -1 if it has no keys.</param>
-    public sealed record Snapshot(long Offset) : SavedData;
+    /// <param name="ReplicationId">The history that this offset is in; null if it has none.</param>
+    public sealed record Snapshot(long Offset, string? ReplicationId = null) : SavedData;
 
     /// <summary>An append-only file. It may have acknowledged writes that no replica has.</summary>
     /// <param name="Bytes">The size of all its parts.</param>

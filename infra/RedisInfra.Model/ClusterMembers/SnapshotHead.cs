@@ -13,7 +13,7 @@ public static class SnapshotHead
     /// <summary>As far as it can be read. The server finds out whether it is damaged.</summary>
     public static SavedData.Snapshot Read(Stream file)
     {
-        var offset = 0L;
+        var head = new SavedData.Snapshot(0);
         using var reader = new BinaryReader(file, Encoding.ASCII, leaveOpen: true);
         try
         {
@@ -23,8 +23,13 @@ public static class SnapshotHead
                 switch (reader.ReadByte())
                 {
                     case Field:
-                        if ((Text(reader), Text(reader)) is ("repl-offset", var value))
-                            offset = long.Parse(value, NumberStyles.None, CultureInfo.InvariantCulture);
+                        head = (Text(reader), Text(reader)) switch
+                        {
+                            ("repl-id", var id) => head with { ReplicationId = id },
+                            ("repl-offset", var offset) =>
+                                head with { Offset = long.Parse(offset, CultureInfo.InvariantCulture) },
+                            _ => head,
+                        };
                         break;
                     case Function:
                         Text(reader);
@@ -33,13 +38,13 @@ public static class SnapshotHead
                         SkipModule(reader);
                         break;
                     case var other:
-                        return new(other == End ? -1 : offset);
+                        return other == End ? new(-1) : head;
                 }
             }
         }
         catch (Exception exception) when (exception is EndOfStreamException or FormatException or OverflowException)
         {
-            return new(offset);
+            return head;
         }
     }
 

@@ -84,10 +84,10 @@ public static class StartPlanner
                 return new(NodeStep.Recall, $"{host} has it as master") { Nodes = report.Nodes.For(elected, null) };
         }
 
-        var silent = turn.Known.Mates.Where(mate => AnswerOf(turn.Names, mate, answers) is null)
+        var silent = turn.Mates.Where(mate => AnswerOf(turn.Names, mate, answers) is null)
             .Select(turn.Names.Of).ToList();
         return silent is [] || answers.Values.Any(report => report.Nodes?.Self is { HasSlots: true } master
-            && master.Epoch >= epoch && turn.Known.Mates.Any(mate => mate.Id == master.Id))
+            && master.Epoch >= epoch && turn.Mates.Any(mate => mate.Id == master.Id))
             ? new(NodeStep.Start, "it has no data, and copies its master")
             : Wait($"this replica has no data. No answer from {string.Join(' ', silent)}");
     }
@@ -115,7 +115,7 @@ public static class StartPlanner
 
     private static NodeDecision Yield(StartTurn turn, NodeLine self, Answers answers)
     {
-        var silent = turn.Known.Mates.Where(mate => IsSilent(turn.Names, self, mate, answers))
+        var silent = turn.Mates.Where(mate => IsSilent(turn.Names, self, mate, answers))
             .Select(turn.Names.Of).ToList();
         var (best, report) = answers.Where(answer => answer.Value.Follows(self) && IsBetter(turn, answer.Value))
             .OrderByDescending(answer => answer.Value.Offset).ThenByDescending(one => one.Key == turn.Order?.Replica)
@@ -151,7 +151,9 @@ public static class StartPlanner
     private static bool IsBetter(StartTurn turn, NodeReport replica) => turn.Saved switch
     {
         { IsEmpty: true } => replica.HasData,
-        SavedData.Snapshot saved => replica is { HasData: true, HasRestarted: false } && replica.Offset > saved.Offset,
+        // One that has restarted may have loaded a history that the shard has given up long ago.
+        SavedData.Snapshot saved => replica.HasData && saved.Offset < (replica.HasRestarted
+            ? Math.Max(replica.OffsetIn(saved.ReplicationId), replica.OffsetIn(turn.ReplicationId)) : replica.Offset),
         SavedData.Log log => turn.Mark?.IsReachedBy(replica, log) is true,
         _ => turn.Mark?.IsReachedBy(replica) is true,
     };

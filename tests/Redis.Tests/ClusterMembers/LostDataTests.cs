@@ -67,6 +67,34 @@ public sealed class LostDataTests
         await pods.HasAllAsync();
     }
 
+    /// <summary>After a handover, the snapshot of the new master is of an earlier history than its writes.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Master_EndsWhileItsReplicaRestarts_TheNewerSnapshotWins(bool hasTakenOver)
+    {
+        await using var pods = new ClusterPods(RedisPersistence.Rdb());
+        await pods.FillAsync();
+        var (master, replica) = hasTakenOver ? (pods.Of(0, 1), pods.Of(0, 0)) : (pods.Of(0, 0), pods.Of(0, 1));
+        Assert.Equal("OK", await pods.CliAsync(master, "SAVE"));
+        if (hasTakenOver)
+            await pods.CliAsync(master, "CLUSTER", "FAILOVER");
+        await pods.UntilAsync(() => pods.IsMasterAsync(master));
+        Assert.Equal("OK", await pods.CliAsync(master, "SET", "{b}:late", "1"));
+        await pods.UntilAsync(async () => await pods.CliAsync(replica, "DBSIZE") == "101");
+        var info = await pods.CliAsync(master, "INFO", "replication");
+        var noted = $"{master.Store}/redisinfra-replication-id";
+        await pods.UntilAsync(() => Task.FromResult(
+            File.Exists(noted) && info.Contains($"replid:{File.ReadAllText(noted)}", StringComparison.Ordinal)));
+
+        await replica.StopAsync(pods.Deadline);
+        await master.KillAsync(pods.Deadline);
+        await pods.StartAsync(replica, master);
+        await pods.UntilReadyAsync(master, replica);
+
+        Assert.Equal("101", await pods.CliAsync(master, "DBSIZE"));
+    }
+
     /// <summary>Redis alone would need a minute. If all masters end, nobody can vote.</summary>
     [Theory]
     [InlineData(true, 1)]
@@ -121,6 +149,25 @@ public sealed class LostDataTests
         Assert.False(await replica.IsReadyAsync(pods.Deadline));
         await pods.StartAsync(master);
         await pods.UntilReadyAsync(master, replica);
+
+        await pods.HasAllAsync();
+    }
+
+    /// <summary>No member lists the former master as a replica yet.</summary>
+    [Fact]
+    public async Task Master_LosesItsDiskWhileTheFormerOneIsAway_WaitsForIt()
+    {
+        await using var pods = new ClusterPods(RedisPersistence.Aof(AofSync.Always));
+        await pods.FillAsync();
+        var (former, master) = (pods.Of(0, 0), pods.Of(0, 1));
+        await former.KillAsync(pods.Deadline);
+        await pods.UntilAsync(() => pods.IsMasterAsync(master));
+
+        await pods.LoseAsync(master);
+        await pods.StartAsync(master);
+        await master.UntilLoggedAsync(former.Address, pods.Deadline);
+        await pods.StartAsync(former);
+        await pods.UntilReadyAsync(former, master);
 
         await pods.HasAllAsync();
     }

@@ -45,6 +45,7 @@ internal sealed class ShardAgent(ShardWorld world, ShardMember own)
         var turn = new StartTurn(names, known, own.Saved, TimeSpan.FromMilliseconds(world.NodeTimeout), Since(_ended))
         {
             Mark = _mark,
+            ReplicationId = own.NotedId,
             Order = Order,
         };
         var answers = Ask(StartPlanner.Hosts(turn));
@@ -63,6 +64,8 @@ internal sealed class ShardAgent(ShardWorld world, ShardMember own)
     private void Watch()
     {
         _mark = own.Mark;
+        if (world.Members.Any(one => one.IsLinked && (one == own || one.Claim?.Owner == own.Index)))
+            own.NotedId = own.Report.ReplicationId;
         if (own.Report is not { Nodes.Self: { } self } report
             || !(own.IsLeaving || (own.IsMaster && report.HasDiskError)))
         {

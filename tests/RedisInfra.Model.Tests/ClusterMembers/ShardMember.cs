@@ -9,8 +9,9 @@ internal sealed class ShardMember
     private const int WritableAfter = 2_000;
 
     private readonly ShardWorld _world;
-    private (ImmutableList<int> Data, long Offset)? _files;
-    private int _history, _formerHistory, _loadedAt, _heardAt, _orderEnds;
+    private (ImmutableList<int> Data, long Offset, int History)? _files;
+    private (int History, long Offset) _former;
+    private int _history, _loadedAt, _heardAt, _orderEnds;
     private bool _hadLink = true;
     private NodeStep _order;
 
@@ -32,6 +33,9 @@ internal sealed class ShardMember
     public ImmutableList<int> Data { get; private set; } = [0];
 
     public long Offset { get; private set; } = 1;
+
+    /// <summary>What its agent has noted on the disk.</summary>
+    public string? NotedId { get; set; }
 
     public bool HasProcess { get; private set; } = true;
 
@@ -69,8 +73,8 @@ internal sealed class ShardMember
     {
         (null, _) or (_, Keeps.Nothing) => new SavedData.None(),
         _ when IsDamaged => new SavedData.Damaged(),
-        (var (data, _), Keeps.Log) => new SavedData.Log(data.Count),
-        (var (data, offset), _) => new SavedData.Snapshot(data.IsEmpty ? -1 : offset),
+        (var (data, _, _), Keeps.Log) => new SavedData.Log(data.Count),
+        (var (data, offset, history), _) => new SavedData.Snapshot(data.IsEmpty ? -1 : offset, $"{history}"),
     };
 
     public NodeReport Report => new(Claim is null ? new([]) : _world.TableOf(Name, Claim))
@@ -78,6 +82,7 @@ internal sealed class ShardMember
         HasData = !Data.IsEmpty,
         ReplicationId = $"{_history}",
         Offset = Offset,
+        Previous = ($"{_former.History}", _former.Offset),
         IsLinkUp = IsLinked && Upstream.IsMaster,
         HasRestarted = !IsMaster && !_hadLink,
         Declines = IsLeaving,
@@ -93,7 +98,10 @@ internal sealed class ShardMember
         (Data, Offset) = _world.Keeps == Keeps.Nothing || _files is not { } files ? ([], 0)
             : (files.Data, _world.Keeps == Keeps.Log ? 0 : files.Offset);
         (HasProcess, _loadedAt, _hadLink) = (true, _world.Now + (Data.IsEmpty ? 0 : LoadsFor), false);
-        (_history, _formerHistory, _heardAt, _orderEnds) = (_world.NewHistory(), -1, _world.Now, 0);
+        var loaded = _world.Keeps == Keeps.Snapshots ? _files?.History : null;
+        (_history, _former) = loaded is { } history && Claim?.Owner != Index
+            ? (history, (-1, 0L)) : (_world.NewHistory(), (loaded ?? -1, Offset));
+        (_heardAt, _orderEnds) = (_world.Now, 0);
     }
 
     /// <param name="after">The time until its container runs again.</param>
@@ -102,12 +110,12 @@ internal sealed class ShardMember
     public void End(int after, bool isPod = false, bool losesDisk = false)
     {
         if (IsRunning && (_world.Keeps == Keeps.Log || IsLeaving))
-            _files = (Data, Offset);
+            _files = (Data, Offset, _history);
         (HasProcess, IsLinked, WaitsFrom) = (false, false, _world.Now + after);
         if (isPod)
             (Agent, IsLeaving) = (new ShardAgent(_world, this) { DownUntil = WaitsFrom }, false);
         if (losesDisk)
-            (_files, Claim, IsDamaged) = (null, null, false);
+            (_files, Claim, NotedId, IsDamaged) = (null, null, null, false);
     }
 
     public void Discard() => (_files, IsDamaged) = (null, false);
@@ -145,7 +153,7 @@ internal sealed class ShardMember
         if (!IsMaster)
             Replicate();
         if (_world.Keeps == Keeps.Snapshots && _world.Random.Next(80) == 0)
-            _files = (Data, Offset);
+            _files = (Data, Offset, _history);
     }
 
     public override string ToString() => $"{Name} runs: {IsRunning}, {Claim}, {Saved}, {Agent.Reason}";
@@ -180,7 +188,7 @@ internal sealed class ShardMember
         {
             _world.Log?.Invoke($"{_world.Now} {Name} is the master");
             (Claim, IsLinked, _orderEnds, _heardAt) = (new(Index, Claim!.Epoch + 1), false, 0, _world.Now);
-            (_formerHistory, _history) = (_history, _world.NewHistory());
+            (_former, _history) = ((_history, Offset), _world.NewHistory());
             if (handsOver)
                 master.Claim = Claim;
         }
@@ -190,8 +198,8 @@ internal sealed class ShardMember
     {
         if (Data is [0, ..] && master.Data is not [0, ..])
             throw new InvalidOperationException($"{Name} has the data, and copies {master.Name}, which has none");
-        if (_history != master._history && _history != master._formerHistory)
-            _files = (master.Data, master.Offset);
+        if (_history != master._history && (_history != master._former.History || Offset > master._former.Offset))
+            _files = (master.Data, master.Offset, master._history);
         (Data, Offset, _history, _hadLink) = (master.Data, master.Offset, master._history, true);
     }
 }

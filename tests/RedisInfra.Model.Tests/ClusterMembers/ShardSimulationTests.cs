@@ -40,6 +40,12 @@ public sealed class ShardSimulationTests
             answers),
     });
 
+    [Fact]
+    public void Simulation_WhenOnlyTheSnapshotNamesAHistory_FindsTheLoss() => Finds("writes are lost", seed => new(seed)
+    {
+        PlanStart = (turn, answers) => StartPlanner.Next(turn with { ReplicationId = null }, answers),
+    });
+
     private static void Finds(string text, Func<int, ShardWorld> create) =>
         Assert.Contains(Failures(0, 1_000, create), failure => failure.Contains(text, StringComparison.Ordinal));
 
@@ -60,6 +66,8 @@ public sealed class ShardSimulationTests
             var member = Any(world);
             if (world.Keeps == Keeps.Log && random.Next(2) == 0)
                 member.End(random.Next(2_000));
+            else if (world.Keeps == Keeps.Snapshots && random.Next(3) == 0)
+                CrashWhileReplicasRestart(world);
             else if (random.Next(4) == 0)
                 member.FullUntil = world.Now + random.Next(20_000);
             else
@@ -77,6 +85,19 @@ public sealed class ShardSimulationTests
             }
 
             world.Recover();
+        }
+    }
+
+    /// <summary>Only their snapshots have all writes then.</summary>
+    private static void CrashWhileReplicasRestart(ShardWorld world)
+    {
+        world.QuietUntil = world.Now + 10_000;
+        world.Pass(10_000);
+        var master = world.Master!;
+        foreach (var member in world.Members)
+        {
+            member.IsLeaving = member != master;
+            member.End(world.Random.Next(4_000), isPod: member.IsLeaving || world.Random.Next(2) == 0);
         }
     }
 

@@ -44,6 +44,9 @@ internal sealed class ShardWorld
     /// <summary>Until then, most other masters are gone.</summary>
     public int NoVotesUntil { get; set; }
 
+    /// <summary>Until then, the client writes nothing.</summary>
+    public int QuietUntil { get; set; }
+
     public List<int> Acknowledged { get; } = [0];
 
     public ShardMember? Master => Members.Where(member => member.IsMaster).MaxBy(member => member.Claim!.Epoch);
@@ -55,11 +58,14 @@ internal sealed class ShardWorld
 
     public bool ReachesOthers(ShardMember member) => !member.IsCut && Now >= NoVotesUntil;
 
+    /// <summary>After an election, a member is listed as a master without slots until it has said otherwise.</summary>
     public NodeTable TableOf(string self, Claim claim) => new(
         [
             .. Members.Select(member => Line(
-                self, member.Name, member.Index == claim.Owner ? null : Members[claim.Owner].Name, claim.Epoch,
-                member.Index == claim.Owner ? "0-99" : "")),
+                self, member.Name,
+                member.Index == claim.Owner || (member.Name != self && claim.Epoch > 1 && !member.IsLinked)
+                    ? null : Members[claim.Owner].Name,
+                claim.Epoch, member.Index == claim.Owner ? "0-99" : "")),
             Line(self, Others, null, 0, "100-16383"),
         ],
         claim.Epoch);
@@ -75,7 +81,7 @@ internal sealed class ShardWorld
             {
                 if (member.IsRunning && ReachesOthers(member))
                     Known = member.IsMaster && member.Claim!.Beats(Known) ? member.Claim : Known;
-                if (Random.Next(3) == 0 && member.Accept(_writes))
+                if (Now >= QuietUntil && Random.Next(3) == 0 && member.Accept(_writes))
                     Acknowledged.Add(_writes++);
             }
         }

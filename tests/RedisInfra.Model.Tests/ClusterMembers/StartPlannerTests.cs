@@ -24,13 +24,16 @@ public sealed class StartPlannerTests
         Assert.Equal(step, Next(new SavedData.None(), info is null ? null : Report("r", info)).Step);
 
     [Theory]
-    [InlineData(NodeStep.Elect, 501, 3)]
-    [InlineData(NodeStep.Start, 500, 3)]
-    [InlineData(NodeStep.Start, 501, -1)]
-    public void MasterWithASnapshot_StartsUnlessARunningReplicaIsAhead(NodeStep step, int offset, int down) =>
+    [InlineData(NodeStep.Elect, 501, 3, "")]
+    [InlineData(NodeStep.Start, 500, 3, "")]
+    [InlineData(NodeStep.Start, 501, -1, "master_replid:old")]
+    [InlineData(NodeStep.Elect, 501, -1, "master_replid:own")]
+    [InlineData(NodeStep.Elect, 600, -1, "master_replid2:own\nsecond_repl_offset:502")]
+    [InlineData(NodeStep.Start, 600, -1, "master_replid2:own\nsecond_repl_offset:501")]
+    public void MasterWithASnapshot_StartsUnlessAReplicaIsAhead(NodeStep step, int offset, int down, string ids) =>
         Assert.Equal(step, Next(
-            new SavedData.Snapshot(500),
-            Report("r", $"slave_repl_offset:{offset}\nmaster_link_down_since_seconds:{down}\ndb0:keys=1")).Step);
+            new SavedData.Snapshot(500, "own"),
+            Report("r", $"slave_repl_offset:{offset}\nmaster_link_down_since_seconds:{down}\n{ids}\ndb0:keys=1")).Step);
 
     [Theory]
     [InlineData(NodeStep.Wait, 500, 11)]
