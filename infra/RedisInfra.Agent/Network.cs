@@ -3,6 +3,8 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 
@@ -51,6 +53,28 @@ internal static class Network
                 User = login.User,
                 Password = login.Password,
                 Connect = async connecting => new NetworkStream(await ConnectAsync(host, port, connecting), true),
+            },
+            token);
+
+    /// <summary>Connects to the server of another pod, with TLS if the servers use it among themselves.</summary>
+    public static Task<RespConnection> SignInAsAdminAsync(
+        Pod own, string host, Func<CancellationToken, Task<Socket>> connect, CancellationToken token) =>
+        RespConnection.ConnectAsync(
+            new()
+            {
+                Name = host,
+                Host = host,
+                User = PodLayout.AdminUser,
+                Password = own.Access.AdminPassword,
+                // Certificates don't contain the addresses by which the master of a shard knows its replicas.
+                Tls = own.Access.IsInternalTls && own.Configure(own.State).State.Certificates?.Used is { } used ? new()
+                {
+                    CaCertificate = used.Authority,
+                    Own = (used.Certificate, used.Key),
+                    SkipNameCheck = own.Kind == ServerKind.Cluster,
+                }
+                : null,
+                Connect = async connecting => new NetworkStream(await connect(connecting), ownsSocket: true),
             },
             token);
 

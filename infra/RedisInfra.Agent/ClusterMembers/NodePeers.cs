@@ -59,23 +59,9 @@ internal sealed class NodePeers(Pod pod)
 
     private async Task<NodeMessage?> AskServerAsync(string host, NodeStep? order, CancellationToken token)
     {
-        var access = pod.Access;
-        var port = access.InternalPort(PodLayout.ServerPort);
-        await using var server = await RespConnection.ConnectAsync(
-            new()
-            {
-                Name = host,
-                Host = host,
-                User = PodLayout.AdminUser,
-                Password = access.AdminPassword,
-                // Certificates don't contain the addresses by which a master knows its replicas.
-                Tls = access.IsInternalTls && pod.Configure(pod.State).State.Certificates?.Used is { } used
-                    ? new() { CaCertificate = used.Authority, Own = (used.Certificate, used.Key), SkipNameCheck = true }
-                    : null,
-                Connect = async connecting =>
-                    new NetworkStream(await ConnectAsync(host, port, connecting), ownsSocket: true),
-            },
-            token);
+        var port = pod.Access.InternalPort(PodLayout.ServerPort);
+        await using var server = await Network.SignInAsAdminAsync(
+            pod, host, connecting => ConnectAsync(host, port, connecting), token);
         if (order is { } step)
             await server.ExecuteAsync(RespCommand.Of(NodeMessage.CommandFor(step)), token);
         return await NodeMessage.OfServerAsync(commands => server.ExecuteManyAsync(commands, token));

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Agent;
@@ -57,20 +56,9 @@ internal sealed class Peer(Pod pod, string host)
     /// </summary>
     private async Task<PeerMessage?> AskServerAsync(bool isSentinel, CancellationToken token)
     {
-        var access = pod.Access;
-        var port = access.InternalPort(isSentinel ? PodLayout.SentinelPort : PodLayout.ServerPort);
-        await using var server = await RespConnection.ConnectAsync(
-            new()
-            {
-                Name = host,
-                Host = host,
-                User = PodLayout.AdminUser,
-                Password = access.AdminPassword,
-                Tls = access.IsInternalTls && pod.Configure(pod.State).State.Certificates?.Used is { } used
-                    ? new() { CaCertificate = used.Authority, Own = (used.Certificate, used.Key) } : null,
-                Connect = async connecting => new NetworkStream(await ConnectAsync(port, connecting), ownsSocket: true),
-            },
-            token);
+        var port = pod.Access.InternalPort(isSentinel ? PodLayout.SentinelPort : PodLayout.ServerPort);
+        await using var server = await Network.SignInAsAdminAsync(
+            pod, host, connecting => ConnectAsync(port, connecting), token);
         var reader = new ReportReader(host, commands => server.ExecuteManyAsync(commands, token));
         return isSentinel ? new(host, "") { Sentinel = await reader.SentinelAsync(pod.MasterName, port) }
             : new(host, "") { Member = await reader.MemberAsync() is { IsMaster: true } master ? master : null };
