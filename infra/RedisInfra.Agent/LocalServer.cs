@@ -98,6 +98,19 @@ internal sealed class LocalServer(Pod pod)
     public async Task<RespValue[]> SendManyAsync(RespCommand[] commands) =>
         await (await ConnectAsync()).ExecuteManyAsync(commands);
 
+    /// <summary>
+    /// Makes a replica tell its master what it has. By itself, it does that once a second. The command has no reply,
+    /// so it gets a connection of its own.
+    /// </summary>
+    public async Task AcknowledgeAsync()
+    {
+        var commands = $"AUTH {ServerConfiguration.AgentUser} {pod.State.Password}\r\nREPLCONF GETACK *\r\nQUIT\r\n";
+        var replies = await Network.OrNullAsync<string>(s_answerWithin, async token =>
+            await Network.ExchangeAsync(Network.ConnectAsync(Pod.PathOf(PodLayout.Socket), token), commands, token));
+        if (replies?.Contains("-NOPERM", StringComparison.Ordinal) is true)
+            await RestoreUserAsync();
+    }
+
     private async Task<RespConnection> ConnectAsync()
     {
         await _connecting.WaitAsync();

@@ -88,6 +88,7 @@ internal sealed class MemberSupervisor : ServerSupervisor
 
     private async Task<TimeSpan> TakeTurnAsync()
     {
+        var began = Time.GetTimestamp();
         _terms.Write();
         var self = await ReportAsync();
         if (self is { Phase: MemberPhase.Running } and ({ IsMaster: true } or { IsLinkUp: true }))
@@ -112,6 +113,8 @@ internal sealed class MemberSupervisor : ServerSupervisor
 
         var set = await _peers.AskAsync(new(Pod.Host, "") { Member = self, HasNews = !news.Equals(_told) });
         (_told, Copy) = (news, MemberPlanner.CopyOf(self, set));
+        if (MemberPlanner.IsAwaited(self, set))
+            await Server.AcknowledgeAsync();
         var decision = self.Phase != MemberPhase.Running ? s_begin : MemberPlanner.Next(
             new MemberTurn(self, set, Port, _decision, Time.GetElapsedTime(_decided), Time.GetUtcNow()));
         if (decision != _decision)
@@ -123,7 +126,7 @@ internal sealed class MemberSupervisor : ServerSupervisor
 
         await DoAsync(decision, self);
         if (_hasClientsOfMaster && self is { Phase: MemberPhase.Running, IsMaster: false, IsHandingOver: false })
-            await CloseClientsAsync();
+            await CloseClientsAsync(s_switchWithin - Time.GetElapsedTime(began));
         // What has just begun is usually over soon.
         return decision.Step is MemberStep.Stay or MemberStep.Stop ? WhileServing
             : TimeSpan.FromMilliseconds(Math.Clamp(Time.GetElapsedTime(_decided).TotalMilliseconds / 2, 10, 1000));
@@ -185,9 +188,10 @@ internal sealed class MemberSupervisor : ServerSupervisor
     }
 
     /// <summary>As Sentinels do with a former master, so that clients look for the new one.</summary>
-    private async Task CloseClientsAsync()
+    private async Task CloseClientsAsync(TimeSpan after)
     {
-        await Task.Delay(s_switchWithin);
+        if (after > TimeSpan.Zero)
+            await Task.Delay(after);
         _hasClientsOfMaster = false;
         foreach (var type in new[] { "normal", "pubsub" })
             await Server.SendAsync("CLIENT", "KILL", "TYPE", type);

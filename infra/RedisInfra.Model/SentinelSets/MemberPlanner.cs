@@ -25,6 +25,10 @@ public static class MemberPlanner
     public static string? CopyOf(MemberReport self, SetSighting set) =>
         set.Master is { Contents: Contents.Keys } master && master.Host != self.Host ? master.Host : null;
 
+    /// <summary>Whether its master has paused writes, and waits for a replica to confirm that it has them.</summary>
+    public static bool IsAwaited(MemberReport self, SetSighting set) =>
+        self.IsLinkUp && set.Running.Any(member => member.IsHandingOver && member.Host == self.Upstream);
+
     /// <summary>The next step.</summary>
     public static MemberDecision Next(MemberTurn turn)
     {

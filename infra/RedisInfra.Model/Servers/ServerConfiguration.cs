@@ -49,7 +49,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     private string AgentRules => Kind switch
     {
         ServerKind.Sentinel => $"{Rules} +sentinel +publish &*",
-        ServerKind.Member => $"{ServerRules} +replicaof +failover +client|kill +exists %R~redisinfra:*",
+        ServerKind.Member => $"{ServerRules} +replicaof +failover +replconf +client|kill +exists %R~redisinfra:*",
         ServerKind.Cluster => $"{ServerRules} +cluster|nodes +cluster|info +cluster|meet +cluster|replicate"
             + " +cluster|failover +cluster|saveconfig",
         _ => ServerRules,

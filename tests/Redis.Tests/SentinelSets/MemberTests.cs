@@ -46,6 +46,23 @@ public sealed class MemberTests : SetTest
         Assert.Contains("has handed over", Assert.Single(await Set.MastersAsync()).Log);
     }
 
+    /// <summary>Otherwise writes would be paused until the replica confirms by itself, for up to a second.</summary>
+    [Fact]
+    public async Task Handover_IsUnderWay_AReplicaConfirmsAtOnce()
+    {
+        var master = await FillAsync();
+        var replicas = Set.Members.Where(member => member != master).ToList();
+        foreach (var replica in replicas)
+            await Set.AskAsync(replica, "CONFIG", "RESETSTAT");
+        Assert.Equal(0, Signals.Kill(replicas[0].Server!.Id, 19));
+        await Set.AskAsync(master, "SET", "later", "1");
+
+        await Set.AskAsync(master, "FAILOVER", "TO", replicas[0].Address, $"{PodLayout.ServerPort}");
+
+        await Set.UntilAsync(async () =>
+            (await Set.AskAsync(replicas[1], "INFO", "commandstats")).Contains("cmdstat_replconf"));
+    }
+
     /// <summary>The Sentinels would wait for a minute.</summary>
     [Fact]
     public async Task MastersProcessEnds_ItsAgentSaysSo_AndAReplicaTakesOver()
