@@ -12,8 +12,8 @@ internal sealed class ProxyProcesses
 
     private (AccessFolder Folder, ProxyAccess Access)? _mounted;
 
-    /// <summary>The files with which HAProxy hasn't started, although one with other files runs.</summary>
-    private string? _refused;
+    /// <inheritdoc cref="ProxySighting.RefusedFront"/>
+    public string? RefusedFront { get; private set; }
 
     /// <summary>Answers of shards that the last agent hasn't used may be outdated by now.</summary>
     public ProxyState State { get; private set; } =
@@ -55,13 +55,6 @@ internal sealed class ProxyProcesses
         StateFile.Write(state, StateFile.Default.ProxyState);
         State = state;
     }
-
-    /// <summary>Null unless this would fail again. Clients then keep the HAProxy that they have.</summary>
-    public ProxyDecision? Refusal(ProxyDecision decision) =>
-        decision.Step == ProxyStep.StartFront && Wanted.Front == _refused
-        && Look().Haproxies.Contains(State.Haproxy ?? 0)
-            ? new(ProxyStep.Refuse, "HAProxy doesn't start with the new certificate: see the log of its container")
-            : null;
 
     public async Task DoAsync(ProxyDecision decision)
     {
@@ -156,7 +149,7 @@ internal sealed class ProxyProcesses
         }
         catch (IOException) when (hasSocket && Look().Haproxies.All(before.Contains))
         {
-            _refused = wanted.Front;
+            RefusedFront = wanted.Front;
         }
     }
 }

@@ -76,9 +76,12 @@ internal sealed class ProxySupervisor : Supervisor
     {
         while (true)
         {
-            var seen = ProxyProcesses.Look() with { Hangs = _health.SilentFor >= _hangTimeout };
+            var seen = ProxyProcesses.Look() with
+            {
+                Hangs = _health.SilentFor >= _hangTimeout,
+                RefusedFront = _processes.RefusedFront,
+            };
             var decision = ProxyPlanner.Next(_processes.Wanted, seen, TimeProvider.System.GetUtcNow());
-            decision = _processes.Refusal(decision) ?? decision;
             await DoAsync(decision);
             if (decision.Step is ProxyStep.Wait or ProxyStep.Refuse or ProxyStep.Serve)
                 return decision;

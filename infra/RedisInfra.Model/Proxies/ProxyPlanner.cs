@@ -58,10 +58,14 @@ public static class ProxyPlanner
                 return new(ProxyStep.Start, $"{own} serves an accepted password", own);
         }
 
-        return !state.HasFront ? null
-            : state.Haproxy is not { } id || !seen.Haproxies.Contains(id) ? new(ProxyStep.StartFront, "it doesn't run")
-            : state.Front != wanted.Front ? new(ProxyStep.StartFront, "passwords, ports or certificates have changed")
-            : null;
+        if (!state.HasFront)
+            return null;
+        if (state.Haproxy is not { } id || !seen.Haproxies.Contains(id))
+            return new(ProxyStep.StartFront, "it doesn't run");
+        var front = wanted.Front;
+        return front == state.Front ? null
+            : front != seen.RefusedFront ? new(ProxyStep.StartFront, "passwords, ports or certificates have changed")
+            : new(ProxyStep.Refuse, "HAProxy doesn't start with the new certificate: see the log of its container");
     }
 
     private static ProxyDecision? Retire(ProxyConfiguration wanted, DateTimeOffset now) =>

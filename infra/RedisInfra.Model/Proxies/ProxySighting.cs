@@ -12,6 +12,9 @@ public sealed record ProxySighting(bool IsUp, ILookup<int, int> Nutcrackers, IRe
     /// <summary>Whether the proxy hasn't answered PING for the hang timeout.</summary>
     public bool Hangs { get; init; }
 
+    /// <summary>The files with which HAProxy hasn't started, although one with other files runs.</summary>
+    public string? RefusedFront { get; init; }
+
     /// <summary>The ids of all these processes.</summary>
     public IEnumerable<int> All => Nutcrackers.SelectMany(ids => ids).Concat(Haproxies);
 }

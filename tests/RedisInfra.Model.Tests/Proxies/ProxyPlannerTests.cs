@@ -44,6 +44,22 @@ public sealed class ProxyPlannerTests
     }
 
     [Theory]
+    [InlineData(false, 9, ProxyStep.StartFront)]
+    [InlineData(true, 9, ProxyStep.Refuse)]
+    [InlineData(true, 8, ProxyStep.StartFront)]
+    public void Next_NewFilesOfHaproxy_AreNotTriedAgain_WhileTheOldOneRuns(bool hasFailed, int runs, ProxyStep step)
+    {
+        var state = new ProxyState([s_pool], HasFront: true) { Nutcrackers = [new(1, "a")], Haproxy = 9 };
+        var wanted = new ProxyConfiguration(state, new(["a"], ["plain", "haproxy"], null), "", 1, []);
+        var seen = new ProxySighting(true, state.Nutcrackers.ToLookup(one => one.Number, one => one.Number), [runs])
+        {
+            RefusedFront = hasFailed ? wanted.Front : null,
+        };
+
+        Assert.Equal(step, ProxyPlanner.Next(wanted, seen, DateTimeOffset.UnixEpoch).Step);
+    }
+
+    [Theory]
     [InlineData("")]
     [InlineData("{\"service\":\"nutcracker\", \"alpha\": {\"client_eof\":0, \"a\": {\"requ")]
     public void Metrics_IncompleteAnswer_OnlySaysThat(string json) =>
