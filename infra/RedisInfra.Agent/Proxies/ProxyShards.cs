@@ -26,11 +26,11 @@ internal sealed class ProxyShards(ProxyProcesses processes)
         (Pod.Read(s_masters) ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' '))
         .ToDictionary(words => words[0], words => words[1]));
 
-    private readonly ConcurrentDictionary<string, RespConnection> _links = [];
+    private readonly ConcurrentDictionary<(string Host, int Port), RespConnection> _links = [];
     private readonly SemaphoreSlim _asking = new(AtOnce), _following = new(1);
     private int _turn;
 
-    private static Login Login => new(PodLayout.ProxyUser, AccessFolder.Now.Read("proxy"));
+    public static Login Login => new(PodLayout.ProxyUser, AccessFolder.Now.Read("proxy"));
 
     /// <summary>All pools as their shards allow them. The masters of these rings are known afterwards.</summary>
     public async Task<ProxyPool[]> AskAsync()
@@ -56,9 +56,11 @@ internal sealed class ProxyShards(ProxyProcesses processes)
     public async Task FollowAsync()
     {
         var (pools, shards) = ((IReadOnlyList<ProxyPool>?)null, Replicated(_declared));
+        var switches = new MasterSwitches();
         while (true)
         {
-            await Task.Delay(s_sentinels is [] ? Timeout.InfiniteTimeSpan : s_followEvery);
+            await switches.WaitAsync(
+                shards.SelectMany(SentinelsOf), s_sentinels is [] ? Timeout.InfiniteTimeSpan : s_followEvery);
             if (pools != processes.State.Pools)
                 shards = Replicated([.. _declared, .. (pools = processes.State.Pools) ?? []]);
             await LookAsync(shards);
@@ -71,6 +73,13 @@ internal sealed class ProxyShards(ProxyProcesses processes)
     private static List<string> Replicated(IEnumerable<ProxyPool> pools) =>
         [.. pools.SelectMany(pool => pool.Shards()).Where(HasReplicas).Select(shard => shard.Host).Distinct()];
 
+    private static (string Host, int Port)[] SentinelsOf(string shard) =>
+    [
+        .. from sentinel in s_sentinels
+           let address = RingServerText.Read($"{sentinel.Replace("*", shard)}:1", out _)!
+           select (address.Host, address.Port),
+    ];
+
     /// <summary>Asks one Sentinel of each shard, and all of them if that one has news.</summary>
     private async Task LookAsync(IEnumerable<string> shards)
     {
@@ -79,14 +88,18 @@ internal sealed class ProxyShards(ProxyProcesses processes)
         await _following.WaitAsync();
         try
         {
-            var first = s_sentinels[_turn = (_turn + 1) % s_sentinels.Length];
+            _turn = (_turn + 1) % s_sentinels.Length;
             await Task.WhenAll(list.Select(async shard =>
             {
-                if (_masters.TryGetValue(shard, out var known) && known == await MasterAsync(shard, first))
+                var sentinels = SentinelsOf(shard);
+                if (_masters.TryGetValue(shard, out var known) && known == await MasterAsync(shard, sentinels[_turn]))
                     return;
-                var answers = await Task.WhenAll(s_sentinels.Select(sentinel => MasterAsync(shard, sentinel)));
-                if (ProxyPlanner.MasterBy(answers) is { } master && master != known)
-                    Note(shard, master);
+                var answers = await Task.WhenAll(sentinels.Select(sentinel => MasterAsync(shard, sentinel)));
+                if (ProxyPlanner.MasterBy(answers) is not { } master || master == known)
+                    return;
+                Note(shard, master);
+                if (known is not null)
+                    await LeaveAsync(known);
             }));
         }
         finally
@@ -94,6 +107,14 @@ internal sealed class ProxyShards(ProxyProcesses processes)
             _following.Release();
         }
     }
+
+    /// <summary>nutcracker would stay with a former master for as long as that keeps the connection open.</summary>
+    private Task<string?> LeaveAsync(string former) => LimitedAsync(async token =>
+    {
+        await using var server = await Network.SignInAsync(former, PodLayout.ServerPort, Login, token);
+        await server.ExecuteAsync(token, "CLIENT", "KILL", "USER", "default");
+        return null;
+    });
 
     private void Note(string shard, string master)
     {
@@ -106,15 +127,14 @@ internal sealed class ProxyShards(ProxyProcesses processes)
     }
 
     /// <summary>The connection is kept open, unless it fails.</summary>
-    private Task<string?> MasterAsync(string shard, string sentinel) => LimitedAsync(async token =>
+    private Task<string?> MasterAsync(string shard, (string Host, int Port) sentinel) => LimitedAsync(async token =>
     {
-        var (key, address) = ($"{shard} {sentinel}", RingServerText.Read($"{sentinel.Replace("*", shard)}:1", out _)!);
-        var link = _links.TryRemove(key, out var open) && open.IsOpen ? open
-            : await Network.SignInAsync(address.Host, address.Port, Login, token);
+        var link = _links.TryRemove(sentinel, out var open) && open.IsOpen ? open
+            : await Network.SignInAsync(sentinel.Host, sentinel.Port, Login, token);
         try
         {
             var reply = await link.ExecuteAsync(RespCommand.Of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", shard), token);
-            _links[key] = link;
+            _links[sentinel] = link;
             return reply.Items is [var host, _] ? host.Text : null;
         }
         catch
