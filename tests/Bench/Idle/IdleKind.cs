@@ -25,13 +25,13 @@ internal sealed record IdleKind(string Name, string Deployment, string Probe = "
         new("zookeeper", $"topology: zookeeper, servers: 3, {Small.Replace("128Mi", "256Mi")}"),
     ];
 
-    /// <summary>The stack file.</summary>
+    /// <summary>The stack file. With TLS, because agents need more memory then.</summary>
     public string ToStack(string @namespace) => $$"""
         config:
           kubernetes:namespace: {{@namespace}}
           redis-infra:images: { twemproxy: "docker.io/lab/twemproxy:0.5-debian12" }
           redis-infra:redis:
-            idle: { {{Deployment}} }
+            idle: { {{Deployment}}, tls: {} }
         """;
 
     /// <summary>The manifest of six plain Redis servers.</summary>

@@ -7,9 +7,9 @@ namespace Kubernetes.Tests.Reliability;
 /// Changes and faults of Sentinel sets, single servers and pools while applications write. Each step is a row of the
 /// table in docs/reliability.md.
 /// </summary>
-[Collection(LabCollection.Name)]
+[Collection(WholeLabCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class OtherTopologyTests(LabCluster lab) : IAsyncLifetime
+public sealed class SetServerAndPoolTests(LabCluster lab) : IAsyncLifetime
 {
     private const string Name = CliProject.Deployment;
 
@@ -44,6 +44,11 @@ public sealed class OtherTopologyTests(LabCluster lab) : IAsyncLifetime
         "twemproxy", [$"{Name}/a"], () => Task.FromResult($"{Name}-a-0"), 0,
         memory => $"topology: twemproxy\npools: {{ a: {{ shards: 2, {Disks}, {Resources(memory)} }} }}"));
 
+    [LabFact]
+    public Task PoolWithReplicas_LosesNothingThatWasReplicated() => AllAsync(new(
+        "twemproxy, replicas", [$"{Name}/a"], new LiveSet(_project, Name).MasterAsync, NotReplicated,
+        memory => $"topology: twemproxy\npools: {{ a: {{ shards: 1, replicas: 1, {Disks}, {Resources(memory)} }} }}"));
+
     private static string Resources(int memory) => $"resources: {{ cpu: 20m, memory: {memory}Mi }}";
 
     private async Task AllAsync(Trial trial)
@@ -66,7 +71,9 @@ public sealed class OtherTopologyTests(LabCluster lab) : IAsyncLifetime
         });
         await ThroughAsync(trial, "fault: all agents are killed", 0, async _ =>
         {
-            foreach (var pod in await _project.PodsAsync("app.kubernetes.io/component in (node,sentinel)"))
+            // The proxies of a Sentinel set have none.
+            var withAgents = trial.Ways is [_] ? "" : "app.kubernetes.io/component!=proxy";
+            foreach (var pod in await _project.PodsAsync(withAgents))
                 Process.GetProcessById(PodFaults.FindProcess(pod.Uid, "dotnet")).Kill();
         });
 
