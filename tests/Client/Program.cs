@@ -9,6 +9,8 @@ using RedisInfra.Client;
 //   stop     stops writing, reads all keys back, and prints the same
 var keys = int.Parse(args[0], System.Globalization.CultureInfo.InvariantCulture);
 var pause = TimeSpan.Parse(args[1], System.Globalization.CultureInfo.InvariantCulture);
+// In a failover, StackExchange.Redis blocks threads while it asks Sentinels. On two cores, nothing else would run.
+ThreadPool.SetMinThreads(32, 32);
 await using var application = new Application(keys, pause);
 while (await Console.In.ReadLineAsync() is { } line)
 {

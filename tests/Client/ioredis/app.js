@@ -4,6 +4,8 @@ const { setTimeout: sleep } = require('node:timers/promises');
 const Redis = require('ioredis');
 
 const [keys, writers, pauseMs, retryMs] = [Number(process.argv[2]), 8, 15, 250];
+// twemproxy closes the connection after HELLO, CLIENT and INFO.
+const twemproxy = { protocol: 2, disableClientInfo: true, enableReadyCheck: false };
 const report = { Writes: 0, SlowestMs: 0 };
 const lost = [];
 let redis, writing, isStopping;
@@ -11,9 +13,9 @@ let redis, writing, isStopping;
 function connect(connectionString) {
   const [address, ...rest] = connectionString.split(',');
   const [host, port] = address.split(':');
-  const { password, serviceName: name } = Object.fromEntries(rest.map(option => option.split('=')));
+  const { password, serviceName: name, proxy } = Object.fromEntries(rest.map(option => option.split('=')));
   redis = new Redis(name ? { sentinels: [{ host, port }], name, password, sentinelPassword: password }
-    : { host, port, password });
+    : { host, port, password, ...(proxy && twemproxy) });
   redis.on('error', () => {});
   return redis.get('nothing');
 }

@@ -157,9 +157,13 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
         KubectlAsync("get", "pod", pod, "--ignore-not-found", "-o", "jsonpath={.metadata.uid}");
 
     /// <summary>The folder of a pod's volume on this machine.</summary>
-    public async Task<string> VolumeAsync(string pod) => await KubectlAsync(
-        "get", "pv", await KubectlAsync("get", "pvc", $"data-{pod}", "-o", "jsonpath={.spec.volumeName}"), "-o",
-        "jsonpath={.spec.local.path}");
+    public async Task<string> VolumeAsync(string pod)
+    {
+        // The claim of a single server has the name of the deployment.
+        var volume = await KubectlAsync(
+            "get", "pvc", $"data-{pod}", $"{Deployment}-data", "--ignore-not-found", "-o", "jsonpath={..volumeName}");
+        return await KubectlAsync("get", "pv", volume, "-o", "jsonpath={.spec.local.path}");
+    }
 
     /// <summary>The address of a Service.</summary>
     public Task<string> AddressAsync(string service) =>

@@ -63,16 +63,15 @@ public sealed class ScalingTests(LabCluster lab) : ClusterTrial(lab)
         await HasFourAsync();
     });
 
+    /// <summary>The master hands over, so the update doesn't stop.</summary>
     [LabFact]
-    public Task Out_FullDisk_SaysSoAndContinuesLater()
+    public Task Out_FullDisk_EndsAsDeclared()
     {
         Project.Write(claims: Disks);
         return ThroughAsync("scaling: a master's disk is full", 0, async () =>
         {
-            Project.Write(shards: "4", claims: Disks);
             await using (await PodFaults.FillDiskAsync(await Project.VolumeAsync("orders-0-0")))
-                (await Project.UpAsync()).Failed("RI3254", "at orders-0-0", "No space left on device");
-            await UpAsync(shards: "4", claims: Disks);
+                await UpAsync(shards: "4", claims: Disks);
             await UpAsync(claims: Disks);
         });
     }

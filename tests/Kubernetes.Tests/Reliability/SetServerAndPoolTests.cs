@@ -46,7 +46,9 @@ public sealed class SetServerAndPoolTests(LabCluster lab) : IAsyncLifetime
 
     [LabFact]
     public Task PoolWithReplicas_LosesNothingThatWasReplicated() => AllAsync(new(
-        "twemproxy, replicas", [$"{Name}/a"], new LiveSet(_project, Name).MasterAsync, NotReplicated,
+        "twemproxy, replicas", [$"{Name}/a"],
+        async () => $"{Name}-a-0-{((await _project.RedisAsync($"{Name}-a-0-0", "ROLE"))[0] == 'm' ? 0 : 1)}",
+        NotReplicated,
         memory => $"topology: twemproxy\npools: {{ a: {{ shards: 1, replicas: 1, {Disks}, {Resources(memory)} }} }}"));
 
     private static string Resources(int memory) => $"resources: {{ cpu: 20m, memory: {memory}Mi }}";
