@@ -179,12 +179,11 @@ internal sealed class NodeSupervisor : ServerSupervisor
         }
 
         var isBusy = await _handover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
-        if (info.Text("master_link_status") == "up" || info.Number("connected_slaves") > 0)
-            _files.NoteReplicationId(info.Text("master_replid"));
         var hasLink = info.Text("master_link_status") != "down";
         Pod.Save(Pod.State with { HasJoined = Pod.State.HasJoined || hasLink });
         if (hasLink)
         {
+            _files.NoteReplicationId(info.Text("master_replid"));
             (_isLinked, _unlinked) = (true, null);
             return isBusy;
         }

@@ -151,9 +151,10 @@ public static class StartPlanner
     private static bool IsBetter(StartTurn turn, NodeReport replica) => turn.Saved switch
     {
         { IsEmpty: true } => replica.HasData,
-        // One that has restarted may have loaded a history that the shard has given up long ago.
-        SavedData.Snapshot saved => replica.HasData && saved.Offset < (replica.HasRestarted
-            ? Math.Max(replica.OffsetIn(saved.ReplicationId), replica.OffsetIn(turn.ReplicationId)) : replica.Offset),
+        SavedData.Snapshot saved when !replica.HasRestarted => replica.HasData && replica.Offset > saved.Offset,
+        // It may have loaded a history that the shard has given up. A master that is long alone saves no offset.
+        SavedData.Snapshot saved => replica.HasData && saved.ReplicationId is not null
+            && Math.Max(replica.OffsetIn(saved.ReplicationId), replica.OffsetIn(turn.ReplicationId)) > saved.Offset,
         SavedData.Log log => turn.Mark?.IsReachedBy(replica, log) is true,
         _ => turn.Mark?.IsReachedBy(replica) is true,
     };

@@ -15,7 +15,7 @@ public sealed record StartTurn(
     /// <summary>Null unless the last server was a master, and this agent has seen it.</summary>
     public MasterMark? Mark { get; init; }
 
-    /// <summary>The last history that it shared with another member. Its snapshot may be of an earlier one.</summary>
+    /// <summary>The history of its last server. Its snapshot may be of an earlier one.</summary>
     public string? ReplicationId { get; init; }
 
     /// <summary>Null if there was none since the server has ended.</summary>

@@ -64,7 +64,7 @@ internal sealed class ShardAgent(ShardWorld world, ShardMember own)
     private void Watch()
     {
         _mark = own.Mark;
-        if (world.Members.Any(one => one.IsLinked && (one == own || one.Claim?.Owner == own.Index)))
+        if (own.IsMaster || own.IsLinked)
             own.NotedId = own.Report.ReplicationId;
         if (own.Report is not { Nodes.Self: { } self } report
             || !(own.IsLeaving || (own.IsMaster && report.HasDiskError)))

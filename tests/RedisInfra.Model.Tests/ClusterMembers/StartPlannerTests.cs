@@ -35,6 +35,18 @@ public sealed class StartPlannerTests
             new SavedData.Snapshot(500, "own"),
             Report("r", $"slave_repl_offset:{offset}\nmaster_link_down_since_seconds:{down}\n{ids}\ndb0:keys=1")).Step);
 
+    /// <summary>Its replica may have been away for days.</summary>
+    [Fact]
+    public void MasterWithASnapshotWithoutAnOffset_IsNotReplacedByARestartedReplica()
+    {
+        var known = NodeTable.Parse(As("m", Nodes));
+        var turn = new StartTurn(s_names, known, new SavedData.Snapshot(0), default, default) { ReplicationId = "a" };
+        var replica = Report("r", "master_replid:a\nslave_repl_offset:9\ndb0:keys=1") with { HasRestarted = true };
+
+        Assert.Equal(
+            NodeStep.Start, StartPlanner.Next(turn, new Dictionary<string, NodeReport> { ["replica"] = replica }).Step);
+    }
+
     [Theory]
     [InlineData(NodeStep.Wait, 500, 11)]
     [InlineData(NodeStep.Start, 500, 12)]
