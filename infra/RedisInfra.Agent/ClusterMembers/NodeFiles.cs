@@ -13,7 +13,7 @@ internal sealed class NodeFiles(Pod pod)
     private static readonly string s_id = $"{s_data}/redisinfra-replication-id";
 
     /// <inheritdoc cref="StartTurn.ReplicationId"/>
-    public string? ReplicationId { get; private set; } = Read(s_id);
+    public string? ReplicationId { get => field ??= Read(s_id); private set; }
 
     public MemberNames Names =>
         MemberNames.Parse(pod.Host, File.ReadAllLines(Pod.PathOf($"{PodLayout.SetFolder}/{PodLayout.Members}"))) with
