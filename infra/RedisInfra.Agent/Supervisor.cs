@@ -11,7 +11,8 @@ internal abstract class Supervisor
     protected static readonly TimeSpan WhileWaiting = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan s_afterFailure = TimeSpan.FromSeconds(1);
 
-    private readonly SemaphoreSlim _changing = new(1, 1), _woken = new(0);
+    private readonly SemaphoreSlim _changing = new(1, 1);
+    private readonly Pause _pause = new();
     private string? _failure;
 
     public abstract AgentStatus Status { get; }
@@ -44,16 +45,12 @@ internal abstract class Supervisor
                 (_failure, pause) = (exception.Message, s_afterFailure);
             }
 
-            await _woken.WaitAsync(pause);
+            await _pause.WaitAsync(pause);
         }
     }
 
     /// <summary>Takes the next step without a pause.</summary>
-    public void Wake()
-    {
-        if (_woken.CurrentCount == 0)
-            _woken.Release();
-    }
+    public void Wake() => _pause.End();
 
     /// <summary>Runs something that changes the server or its files. Only one such thing runs at a time.</summary>
     public async Task<T> ChangeAsync<T>(Func<Task<T>> change)

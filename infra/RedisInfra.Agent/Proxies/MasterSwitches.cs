@@ -9,7 +9,7 @@ internal sealed class MasterSwitches
     private static readonly TimeSpan s_listenFor = TimeSpan.FromMinutes(5);
 
     private readonly Dictionary<(string Host, int Port), Task> _listening = [];
-    private readonly SemaphoreSlim _heard = new(0);
+    private readonly Pause _pause = new();
 
     /// <summary>Ends when one of the Sentinels says anything, or after the time.</summary>
     public Task WaitAsync(IEnumerable<(string Host, int Port)> sentinels, TimeSpan time)
@@ -21,7 +21,7 @@ internal sealed class MasterSwitches
                 _listening[sentinel] = Task.WhenAll(ListenAsync(sentinel.Host, sentinel.Port), Task.Delay(time));
         }
 
-        return _heard.WaitAsync(time);
+        return _pause.WaitAsync(time);
     }
 
     private Task<string?> ListenAsync(string host, int port) => Network.OrNullAsync<string>(s_listenFor, async token =>
@@ -31,11 +31,7 @@ internal sealed class MasterSwitches
         await socket.SendAsync(RespCommand.Of("SUBSCRIBE", "+switch-master").Encoded, token);
         var said = new byte[512];
         while (await socket.ReceiveAsync(said, token) > 0)
-        {
-            if (_heard.CurrentCount == 0)
-                _heard.Release();
-        }
-
+            _pause.End();
         return null;
     });
 }
