@@ -76,7 +76,7 @@ public sealed class DestroyTests(LabCluster lab)
 
     private static readonly Dictionary<string, int> s_expected = new()
     {
-        ["ConfigMap"] = 4,
+        ["ConfigMap"] = 5,
         ["NetworkPolicy"] = 1,
         ["PersistentVolumeClaim"] = 6,
         ["Pod"] = 6,
