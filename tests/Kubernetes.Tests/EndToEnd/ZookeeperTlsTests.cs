@@ -29,7 +29,7 @@ public sealed class ZookeeperTlsTests(LabCluster lab)
         foreach (var ordinal in Enumerable.Range(0, 3))
         {
             Assert.Equal("sslQuorum=true", await project.KubectlAsync(
-                "exec", $"{Name}-{ordinal}", "--", "grep", "sslQuorum=", "/data/conf/zoo.cfg"));
+                "exec", $"{Name}-{ordinal}", "-c", "zookeeper", "--", "grep", "sslQuorum=", "/data/conf/zoo.cfg"));
         }
     }
 

@@ -77,10 +77,11 @@ public sealed class RightsTests(LabCluster lab, LabNamespace place) : IClassFixt
         string[] rights =
         [
             "create, patch secrets", "serviceaccounts", "poddisruptionbudgets.policy", "networkpolicies",
-            "get, create, patch, list, watch services, statefulsets.apps", "pods/portforward", "pods/exec",
+            "get, create, patch, list, watch services, statefulsets.apps", "pods/portforward",
             $"in namespace \"{place.Name}\"",
         ];
         Assert.All(rights, right => Assert.Contains(right, finding, StringComparison.Ordinal));
+        Assert.DoesNotContain("pods/exec", finding, StringComparison.Ordinal);
         Assert.Contains("RI4606", output);
         Assert.Equal("", await place.KubectlAsync(
             "get", "statefulset,service,pvc,pdb,pod", "-o", "name", "--ignore-not-found"));
