@@ -156,6 +156,24 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     public Task<string> UidAsync(string pod) =>
         KubectlAsync("get", "pod", pod, "--ignore-not-found", "-o", "jsonpath={.metadata.uid}");
 
+    /// <summary>
+    /// Deletes pods, and waits until they are gone. kubectl's own wait can miss that and never end, if a StatefulSet
+    /// creates a pod again at once.
+    /// </summary>
+    /// <param name="which">Names, or --all.</param>
+    public async Task DeletePodsAsync(params string[] which)
+    {
+        var deleted = await UidsAsync(which is ["--all"] ? [] : which);
+        await KubectlAsync(["delete", "pod", .. which, "--wait=false"]);
+        await Poll.UntilAsync(
+            async () => !deleted.Intersect(await UidsAsync([])).Any(), Poll.Healing,
+            () => $"the end of pods {string.Join(' ', which)}");
+
+        async Task<string[]> UidsAsync(string[] pods) =>
+            (await KubectlAsync(["get", "pod", .. pods, "-o", "jsonpath={..metadata.uid}"]))
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    }
+
     /// <summary>The folder of a pod's volume on this machine.</summary>
     public async Task<string> VolumeAsync(string pod)
     {

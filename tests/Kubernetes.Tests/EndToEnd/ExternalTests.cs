@@ -19,7 +19,7 @@ public sealed class ExternalTests(LabCluster lab, ITestOutputHelper output)
 
         project.Write(lines, shards: "4");
         (await project.UpAsync()).Succeeded();
-        await project.KubectlAsync("delete", "pod", $"{CliProject.Deployment}-3-0", "--wait");
+        await project.DeletePodsAsync($"{CliProject.Deployment}-3-0");
         await application.GoesOnAsync();
         project.Write(lines);
         (await project.UpAsync()).Succeeded();
@@ -46,7 +46,7 @@ public sealed class ExternalTests(LabCluster lab, ITestOutputHelper output)
         (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         await using var application = await ClientApp.OutsideAsync(project, $"{CliProject.Deployment}/external");
 
-        await project.KubectlAsync("delete", "pod", $"{CliProject.Deployment}-0", "--wait");
+        await project.DeletePodsAsync($"{CliProject.Deployment}-0");
 
         await HasLostNothingAsync(application);
     }

@@ -22,7 +22,7 @@ public sealed class LastCopyTests(LabCluster lab)
         // Nothing promotes the replica, and the master loses its memory.
         await project.ShellAsync(replica, ": > /run/redisinfra/leaving");
         await project.RedisAsync(replica, "CONFIG SET replica-priority 0 masterauth wrong");
-        await project.KubectlAsync("delete", "pod", master);
+        await project.DeletePodsAsync(master);
         await Poll.UntilAsync(
             async () => (await project.PodsAsync()).Any(pod => pod.Name == replica && !pod.Ready), Poll.Healing,
             () => $"{replica} isn't ready");

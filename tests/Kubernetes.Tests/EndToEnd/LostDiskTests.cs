@@ -120,7 +120,7 @@ public sealed class LostDiskTests(LabCluster lab)
         await project.KubectlAsync("delete", "pvc", "log-zk-0", "log-zk-1", "--wait=false");
         await Task.WhenAll(
             LoseDiskAsync(project, "zk-0"), LoseDiskAsync(project, "zk-1"),
-            project.KubectlAsync("delete", "pod", "zk-2"));
+            project.DeletePodsAsync("zk-2"));
         foreach (var (pod, text) in new[] { ("zk-0", "it waits"), ("zk-1", "it waits"), ("zk-2", "has the list") })
         {
             await Poll.UntilAsync(
@@ -134,7 +134,7 @@ public sealed class LostDiskTests(LabCluster lab)
         // As docs/zookeeper.md advises.
         var files = await InAsync("zk-2", "tar -czC / data/conf data/version-2 log/version-2 | gzip | base64 -w0");
         await InAsync("zk-1", $"echo {files} | base64 -d | gunzip | tar -xzC /");
-        await project.KubectlAsync("delete", "pod", "zk-1");
+        await project.DeletePodsAsync("zk-1");
         await Poll.UntilAsync(
             async () => (await project.PodsAsync()).Count(pod => pod.Ready) == 3, Poll.Healing, () => "3 ready pods");
         await using var reader = new ZookeeperClient(await project.AddressAsync("zk"));

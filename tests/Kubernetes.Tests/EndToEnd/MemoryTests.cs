@@ -56,7 +56,7 @@ public sealed class MemoryTests(LabCluster lab)
             await IsAliveAsync(project, $"{name}-0");
             await IsAliveAsync(project, $"{Replica}-0");
 
-            await project.KubectlAsync("delete", "pod", $"{name}-0");
+            await project.DeletePodsAsync($"{name}-0");
             await Poll.UntilAsync(
                 async () => (await project.PodsAsync()).Any(pod => pod.Name == $"{name}-0" && pod.Ready), Poll.Healing,
                 () => $"{name}-0 loads its files");

@@ -126,7 +126,7 @@ public sealed class NfsClusterTests(LabCluster lab) : IAsyncLifetime
         var before = await IdsAsync(cluster);
         Assert.Equal(6, before.Values.Distinct().Count());
 
-        await _project.KubectlAsync("delete", "pods", "--all");
+        await _project.DeletePodsAsync("--all");
 
         var last = "";
         await Poll.UntilAsync(

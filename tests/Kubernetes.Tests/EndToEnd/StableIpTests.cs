@@ -16,7 +16,7 @@ public sealed class StableIpTests(LabCluster lab)
 
         await project.KubectlAsync("delete", "service", "orders-0-0-ip", Service);
         (await project.UpAsync()).Succeeded().Says("orders-ips updated");
-        await project.KubectlAsync("delete", "pod", "--all");
+        await project.DeletePodsAsync("--all");
 
         await client.GoesOnAsync();
         Assert.Empty((await client.StopAsync()).Lost!);

@@ -62,7 +62,7 @@ public sealed class TlsTests(LabCluster lab)
         await application.ConnectAsync(Name);
         await ChangeAsync("tls: {}");
         await application.IsRefusedAsync(plain);
-        await project.KubectlAsync("delete", "pod", "--all");
+        await project.DeletePodsAsync("--all");
         await Poll.UntilAsync(
             async () => (await project.RunAsync("status")).Exit == 0, Poll.Healing, () => "a healthy status");
         await ChangeAsync(BothPorts);

@@ -47,7 +47,7 @@ internal static class TopologyTrial
     /// <summary>Deletes a pod, and waits until the deployment is healthy again.</summary>
     public static async Task ReplaceAsync(CliProject project, string pod)
     {
-        await project.KubectlAsync("delete", "pod", pod);
+        await project.DeletePodsAsync(pod);
         await Poll.UntilAsync(
             async () => (await project.PodsAsync()).Any(live => live.Name == pod && live.Ready), Poll.Healing,
             () => $"a new pod {pod}");

@@ -47,7 +47,7 @@ public sealed class ScalingTests(LabCluster lab) : ClusterTrial(lab)
     {
         await using var run = await StartAsync("4");
         await HasSlotsAsync(count => count > 0);
-        await Project.KubectlAsync("delete", "pod", "orders-0-0", New);
+        await Project.DeletePodsAsync("orders-0-0", New);
         (await run.EndAsync(CliProject.Limit)).Succeeded();
     });
 

@@ -58,7 +58,7 @@ public sealed class SetServerAndPoolTests(LabCluster lab) : IAsyncLifetime
         await UpAsync(128);
         await ThroughAsync(trial, "change: a setting that restarts all servers", 0, _ => UpAsync(160));
         await ThroughAsync(
-            trial, "fault: the master's pod is deleted", 0, master => _project.KubectlAsync("delete", "pod", master));
+            trial, "fault: the master's pod is deleted", 0, master => _project.DeletePodsAsync(master));
         await ThroughAsync(trial, "fault: the master's process is killed", trial.MayBeLost, async master =>
             PodFaults.KillProcess(await _project.UidAsync(master)));
         await ThroughAsync(trial, "fault: the master's disk is full for 15 s", 0, async master =>
