@@ -11,7 +11,8 @@ internal sealed class ProxyHealth(ProxyProcesses processes)
 
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1), s_whileReady = TimeSpan.FromSeconds(5);
 
-    private readonly SemaphoreSlim _woken = new(0);
+    private readonly Pause _pause = new();
+    private readonly Lock _metricsLock = new();
     private long? _silentSince;
     private (Task<byte[]> Response, long Time)? _metrics;
 
@@ -29,8 +30,7 @@ internal sealed class ProxyHealth(ProxyProcesses processes)
     public void CheckAgain()
     {
         _silentSince = null;
-        if (_woken.CurrentCount == 0)
-            _woken.Release();
+        _pause.End();
     }
 
     public async Task WatchAsync()
@@ -48,14 +48,14 @@ internal sealed class ProxyHealth(ProxyProcesses processes)
                 _silentSince = isSilent ? _silentSince ?? TimeProvider.System.GetTimestamp() : null;
             }
 
-            await _woken.WaitAsync(Failure is null ? s_whileReady : s_second);
+            await _pause.WaitAsync(Failure is null ? s_whileReady : s_second);
         }
     }
 
     /// <summary>However many ask, nutcracker is asked at most once a second.</summary>
     public Task<byte[]> MetricsAsync()
     {
-        lock (_woken)
+        lock (_metricsLock)
         {
             if (_metrics is not var (response, time)
                 || (response.IsCompleted && TimeProvider.System.GetElapsedTime(time) > s_second))
