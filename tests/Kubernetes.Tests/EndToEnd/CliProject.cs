@@ -160,17 +160,17 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     /// Deletes pods, and waits until they are gone. kubectl's own wait can miss that and never end, if a StatefulSet
     /// creates a pod again at once.
     /// </summary>
-    /// <param name="which">Names, or --all.</param>
+    /// <param name="which">What follows "kubectl delete pod". Options with two dashes don't select pods.</param>
     public async Task DeletePodsAsync(params string[] which)
     {
-        var deleted = await UidsAsync(which is ["--all"] ? [] : which);
+        var deleted = await UidsAsync([.. which.Where(word => !word.StartsWith("--", StringComparison.Ordinal))]);
         await KubectlAsync(["delete", "pod", .. which, "--wait=false"]);
         await Poll.UntilAsync(
             async () => !deleted.Intersect(await UidsAsync([])).Any(), Poll.Healing,
             () => $"the end of pods {string.Join(' ', which)}");
 
         async Task<string[]> UidsAsync(string[] pods) =>
-            (await KubectlAsync(["get", "pod", .. pods, "-o", "jsonpath={..metadata.uid}"]))
+            (await KubectlAsync(["get", "pod", .. pods, "--ignore-not-found", "-o", "jsonpath={..metadata.uid}"]))
             .Split(' ', StringSplitOptions.RemoveEmptyEntries);
     }
 

@@ -75,7 +75,7 @@ internal sealed class PodFaults : IAsyncDisposable
         return new PodFaults(async () =>
         {
             await RunAsync("chmod", "600", file);
-            await project.KubectlAsync("delete", "pod", pod, "--ignore-not-found");
+            await project.DeletePodsAsync(pod, "--ignore-not-found");
         });
     }
 

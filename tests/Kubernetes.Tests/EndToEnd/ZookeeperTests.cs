@@ -119,7 +119,7 @@ public sealed class ZookeeperTests(LabCluster lab) : IAsyncLifetime
         var id = session.SessionId;
         var leader = (await RolesAsync(3)).Single(role => role.Value == "leader").Key;
 
-        await _project.KubectlAsync("delete", "pod", Pod(leader), "--grace-period=0", "--force");
+        await _project.DeletePodsAsync(Pod(leader), "--grace-period=0", "--force");
 
         await session.WriteAsync(PathOf(0), ValueOf(0));
         Assert.Equal((id, (long?)id), (session.SessionId, await session.OwnerAsync(Alive)));
@@ -162,8 +162,8 @@ public sealed class ZookeeperTests(LabCluster lab) : IAsyncLifetime
 
     private async Task<string> LoseAllPodsAsync()
     {
-        await _project.KubectlAsync(
-            "delete", "pod", "-l", $"app.kubernetes.io/instance={_name}", "--grace-period=0", "--force");
+        await _project.DeletePodsAsync(
+            "-l", $"app.kubernetes.io/instance={_name}", "--grace-period=0", "--force");
 
         await HealedAsync(3);
         await using var client = new ZookeeperClient(_address);
