@@ -79,7 +79,7 @@ internal sealed class NodeFiles(Pod pod)
         }
 
         using var snapshot = File.OpenRead($"{s_data}/dump.rdb");
-        return SnapshotHead.Read(snapshot);
+        return SavedData.Of(SnapshotHead.Read(snapshot));
     }
 
     /// <summary>Empties the disk of a member that has left the cluster, so that a new member can use it.</summary>

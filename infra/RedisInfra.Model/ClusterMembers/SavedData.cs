@@ -1,3 +1,5 @@
+using RedisInfra.Model.Servers;
+
 namespace RedisInfra.Model.ClusterMembers;
 
 /// <summary>What a server would load at its next start.</summary>
@@ -9,6 +11,9 @@ public abstract record SavedData
 
     /// <summary>Whether it would have no keys.</summary>
     public bool IsEmpty => this is None or Snapshot { Offset: < 0 };
+
+    /// <summary>The snapshot with this head.</summary>
+    public static Snapshot Of(SnapshotHead head) => head.IsEmpty ? new(-1) : new(head.Offset ?? 0, head.ReplicationId);
 
     /// <summary>There are no files, or they are never up to date, because no persistence is declared.</summary>
     public sealed record None : SavedData;

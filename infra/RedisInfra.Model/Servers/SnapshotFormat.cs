@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Security.Cryptography;
 
 namespace RedisInfra.Model.Servers;
 
@@ -41,6 +42,13 @@ public static class SnapshotFormat
         file.ReadExactly(buffer, 0, ChecksumBytes);
         var written = BinaryPrimitives.ReadUInt64LittleEndian(buffer);
         return last == End && (written == crc || written == 0);
+    }
+
+    /// <summary>What sha256sum prints for the file.</summary>
+    public static string Sha256(Stream file)
+    {
+        file.Position = 0;
+        return Convert.ToHexStringLower(SHA256.HashData(file));
     }
 
     /// <summary>The checksum of these bytes, after others whose checksum is <paramref name="crc"/>.</summary>

@@ -1,5 +1,6 @@
 using RedisInfra.Model.ClusterMembers;
 using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Tests.ClusterMembers;
 
@@ -110,7 +111,8 @@ public sealed class StartPlannerTests
     [InlineData(0, "FA0161C001" + "FE00")]
     [InlineData(0, "FA01")]
     public void SnapshotHead_HasItsOffset_OrNoKeys(long offset, string hex) => Assert.Equal(
-        offset, SnapshotHead.Read(new MemoryStream([.. "REDIS0010"u8, .. Convert.FromHexString(hex)])).Offset);
+        offset,
+        SavedData.Of(SnapshotHead.Read(new MemoryStream([.. "REDIS0010"u8, .. Convert.FromHexString(hex)]))).Offset);
 
     private static NodeReport Report(string id, string info, string nodes = Nodes) =>
         NodeReport.Of(InfoText.Parse(info), As(id, nodes));

@@ -1,35 +1,41 @@
 using System.Buffers.Binary;
-using System.Globalization;
 using System.Text;
 
-namespace RedisInfra.Model.ClusterMembers;
+namespace RedisInfra.Model.Servers;
 
-/// <summary>Reads what a snapshot (RDB) has before its first key.</summary>
-public static class SnapshotHead
+/// <summary>What a snapshot (RDB) has before its first key.</summary>
+/// <param name="Signature">Its first bytes, such as "REDIS0012".</param>
+/// <param name="Fields">Such as repl-id and repl-offset.</param>
+/// <param name="IsEmpty">Whether it ends there.</param>
+public sealed record SnapshotHead(string Signature, IReadOnlyDictionary<string, string> Fields, bool IsEmpty)
 {
     private const int SignatureBytes = 9, LongestText = 64;
-    private const byte Function = 0xF5, ModuleData = 0xF7, Field = 0xFA, End = 0xFF;
+    private const byte SlotImport = 0xF3, Function = 0xF5, ModuleData = 0xF7, Field = 0xFA, End = 0xFF;
+
+    /// <summary>Whether Valkey was importing slots. Outside of a cluster, it crashes when it loads the file.</summary>
+    public bool ImportsSlots { get; init; }
+
+    /// <summary>The history that its offset is in; null if it has none.</summary>
+    public string? ReplicationId => Fields.GetValueOrDefault("repl-id");
+
+    /// <summary>Its replication offset; null if it has none.</summary>
+    public long? Offset => long.TryParse(Fields.GetValueOrDefault("repl-offset"), out var offset) ? offset : null;
 
     /// <summary>As far as it can be read. The server finds out whether it is damaged.</summary>
-    public static SavedData.Snapshot Read(Stream file)
+    public static SnapshotHead Read(Stream file)
     {
-        var head = new SavedData.Snapshot(0);
         using var reader = new BinaryReader(file, Encoding.ASCII, leaveOpen: true);
+        file.Position = 0;
+        var fields = new Dictionary<string, string>();
+        var head = new SnapshotHead(Encoding.ASCII.GetString(reader.ReadBytes(SignatureBytes)), fields, IsEmpty: false);
         try
         {
-            file.Position = SignatureBytes;
             while (true)
             {
                 switch (reader.ReadByte())
                 {
                     case Field:
-                        head = (Text(reader), Text(reader)) switch
-                        {
-                            ("repl-id", var id) => head with { ReplicationId = id },
-                            ("repl-offset", var offset) =>
-                                head with { Offset = long.Parse(offset, CultureInfo.InvariantCulture) },
-                            _ => head,
-                        };
+                        fields[Text(reader)] = Text(reader);
                         break;
                     case Function:
                         Text(reader);
@@ -38,11 +44,11 @@ public static class SnapshotHead
                         SkipModule(reader);
                         break;
                     case var other:
-                        return other == End ? new(-1) : head;
+                        return head with { IsEmpty = other == End, ImportsSlots = other == SlotImport };
                 }
             }
         }
-        catch (Exception exception) when (exception is EndOfStreamException or FormatException or OverflowException)
+        catch (Exception exception) when (exception is EndOfStreamException or FormatException)
         {
             return head;
         }
