@@ -7,6 +7,12 @@ namespace RedisInfra.Model.Observation;
 /// </summary>
 public sealed class InfoText
 {
+    /// <summary>
+    /// The port that a backup reports while it gets a snapshot. Servers list it among their replicas, but it is none.
+    /// Sentinels skip it, too, because no such port exists.
+    /// </summary>
+    public const string PortOfBackups = "65536";
+
     private readonly Dictionary<string, string> _fields;
 
     private InfoText(Dictionary<string, string> fields) => _fields = fields;
@@ -23,12 +29,12 @@ public sealed class InfoText
         .Select(name => int.TryParse(name.AsSpan("db".Length), CultureInfo.InvariantCulture, out var n) ? n : 0);
 
     /// <summary>The replication offset of each replica, from the lines <c>slave0:…,offset=…</c> of a master.</summary>
-    public IEnumerable<long> ReplicaOffsets => _fields.Where(entry => IsNumbered(entry.Key, "slave"))
-        .Select(entry => Part(entry.Value, "offset"));
+    public IEnumerable<long> ReplicaOffsets => Replicas.Select(replica => replica.Number("offset"));
 
     /// <summary>The fields of each of these lines, such as ip, state and lag.</summary>
     public IEnumerable<InfoText> Replicas => _fields.Where(entry => IsNumbered(entry.Key, "slave"))
-        .Select(entry => Parse(entry.Value.Replace(',', '\n').Replace('=', ':')));
+        .Select(entry => Parse(entry.Value.Replace(',', '\n').Replace('=', ':')))
+        .Where(replica => replica.Text("port") != PortOfBackups);
 
     /// <summary>The memory in use, and what the replication backlog takes of maxmemory when writes fill it.</summary>
     public long CommittedMemory => Number("used_memory") + (Number("repl_backlog_active")

@@ -153,7 +153,7 @@ internal sealed class RolloutPods : IAsyncDisposable
             return false;
         var reply = await _pods.CallAsync(pod.Agent, new AgentCall.Describe(), cancellationToken);
         var info = InfoText.Parse(reply.Server?.Info ?? throw new IOException(reply.Message));
-        return info.Text("role") == "master" && info.Number("connected_slaves") > 0;
+        return info.Text("role") == "master" && info.Replicas.Any();
     }
 
     private ObjectText PlaceOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");

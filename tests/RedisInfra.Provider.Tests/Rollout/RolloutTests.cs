@@ -166,7 +166,7 @@ public sealed class RolloutTests
     private string Answer(string pod)
     {
         var role = pod is "cache-0-1" or "cache-1-0" ? "master" : "slave";
-        return $"role:{role}\nconnected_slaves:1\nmaster_replid:{(_lastCopies.Contains(pod) ? pod : pod[..7])}\n"
+        return $"role:{role}\nslave0:port=6379\nmaster_replid:{(_lastCopies.Contains(pod) ? pod : pod[..7])}\n"
             + "db0:keys=1\nsave\n\nend\n";
     }
 
