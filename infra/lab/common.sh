@@ -23,6 +23,8 @@ HAPROXY_IMAGE=docker.io/lab/haproxy:3.0-debian13
 EXPORTER_IMAGE=docker.io/lab/redis-exporter:1.69-debian13
 ZOOKEEPER_IMAGE=docker.io/lab/zookeeper:3.9-debian13
 AGENT_IMAGE=docker.io/lab/dotnet:10.0-debian12
+RCLONE_VERSION=1.73.3
+RCLONE_IMAGE=docker.io/lab/rclone:$RCLONE_VERSION
 IMPOSSIBLE=3 # exit code: this machine can't run a lab
 export CONTAINERD_ADDRESS=$L/run/containerd.sock
 

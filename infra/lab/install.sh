@@ -6,7 +6,7 @@ set -eu
 . "$(dirname "$0")/common.sh"
 "$HERE/check.sh"
 lock
-STAGES=11
+STAGES=12
 mkdir -p "$L"/{log,etc,pki,run,img,nfs,sbin,cni/net.d}
 cd "$L"
 
@@ -123,6 +123,17 @@ make_agent_image() {
   make_image img/agent.tar rootfs.tar '{"User":"1654", "Env":["PATH='"${dotnet%/*}"'"]}' "$AGENT_IMAGE"
 }
 
+# Only the program, which conda-forge builds. It needs the loader, but ldd only names that for another program.
+make_rclone_image() {
+  has_image rclone "$RCLONE_IMAGE" && return 0
+  command -v micromamba > /dev/null || { echo "lab: without micromamba, there is no image for backups"; return 0; }
+  rm -rf img/rclone
+  micromamba create -y -q -p "$L/img/rclone" -c conda-forge "rclone=$RCLONE_VERSION" > /dev/null
+  rootfs_with_programs rootfs.tar "$L/img/rclone/bin/rclone" /usr/bin/true
+  make_image img/rclone.tar rootfs.tar '{"Env":["PATH='"$L/img/rclone/bin"'"]}' "$RCLONE_IMAGE"
+  rm -rf img/rclone
+}
+
 build_nfs_client() {
   [ -x nfs/fnfs ] && [ nfs/fnfs -nt "$HERE/nfs/fnfs.c" ] && return 0
   # shellcheck disable=SC2046 # pkg-config prints several words
@@ -158,6 +169,8 @@ stage "image $ZOOKEEPER_IMAGE"
 make_zookeeper_image
 stage "image $AGENT_IMAGE"
 make_agent_image
+stage "image $RCLONE_IMAGE"
+make_rclone_image
 rm -f rootfs.tar
 stage "NFS client"
 build_nfs_client

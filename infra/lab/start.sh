@@ -121,6 +121,7 @@ start_containerd() {
   use_as_default "$EXPORTER_IMAGE" RedisExporter
   use_as_default "$ZOOKEEPER_IMAGE" Zookeeper
   use_as_default "$AGENT_IMAGE" Agent
+  [ ! -e img/rclone.tar ] || use_as_default "$RCLONE_IMAGE" Rclone
 }
 
 # use_as_default IMAGE CONSTANT: gives an image the name of a default image, because the lab has no registry to pull
