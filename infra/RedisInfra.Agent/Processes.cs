@@ -48,16 +48,15 @@ internal static class Processes
     }
 
     /// <summary>The paths of the modules in the server's image, as the server sees them.</summary>
-    /// <exception cref="UnauthorizedAccessException">The agent may not look into the server's container.</exception>
-    public static IEnumerable<string> ModulesOf(ServerProcess process, string root)
+    public static IEnumerable<string> ModulesOf(int process)
     {
         const UnixFileMode Executable = UnixFileMode.UserExecute;
-        var image = $"/proc/{process.Id}/root";
+        var image = $"/proc/{process}/root";
         try
         {
             return
             [
-                .. from file in new DirectoryInfo($"{image}{root}{ModuleFolder}").EnumerateFiles("*.so")
+                .. from file in new DirectoryInfo($"{image}{Pod.Root}{ModuleFolder}").EnumerateFiles("*.so")
                    // A link may lead to a path that only exists in the server's container.
                    where file.LinkTarget is not null || (file.Length > 0 && file.UnixFileMode.HasFlag(Executable))
                    orderby file.Name
@@ -66,6 +65,12 @@ internal static class Processes
         }
         catch (DirectoryNotFoundException)
         {
+            return [];
+        }
+        catch (UnauthorizedAccessException exception)
+        {
+            // Without its modules, a server refuses files that need them. So nothing is lost.
+            Log.Write("skip-modules", $"only declared modules are loaded: {exception.Message}");
             return [];
         }
     }

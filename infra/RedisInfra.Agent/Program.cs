@@ -1,6 +1,7 @@
 using System.Globalization;
 using RedisInfra.Agent;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
 using RedisInfra.Model.Servers;
 
 switch (args)
@@ -10,6 +11,15 @@ switch (args)
     case [PodLayout.LeaveCommand]:
         await File.WriteAllBytesAsync(Pod.PathOf(PodLayout.Leaving), []);
         return 0;
+    case [BackupLayout.RunCommand]:
+        return await BackupCommand.RunAsync(BackupRun.RunAsync);
+    case [BackupLayout.CheckCommand]:
+        return await BackupCommand.RunAsync(TargetCheck.RunAsync);
+    case [BackupLayout.ListCommand]:
+        return await BackupCommand.RunAsync(BackupCommand.ListAsync);
+    case [BackupLayout.TestCommand, .. { Length: <= 1 } id]:
+        return await BackupCommand.RunAsync(
+            (settings, store) => TestRun.RunAsync(settings, store, id.FirstOrDefault()));
     case [var command] when Enum.TryParse(command, ignoreCase: true, out ServerKind kind):
         TimeSpan? hangTimeout = Environment.GetEnvironmentVariable(PodLayout.HangTimeout) is { } seconds
             ? TimeSpan.FromSeconds(int.Parse(seconds, CultureInfo.InvariantCulture)) : null;

@@ -142,23 +142,9 @@ internal class ServerSupervisor : RedisSupervisor
             Pod.Configure(ServerPlanner.Prepared(Pod.State, process, files, Declared("appendonly") == "yes"));
         Pod.Data.Note(configuration.State.Conversion);
         Pod.Write(configuration.TlsFiles);
-        Pod.Write(Pod.PathOf(PodLayout.NodeConfig), configuration.Render(ModulesOf(process)));
+        Pod.Write(Pod.PathOf(PodLayout.NodeConfig), configuration.Render(Processes.ModulesOf(process.Id)));
         Pod.Save(configuration.State with { Given = configuration.Wanted });
         _check = null;
-    }
-
-    /// <summary>Without its modules, a server refuses files that need them. So nothing is lost.</summary>
-    private IEnumerable<string> ModulesOf(ServerProcess process)
-    {
-        try
-        {
-            return Processes.ModulesOf(process, Pod.Root);
-        }
-        catch (UnauthorizedAccessException exception)
-        {
-            Log.Write("skip-modules", $"only declared modules are loaded: {exception.Message}");
-            return [];
-        }
     }
 
     /// <summary>Null if somebody has changed the files since, for example to restore a backup.</summary>

@@ -61,6 +61,9 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     /// <summary>What both processes have printed.</summary>
     public string Log => File.Exists(PathOf("/log")) ? File.ReadAllText(PathOf("/log")) : "";
 
+    public string ServerProgram =>
+        version is null ? "redis-server" : $"{NewerServers.Script} run {version} redis-server";
+
     public string PathOf(string path) => _root + path;
 
     /// <summary>Replaces the mounted files at once, as the kubelet does.</summary>
@@ -77,6 +80,14 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         File.CreateSymbolicLink($"{access}/..new", folder);
         Assert.Equal(0, Signals.Rename($"{access}/..new", $"{access}/..data"));
         return revision;
+    }
+
+    /// <summary>Writes the program that the provider carries.</summary>
+    public void MountAgent()
+    {
+        Directory.CreateDirectory(PathOf(PodLayout.AgentFolder));
+        foreach (var (name, content) in AgentProgram.Files)
+            File.WriteAllBytes(PathOf($"{PodLayout.AgentFolder}/{name}"), content);
     }
 
     /// <summary>Starts a new pod on the files that are there, and waits until it is ready.</summary>
@@ -103,12 +114,11 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     public async Task CreateAsync(string config, CancellationToken cancellationToken)
     {
         await KillAsync(cancellationToken);
-        foreach (var folder in new[] { PodLayout.RunFolder, PodLayout.ConfigFolder, PodLayout.AgentFolder })
+        foreach (var folder in new[] { PodLayout.RunFolder, PodLayout.ConfigFolder })
             Directory.CreateDirectory(PathOf(folder));
         Array.ForEach(Directory.GetFiles(PathOf(PodLayout.RunFolder)), File.Delete);
         File.Delete(PathOf("/log"));
-        foreach (var (name, content) in AgentProgram.Files)
-            await File.WriteAllBytesAsync(PathOf($"{PodLayout.AgentFolder}/{name}"), content, cancellationToken);
+        MountAgent();
         if (_versions == 0)
             Mount();
         _config = config.Replace("bind * -::*", $"bind {Address}").Replace("dir /data", $"dir {Store}")
@@ -143,13 +153,12 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     public void StartServer()
     {
         End(Server);
-        var program = version is null ? "redis-server" : $"{NewerServers.Script} run {version} redis-server";
         var loop = (Kind == ServerKind.Proxy ? NutcrackerConfig.Scripts : SentinelConfigs.SentinelScripts)["start.sh"]
             .Replace(PodLayout.RunFolder, PathOf(PodLayout.RunFolder));
-        File.WriteAllText(PathOf("/loop"), loop.Replace("redis-server", program));
+        File.WriteAllText(PathOf("/loop"), loop.Replace("redis-server", ServerProgram));
         WriteConfig();
         Server = Launch(Kind is ServerKind.Sentinel or ServerKind.Proxy
-            ? $"sh {PathOf("/loop")}" : $"{program} {PathOf(PodLayout.Config)}");
+            ? $"sh {PathOf("/loop")}" : $"{ServerProgram} {PathOf(PodLayout.Config)}");
     }
 
     public Task<bool> IsReadyAsync(CancellationToken cancellationToken) =>
@@ -257,7 +266,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         Directory.Delete(_root, recursive: true);
     }
 
-    private static void End(Process? container)
+    public static void End(Process? container)
     {
         if (container is not null)
             Signals.KillGroup(container);
@@ -280,7 +289,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     public Process LaunchAgent(string command) =>
         Launch($"dotnet {PathOf(PodLayout.AgentFolder)}/{PodLayout.AgentProgram} {command}");
 
-    private Process Launch(string command)
+    public Process Launch(string command)
     {
         var start = new ProcessStartInfo("setsid", ["sh", "-c", $"exec {command} >> {PathOf("/log")} 2>&1"]);
         (start.Environment["POD_ROOT"], start.Environment["POD_ADDRESS"]) = (_root, Address);

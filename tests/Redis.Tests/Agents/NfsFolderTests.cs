@@ -1,5 +1,4 @@
 using RedisInfra.Model.Agents;
-using RedisInfra.Provider.Agents;
 
 namespace Redis.Tests.Agents;
 
@@ -14,9 +13,7 @@ public sealed class NfsFolderTests
         string folder, string entries, string failure)
     {
         await using var pod = new LocalPod();
-        Directory.CreateDirectory(pod.PathOf(PodLayout.AgentFolder));
-        foreach (var (name, content) in AgentProgram.Files)
-            await File.WriteAllBytesAsync(pod.PathOf($"{PodLayout.AgentFolder}/{name}"), content);
+        pod.MountAgent();
         await File.WriteAllTextAsync(Path.Combine(pod.Store, "other"), "kept");
 
         using var agent = pod.LaunchAgent($"{PodLayout.FolderCommand} {pod.Store} '{folder}' nfs.example:/export");

@@ -12,13 +12,16 @@ public sealed class RedisServers : IAsyncDisposable
 {
     private readonly string _folder;
 
-    private RedisServers(string folder, IReadOnlyList<RedisServer> servers, DesiredCluster desired) =>
-        (_folder, Servers, Desired) = (folder, servers, desired);
+    private RedisServers(string folder, IReadOnlyList<RedisServer> servers, IReadOnlyList<Member> started) =>
+        (_folder, Servers, Started) = (folder, servers, started);
 
     public IReadOnlyList<RedisServer> Servers { get; }
 
     /// <summary>The servers as shards; shard s has members s, s + shards, …</summary>
-    public DesiredCluster Desired { get; }
+    public DesiredCluster Desired => field ??= DesiredCluster.Of("cache", Started, nodeTimeoutMs: 15000);
+
+    /// <summary>In the order of <see cref="Servers"/>. They may be too few for a cluster.</summary>
+    public IReadOnlyList<Member> Started { get; }
 
     public IReadOnlyList<Member> Members => [.. Desired.Members];
 
@@ -64,7 +67,7 @@ public sealed class RedisServers : IAsyncDisposable
                     server.KeepRunning();
             }
 
-            return new RedisServers(folder, servers, DesiredCluster.Of("cache", members, nodeTimeoutMs: 15000))
+            return new RedisServers(folder, servers, members)
             {
                 CaCertificate = tls?.CaCertificate,
             };

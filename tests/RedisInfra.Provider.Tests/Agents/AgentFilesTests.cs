@@ -27,9 +27,10 @@ public sealed class AgentFilesTests
         OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
     });
 
+    /// <summary>Kubernetes allows 1,024 KiB, and counts the bytes before base64.</summary>
     [Fact]
     public void Files_Always_FitIntoAConfigMap() =>
-        Assert.InRange(AgentProgram.Files.Values.Sum(file => file.Length), 1, 700 * 1024);
+        Assert.InRange(AgentProgram.Files.Values.Sum(file => file.Length), 1, 950 * 1024);
 
     [Fact]
     public async Task Check_Always_PutsOnlyTheBuildIntoTheState()

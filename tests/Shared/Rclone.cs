@@ -1,8 +1,8 @@
 using RedisInfra.Cli.Common.Tools;
 
-namespace Kubernetes.Tests;
+namespace RedisInfra.Tests;
 
-/// <summary>rclone, whose <c>serve s3</c> is an S3 server for tests.</summary>
+/// <summary>rclone. It moves backups, and its <c>serve s3</c> is an S3 server for tests.</summary>
 internal static class Rclone
 {
     private static readonly Tool s_tool = new("rclone", new(1, 73, 3)) { Programs = ["rclone"], Packages = ["rclone"] };

@@ -1,0 +1,38 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The agent as the main container of a Job.</summary>
+internal static class BackupCommand
+{
+    /// <returns>The exit code. The last line of the log says what was done, or why not.</returns>
+    public static async Task<int> RunAsync(Func<BackupSettings, BackupStore, Task> work)
+    {
+        var settings = BackupJson.Read<BackupSettings>(Pod.Variable(BackupLayout.Settings))!;
+        try
+        {
+            using var rclone = new Rclone(settings.Place);
+            await work(settings, new BackupStore(settings, rclone));
+            return 0;
+        }
+        catch (DiagnosticException failure)
+        {
+            Log.Write(LogLine.Fail, failure.Message);
+            return 1;
+        }
+    }
+
+    public static async Task ListAsync(BackupSettings _, BackupStore store) => Log.Write(
+        LogLine.Done,
+        BackupJson.Line((await store.ListAsync()).Select(BackupRow.Of).OfType<BackupRow>().OrderBy(row => row.Time)));
+
+    /// <summary>A new, empty folder on the scratch volume.</summary>
+    public static string Scratch(string name)
+    {
+        var folder = Pod.PathOf($"{BackupLayout.Scratch}/{name}");
+        if (Directory.Exists(folder))
+            Directory.Delete(folder, recursive: true);
+        return Directory.CreateDirectory(folder).FullName;
+    }
+}

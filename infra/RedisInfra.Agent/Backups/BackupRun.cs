@@ -1,0 +1,84 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Takes a backup, stores it, and only then deletes old ones.</summary>
+internal static class BackupRun
+{
+    private static readonly TimeSpan s_tryAgain = TimeSpan.FromSeconds(1);
+
+    public static async Task RunAsync(BackupSettings settings, BackupStore store)
+    {
+        var (manifest, folder) = await CutAsync(settings);
+        var id = StoredBackup.NewId(manifest.Time, Guid.NewGuid());
+        Log.Write("store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
+        await store.AddAsync(id, manifest, folder);
+        try
+        {
+            await DeleteExpiredAsync(settings, store, new(id, manifest));
+        }
+        catch (DiagnosticException failure)
+        {
+            // The backup is good. A Job that failed would be repeated, and fill the target even faster.
+            Log.Write("keep", failure.Message);
+        }
+
+        Log.Write(LogLine.Done, $"backup {id} has {Contents(manifest)}");
+    }
+
+    /// <summary>"1,234 keys in 1.5 MiB".</summary>
+    public static string Contents(BackupManifest manifest) =>
+        $"{Amounts.Count(manifest.Files.Sum(file => file.Keys), "key")} in "
+        + Amounts.Bytes(manifest.Files.Sum(file => file.Bytes));
+
+    private static async Task<(BackupManifest Manifest, string Folder)> CutAsync(BackupSettings settings)
+    {
+        var (start, pauses, last) = (TimeProvider.System.GetTimestamp(), new Queue<TimeSpan>(CutPlanner.Pauses), "");
+        while (true)
+        {
+            string why;
+            try
+            {
+                await using var cut = new Cut(settings);
+                var (plan, folder) = (await cut.PlanAsync(), BackupCommand.Scratch("snapshots"));
+                if (plan.Obstacles is [])
+                {
+                    var sources = plan.Shards.Select(shard => shard.Source.Server);
+                    Log.Write("cut", $"writes pause for {pauses.Peek().TotalMilliseconds} ms, and snapshots come from "
+                        + string.Join(", ", sources));
+                    return (await cut.TakeAsync(plan.Shards, pauses.Dequeue(), folder), folder);
+                }
+
+                why = string.Join("; ", plan.Obstacles);
+            }
+            catch (Exception exception) when (Cut.IsExpected(exception))
+            {
+                why = exception.Message;
+            }
+
+            if (pauses.Count == 0 || TimeProvider.System.GetElapsedTime(start) > settings.Patience)
+            {
+                throw new DiagnosticException(new Diagnostic(
+                    "RI7001", settings.Deployment, "a backup needs all shards as they are at one moment", why,
+                    "Nothing was stored or deleted. Check the deployment with status, and run the backup again"));
+            }
+
+            if (why != last)
+                Log.Write("wait", last = why);
+            await Task.Delay(s_tryAgain);
+        }
+    }
+
+    private static async Task DeleteExpiredAsync(BackupSettings settings, BackupStore store, StoredBackup taken)
+    {
+        var stored = await store.ListAsync();
+        foreach (var backup in stored.Where(backup => backup.IsUnreadable))
+            Log.Write("keep", $"the manifest or the test of {backup.Id} can't be read");
+        foreach (var id in settings.Keep.Expired(stored, taken))
+        {
+            Log.Write("delete", $"no rule keeps {id}");
+            await store.DeleteAsync(id);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+using System.Collections.Concurrent;
+using System.Net.Sockets;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Ring;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>One attempt to get a snapshot of every shard from the same moment: see <see cref="CutPlanner"/>.</summary>
+internal sealed class Cut(BackupSettings settings) : IAsyncDisposable
+{
+    /// <summary>Enough for the fields at the start of a snapshot.</summary>
+    private const int HeadBytes = 1024;
+
+    private readonly ConcurrentDictionary<BackupServer, BackupConnection> _servers = [];
+    private readonly ConcurrentBag<IAsyncDisposable> _open = [];
+
+    /// <summary>Whether the next attempt may succeed.</summary>
+    public static bool IsExpected(Exception exception) =>
+        Supervisor.IsExpected(exception) || exception is SocketException or OperationCanceledException;
+
+    /// <summary>Reads all servers. The reasons of those that don't answer come after the obstacles, if any.</summary>
+    public async Task<CutPlan> PlanAsync()
+    {
+        ConcurrentBag<string> silent = [];
+        var readings = await Task.WhenAll(settings.Servers.Select(async server =>
+        {
+            try
+            {
+                var connection = await RespConnection.ConnectAsync(BackupConnection.OptionsOf(server));
+                return await (_servers[server] = Keep(new BackupConnection(connection, server, settings.Topology)))
+                    .ReadAsync();
+            }
+            catch (Exception exception) when (IsExpected(exception))
+            {
+                silent.Add(exception.Message);
+                return null;
+            }
+        }));
+        var plan = CutPlanner.Plan(settings, [.. readings.OfType<ServerReading>()]);
+        return plan.Obstacles is [] ? plan
+            : plan with { Obstacles = [.. plan.Obstacles, .. silent.Distinct().Order(StringComparer.Ordinal)] };
+    }
+
+    /// <summary>Pauses the masters, and writes the snapshots into the folder.</summary>
+    /// <exception cref="IOException">Among others: they wouldn't be from the same moment.</exception>
+    public async Task<BackupManifest> TakeAsync(IReadOnlyList<CutShard> planned, TimeSpan pause, string folder)
+    {
+        var streams = await Task.WhenAll(planned.Select(async shard =>
+            Keep(await SnapshotStream.OpenAsync(BackupConnection.OptionsOf(shard.Source.Server), shard.Source))));
+        var files = planned.Select((_, index) => Keep(File.Create($"{folder}/shard-{index}.rdb"))).ToList();
+
+        var start = TimeProvider.System.GetTimestamp();
+        var first = await Task.WhenAll(planned.Select(shard => _servers[shard.Master.Server].PauseAndReadAsync(pause)));
+        var time = TimeProvider.System.GetUtcNow();
+        var masters = await Task.WhenAll(first.Select(AgainAsync));
+        if (CutPlanner.Check(settings, first, masters) is [_, ..] obstacles)
+            throw new IOException(string.Join("; ", obstacles));
+        var shards = await Task.WhenAll(planned.Select((shard, i) => CatchUpAsync(shard with { Master = masters[i] })));
+        await Task.WhenAll(shards.Select((shard, i) => BeginAsync(shard, streams[i], files[i])));
+
+        var described = await Task.WhenAll(shards.Select((shard, i) => FinishAsync(shard, streams[i], files[i])));
+        return new(
+            BackupManifest.CurrentFormat, time, settings.Deployment, settings.Topology, settings.Image,
+            settings.IsEncrypted, described)
+        {
+            Ring = CutPlanner.RingOf(masters) is { } ring ? RingFenceText.Lines(ring) : null,
+        };
+
+        async Task<CutShard> CatchUpAsync(CutShard shard)
+        {
+            while (!CutPlanner.HasCaughtUp(shard = shard with { Source = await AgainAsync(shard.Source) }))
+            {
+                if (TimeProvider.System.GetElapsedTime(start) > pause)
+                    throw new IOException($"{shard.Source.Server} didn't catch up with its master during the pause");
+                await Task.Delay(1);
+            }
+
+            return shard;
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var open in _open)
+            await open.DisposeAsync();
+    }
+
+    private static async Task<BackupFile> FinishAsync(CutShard shard, SnapshotStream stream, FileStream file)
+    {
+        await stream.CopyAsync(file);
+        await file.FlushAsync();
+        return SnapshotFormat.IsIntact(file) ? shard.Describe(Path.GetFileName(file.Name), file)
+            : throw new IOException($"the snapshot of {shard.Source.Server} has a wrong checksum");
+    }
+
+    private async Task BeginAsync(CutShard shard, SnapshotStream stream, FileStream file)
+    {
+        await stream.BeginAsync();
+        var after = await AgainAsync(shard.Master);
+        await stream.CopyAsync(file, atLeast: HeadBytes);
+        var head = SnapshotHead.Read(file);
+        if (head.ImportsSlots)
+            throw new IOException($"slots move to {shard.Master.Server}");
+        if (!CutPlanner.IsOfCut(shard.Master, head, after))
+        {
+            throw new IOException(
+                $"the snapshot of {shard.Source.Server} began after the pause (repl-diskless-sync-delay must be 0)");
+        }
+    }
+
+    private Task<ServerReading> AgainAsync(ServerReading earlier) => _servers[earlier.Server].ReadAsync();
+
+    private T Keep<T>(T open) where T : IAsyncDisposable
+    {
+        _open.Add(open);
+        return open;
+    }
+}

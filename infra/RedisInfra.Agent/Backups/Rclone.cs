@@ -1,0 +1,57 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Net.Sockets;
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Agent;
+
+/// <summary>rclone in another container of the pod (rclone.org, "Remote Control").</summary>
+/// <param name="target">The place in messages.</param>
+internal sealed class Rclone(string target) : IDisposable
+{
+    private readonly HttpClient _http = new(new SocketsHttpHandler
+    {
+        UseProxy = false,
+        ConnectCallback = async (_, _) =>
+            new NetworkStream(await Sidecar.ConnectAsync(BackupLayout.RcloneSocket), ownsSocket: true),
+    })
+    {
+        // rclone has limits for a transfer that stalls, and the Job has a deadline.
+        Timeout = Timeout.InfiniteTimeSpan,
+    };
+
+    /// <summary>Calls an operation.</summary>
+    /// <param name="what">What should happen, as a clause.</param>
+    /// <param name="operation">Its path.</param>
+    /// <param name="arguments">Its JSON.</param>
+    /// <param name="missing">The result if a file or folder doesn't exist; null to fail then.</param>
+    /// <exception cref="DiagnosticException">It has failed.</exception>
+    public async Task<JsonNode> CallAsync(string what, string operation, object arguments, JsonNode? missing = null)
+    {
+        string why;
+        try
+        {
+            using var content = JsonContent.Create(arguments, options: new());
+            using var response = await _http.PostAsync($"http://localhost/{operation}", content);
+            var reply = JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
+            if (response.IsSuccessStatusCode)
+                return reply;
+            if (response.StatusCode == HttpStatusCode.NotFound && missing is not null)
+                return missing;
+            // The other fields repeat the arguments, and one of them may be the key.
+            why = $"{reply["error"]}";
+        }
+        catch (HttpRequestException exception)
+        {
+            why = $"it doesn't answer: {exception.GetBaseException().Message}";
+        }
+
+        throw new DiagnosticException(new Diagnostic(
+            "RI7002", target, what, $"rclone has failed: {why}",
+            "Check that the target exists and has room, and its credentials and key"));
+    }
+
+    public void Dispose() => _http.Dispose();
+}

@@ -1,0 +1,28 @@
+using System.Net.Sockets;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Another container of the Job's pod.</summary>
+internal static class Sidecar
+{
+    /// <summary>The time that its program may take to open its socket.</summary>
+    public static readonly TimeSpan StartWithin = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan s_tryAgain = TimeSpan.FromMilliseconds(20);
+
+    public static async Task<Socket> ConnectAsync(string socket)
+    {
+        var start = TimeProvider.System.GetTimestamp();
+        while (true)
+        {
+            try
+            {
+                return await Network.ConnectAsync(Pod.PathOf(socket), CancellationToken.None);
+            }
+            catch (SocketException) when (TimeProvider.System.GetElapsedTime(start) < StartWithin)
+            {
+                await Task.Delay(s_tryAgain);
+            }
+        }
+    }
+}

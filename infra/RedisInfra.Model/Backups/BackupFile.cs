@@ -1,0 +1,30 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>The snapshot (RDB) of one shard.</summary>
+/// <param name="Name">Its name in the folder of its backup. An encrypted file has ".bin" after it.</param>
+/// <param name="Bytes">Its size before encryption.</param>
+/// <param name="Sha256">Its checksum before encryption, in lowercase hex.</param>
+/// <param name="Keys">The keys that the master had in all databases.</param>
+public sealed record BackupFile(string Name, long Bytes, string Sha256, long Keys)
+{
+    /// <summary>The declared name of the shard.</summary>
+    public string Shard { get; init; } = "";
+
+    /// <summary>The slots of a Redis Cluster's shard, such as "0-5460,7000"; null for other topologies.</summary>
+    public string? Slots { get; init; }
+
+    /// <summary>The server that wrote it, such as "redis 8.2.1" or "valkey 9.1.0".</summary>
+    public string Server { get; init; } = "";
+
+    /// <summary>The first bytes of the file, which name its format, such as "REDIS0012".</summary>
+    public string Signature { get; init; } = "";
+
+    /// <summary>The databases that have keys.</summary>
+    public IReadOnlyList<int> Databases { get; init; } = [];
+
+    /// <summary>The modules that the server had loaded.</summary>
+    public IReadOnlyList<string> Modules { get; init; } = [];
+
+    /// <summary>The bytes of memory that the server used.</summary>
+    public long UsedMemory { get; init; }
+}

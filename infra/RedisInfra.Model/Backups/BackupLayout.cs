@@ -1,0 +1,66 @@
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Model.Backups;
+
+/// <summary>The names and files that the containers of a backup's pod agree on.</summary>
+public static class BackupLayout
+{
+    /// <summary>The agent's command that takes a backup, and then deletes old ones.</summary>
+    public const string RunCommand = "backup";
+
+    /// <summary>The agent's command that tests the newest backup, or the one whose id follows.</summary>
+    public const string TestCommand = "test-restore";
+
+    /// <summary>The agent's command that tries the target and the key.</summary>
+    public const string CheckCommand = "check-target";
+
+    /// <summary>The agent's command whose last words are a list of <see cref="BackupRow"/>.</summary>
+    public const string ListCommand = "list-backups";
+
+    /// <summary>The last part of the names of objects for backups.</summary>
+    public const string Role = "backup";
+
+    /// <summary>The annotation of a CronJob with <see cref="JobHistory.OverdueAfter"/> in seconds.</summary>
+    public const string OverdueAfter = "redisinfra.io/overdue-after";
+
+    /// <summary>The agent's environment variable with the <see cref="BackupSettings"/>.</summary>
+    public const string Settings = "BACKUP_SETTINGS";
+
+    /// <summary>The user that reads snapshots.</summary>
+    public const string User = "redisinfra-backup";
+
+    /// <summary>The file in <see cref="PodLayout.AccessFolder"/> with its password.</summary>
+    public const string Password = "backup";
+
+    /// <summary>A folder, and the file in it with the key that encrypts snapshots.</summary>
+    public const string KeyFolder = "/etc/redisinfra-key", Key = $"{KeyFolder}/key";
+
+    /// <summary>The folder for snapshots on their way. All containers mount it.</summary>
+    public const string Scratch = "/scratch";
+
+    /// <summary>The file that the temporary server of a test restore loads.</summary>
+    public const string Loaded = "dump.rdb";
+
+    /// <summary>The Unix socket at which rclone takes orders.</summary>
+    public const string RcloneSocket = $"{PodLayout.RunFolder}/rclone.sock";
+
+    /// <summary>The arguments of rclone. It saves no configuration, and doesn't limit the time of an upload.</summary>
+    public static IReadOnlyList<string> RcloneArguments { get; } =
+    [
+        "rcd", $"--rc-addr={RcloneSocket}", "--rc-no-auth", "--config=", "--rc-server-read-timeout=0",
+        "--rc-server-write-timeout=0",
+    ];
+
+    /// <summary>
+    /// The arguments of the temporary server. It is a replica of nobody, because a master would drop the keys and
+    /// fields that have expired since the backup, and they couldn't be counted.
+    /// </summary>
+    public static IReadOnlyList<string> ServerArguments { get; } =
+    [
+        "--port", "0", "--unixsocket", PodLayout.Socket, "--dir", Scratch, "--dbfilename", Loaded, "--save", "",
+        "--enable-debug-command", "yes", "--enable-module-command", "yes", "--replicaof", "127.0.0.1", "1",
+    ];
+
+    /// <summary>The name of the CronJob that tests the backups of this one.</summary>
+    public static string TestOf(string cronJob) => $"{cronJob}-test";
+}

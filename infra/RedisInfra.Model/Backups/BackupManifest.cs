@@ -1,0 +1,23 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>Describes a backup. It is stored last, so a folder without one is no backup.</summary>
+/// <param name="Format">The version of this description.</param>
+/// <param name="Time">The moment whose data all files have.</param>
+/// <param name="Deployment">"namespace/name".</param>
+/// <param name="Topology">What its servers were.</param>
+/// <param name="Image">Their image. It can read the files.</param>
+/// <param name="IsEncrypted">Whether the files are encrypted. The manifest never is.</param>
+/// <param name="Files">One for each shard.</param>
+public sealed record BackupManifest(
+    int Format, DateTimeOffset Time, string Deployment, BackupTopology Topology, string Image, bool IsEncrypted,
+    IReadOnlyList<BackupFile> Files)
+{
+    /// <summary>Its name in the folder of its backup.</summary>
+    public const string FileName = "manifest.json";
+
+    /// <summary>The only <see cref="Format"/> that this version reads and writes.</summary>
+    public const int CurrentFormat = 1;
+
+    /// <summary>The lines of nutcracker.yml that say which shard has a key; null unless it is a pool.</summary>
+    public string? Ring { get; init; }
+}

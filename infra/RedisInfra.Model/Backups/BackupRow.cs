@@ -1,0 +1,23 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>A backup in a list.</summary>
+/// <param name="Id">Its name.</param>
+/// <param name="Time">The moment of its data.</param>
+/// <param name="Deployment">"namespace/name" of the deployment that it is from.</param>
+/// <param name="Server">The server that wrote it, such as "redis 8.2.1".</param>
+/// <param name="Shards">The number of its files.</param>
+/// <param name="Keys">The keys in all of them.</param>
+/// <param name="Bytes">Their size.</param>
+/// <param name="IsEncrypted">Whether they are encrypted.</param>
+/// <param name="Test">Its latest test restore; null if it had none.</param>
+public sealed record BackupRow(
+    string Id, DateTimeOffset Time, string Deployment, string Server, int Shards, long Keys, long Bytes,
+    bool IsEncrypted, RestoreTest? Test = null)
+{
+    /// <summary>Null for a folder without a manifest that can be read.</summary>
+    public static BackupRow? Of(StoredBackup backup) => backup.Manifest is not { Files: var files } manifest ? null
+        : new(
+            backup.Id, manifest.Time, manifest.Deployment,
+            string.Join(", ", files.Select(file => file.Server).Distinct()), files.Count, files.Sum(file => file.Keys),
+            files.Sum(file => file.Bytes), manifest.IsEncrypted, backup.Test);
+}

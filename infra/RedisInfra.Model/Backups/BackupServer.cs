@@ -1,0 +1,11 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>A declared server of a deployment that is backed up.</summary>
+/// <param name="Shard">The name of its shard; in a pool, its name in the ring.</param>
+/// <param name="Host">Its host name.</param>
+/// <param name="Port">Its port.</param>
+public sealed record BackupServer(string Shard, string Host, int Port)
+{
+    /// <summary>"host:port".</summary>
+    public override string ToString() => $"{Host}:{Port}";
+}

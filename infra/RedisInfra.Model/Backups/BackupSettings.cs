@@ -1,0 +1,54 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>What the pod of a backup or a test restore is told. It contains no secrets.</summary>
+/// <param name="Deployment">"namespace/name". Backups of others in the same target are left alone.</param>
+/// <param name="Topology">What the servers are.</param>
+/// <param name="Servers">All masters and replicas.</param>
+/// <param name="Image">Their image.</param>
+/// <param name="Target">The folder of the backups, as rclone names it.</param>
+/// <param name="Keep">Which backups are kept.</param>
+public sealed record BackupSettings(
+    string Deployment, BackupTopology Topology, IReadOnlyList<BackupServer> Servers, string Image, string Target,
+    Retention Keep)
+{
+    /// <summary>The same folder in messages, such as "s3://bucket/orders".</summary>
+    public string Place { get; init; } = Target;
+
+    /// <summary>A text that changes when keys of a pool belong to other shards; "" for other topologies.</summary>
+    public string Ring { get; init; } = "";
+
+    /// <summary>A text that is another one for each change that may lose data; "" if none may.</summary>
+    public string Consent { get; init; } = "";
+
+    /// <summary>Whether snapshots are encrypted with <see cref="BackupLayout.Key"/>.</summary>
+    public bool IsEncrypted { get; init; }
+
+    /// <summary>How long a backup waits for a failover, a move or a save to end. 5 minutes by default.</summary>
+    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>Why a change to these settings needs a backup first; empty if it needs none.</summary>
+    public IReadOnlyList<string> RisksAfter(BackupSettings running)
+    {
+        (bool IsRisk, string Why)[] changes =
+        [
+            (Image != running.Image, "the image changes"),
+            (Shards(this) < Shards(running), "shards are removed"),
+            (Ring != running.Ring, "the ring changes"),
+            (Consent != "" && Consent != running.Consent, "data may be lost"),
+        ];
+        return [.. changes.Where(change => change.IsRisk).Select(change => change.Why)];
+
+        static int Shards(BackupSettings settings) => settings.Servers.DistinctBy(server => server.Shard).Count();
+    }
+
+    /// <summary>
+    /// The settings of that backup. It reads the old servers, and new ones that an interrupted update may have given
+    /// keys. Their ports have already changed.
+    /// </summary>
+    public BackupSettings Before(BackupSettings running) => this with
+    {
+        Image = running.Image,
+        Servers = [.. running.Servers.Concat(Servers).DistinctBy(server => server.Host)
+            .Select(server => server with { Port = Servers[0].Port })],
+    };
+}

@@ -1,0 +1,23 @@
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Model.Backups;
+
+/// <summary>A shard in a cut.</summary>
+/// <param name="Master">Its master, which is paused.</param>
+/// <param name="Source">The server that writes the snapshot: a replica, or the master if it has none.</param>
+public sealed record CutShard(ServerReading Master, ServerReading Source)
+{
+    /// <summary>Describes the snapshot of this shard.</summary>
+    public BackupFile Describe(string name, Stream snapshot) =>
+        new(name, snapshot.Length, SnapshotFormat.Sha256(snapshot), Master.Info.KeyCount)
+        {
+            Shard = Master.Server.Shard,
+            Slots = Master.Node?.Slots.Replace(' ', ','),
+            Server = Source.ValkeyVersion is [_, ..] version
+                ? $"valkey {version}" : $"redis {Source.Info.Text("redis_version")}",
+            Signature = SnapshotHead.Read(snapshot).Signature,
+            Databases = [.. Master.Info.Databases.Order()],
+            Modules = [.. Source.Modules.Order(StringComparer.Ordinal)],
+            UsedMemory = Source.Info.Number("used_memory"),
+        };
+}

@@ -1,0 +1,13 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>A line of the agent's log in a Job.</summary>
+/// <param name="Decision">What it does.</param>
+/// <param name="Reason">Why, or the result.</param>
+public sealed record LogLine(string Decision, string Reason)
+{
+    /// <summary>The decisions with which a Job ends.</summary>
+    public const string Done = "done", Fail = "fail";
+
+    /// <summary>Whether the Job ends with it.</summary>
+    public bool IsLast => Decision is Done or Fail;
+}

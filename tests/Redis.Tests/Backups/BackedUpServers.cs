@@ -1,0 +1,103 @@
+using Redis.Tests.Agents;
+using Redis.Tests.Servers;
+using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Components;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Observation;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>The servers of a topology, with the user for backups. Server s is the first master of shard s.</summary>
+internal sealed class BackedUpServers(
+    RedisServers servers, BackupTopology topology, string version, CancellationToken token) : IAsyncDisposable
+{
+    private readonly ClusterConnections _connections = servers.Connect(
+        new() { Tls = servers.CaCertificate is { } authority ? new() { CaCertificate = authority } : null });
+
+    /// <summary>The arguments that give a server the user.</summary>
+    public static string[] User =>
+    [
+        "--user", OwnUser.Backup.Name, "on", $">{AccessFiles.PasswordOf(OwnUser.Backup)}",
+        .. OwnUser.Backup.Rules!.Split(' '),
+    ];
+
+    public BackupTopology Topology => topology;
+
+    public string Version => version;
+
+    public IReadOnlyList<BackupServer> Declared =>
+        [.. servers.Started.Select(member => new BackupServer($"shard-{member.Shard}", member.Host, member.Port))];
+
+    /// <summary>What the pods of a deployment with TLS mount.</summary>
+    public (string Name, string Text)[] TlsFiles => servers.CaCertificate is not { } authority ? [] :
+        [("internal", "tls"), ("ca.crt", authority), ("tls.crt", Pem("cert.pem")), ("tls.key", Pem("key.pem"))];
+
+    public RedisServer this[int server] => servers.Servers[server];
+
+    public static async Task<BackedUpServers> StartAsync(
+        BackupTopology topology, int shards, int replicas, CancellationToken token,
+        string version = NewerServers.System, bool hasTls = false)
+    {
+        string[] extra =
+        [
+            "--cluster-enabled", topology == BackupTopology.Cluster ? "yes" : "no", "--repl-diskless-sync-delay", "0",
+            "--enable-debug-command", "yes", "--enable-module-command", "yes", .. User,
+        ];
+        var started = new BackedUpServers(
+            await (hasTls ? RedisServers.StartWithTlsAsync(shards, replicas, "", extra)
+                : RedisServers.StartVersionAsync(version, shards, replicas, extra)),
+            topology, version, token);
+        try
+        {
+            await started.JoinAsync(shards, replicas);
+            return started;
+        }
+        catch
+        {
+            await started.DisposeAsync();
+            throw;
+        }
+    }
+
+    public async Task<RespValue> SendAsync(int server, RespCommand command) =>
+        (await _connections.ExecuteAsync(servers.Started[server], [command], token))[0];
+
+    /// <summary>Words are separated by spaces.</summary>
+    public Task<RespValue> SendAsync(int server, string words) => SendAsync(server, RespCommand.Of(words.Split(' ')));
+
+    /// <summary>Replaces the data of the first server by that of a snapshot.</summary>
+    public Task LoadAsync(string snapshot)
+    {
+        File.Copy(snapshot, $"{this[0].Folder}/dump.rdb", overwrite: true);
+        return SendAsync(0, "DEBUG RELOAD NOSAVE");
+    }
+
+    public async Task<InfoText> InfoAsync(int server) => InfoText.Parse((await SendAsync(server, "INFO")).Text);
+
+    public async Task UntilAsync(int server, Func<InfoText, bool> holds)
+    {
+        while (!holds(await InfoAsync(server)))
+            await Task.Delay(10, token);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _connections.DisposeAsync();
+        await servers.DisposeAsync();
+    }
+
+    private string Pem(string name) => File.ReadAllText(Path.Combine(this[0].Folder, "..", name));
+
+    private async Task JoinAsync(int shards, int replicas)
+    {
+        if (topology == BackupTopology.Cluster)
+            await RedisCli.CreateAsync(servers, replicas, token);
+        for (var replica = shards; replica < servers.Servers.Count; replica++)
+        {
+            if (topology != BackupTopology.Cluster)
+                await SendAsync(replica, $"REPLICAOF 127.0.0.1 {this[replica % shards].Port}");
+            await UntilAsync(replica, info => info.Text("master_link_status") == "up");
+        }
+    }
+}

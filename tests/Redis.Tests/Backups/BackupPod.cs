@@ -1,0 +1,123 @@
+using System.Diagnostics;
+using Redis.Tests.Agents;
+using Redis.Tests.Servers;
+using RedisInfra.Components;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>The pod of a Job as processes: agent, rclone and temporary server. Its target is a folder.</summary>
+internal sealed class BackupPod : IAsyncDisposable
+{
+    private readonly LocalPod _pod;
+    private readonly CancellationToken _token;
+    private readonly List<Process> _containers = [];
+
+    public BackupPod(BackedUpServers servers, CancellationToken token)
+    {
+        (_pod, _token) = (new(servers.Version == NewerServers.System ? null : servers.Version), token);
+        Settings = new("shop/orders", servers.Topology, servers.Declared, "redis:8", Folder, new(Last: 100))
+        {
+            Patience = TimeSpan.FromSeconds(30),
+        };
+        _pod.MountAgent();
+        foreach (var folder in new[] { PodLayout.RunFolder, BackupLayout.Scratch })
+            Directory.CreateDirectory(_pod.PathOf(folder));
+        _pod.Mount(others: [(OwnUser.Backup.Task, AccessFiles.PasswordOf(OwnUser.Backup)), .. servers.TlsFiles]);
+    }
+
+    public BackupSettings Settings { get; set; }
+
+    /// <summary>The variables of all containers.</summary>
+    public Dictionary<string, string> Environment => _pod.Environment;
+
+    public string Folder => _pod.Store;
+
+    public string ImageModules => _pod.ImageModules;
+
+    /// <summary>What the containers of the last Job have printed.</summary>
+    public string Log => _pod.Log;
+
+    /// <summary>The folders with a readable manifest, oldest first.</summary>
+    public IReadOnlyList<string> Ids =>
+    [
+        .. Directory.GetFiles(Folder, BackupManifest.FileName, SearchOption.AllDirectories)
+            .Select(file => Path.GetFileName(Path.GetDirectoryName(file))!)
+            .Where(id => ManifestOf(id) is not null).OrderBy(id => ManifestOf(id).Time),
+    ];
+
+    public string PathOf(string id, string file) =>
+        Path.Combine(Directory.GetDirectories(Folder, id, SearchOption.AllDirectories).Single(), file);
+
+    public BackupManifest ManifestOf(string id) =>
+        BackupJson.Read<BackupManifest>(File.ReadAllText(PathOf(id, BackupManifest.FileName)))!;
+
+    public RestoreTest TestOf(string id) =>
+        BackupJson.Read<RestoreTest>(File.ReadAllText(PathOf(id, RestoreTest.FileName)))!;
+
+    public void Encrypt(string key)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(_pod.PathOf(BackupLayout.Key))!);
+        File.WriteAllText(_pod.PathOf(BackupLayout.Key), key);
+        Settings = Settings with { IsEncrypted = true };
+    }
+
+    /// <returns>The id of the new backup.</returns>
+    public async Task<string> BackUpAsync()
+    {
+        Assert.True(await RunAsync(BackupLayout.RunCommand) == 0, Log);
+        return Ids[^1];
+    }
+
+    public async Task PassesAsync(string id = "") =>
+        Assert.True(await RunAsync($"{BackupLayout.TestCommand} {id}") == 0, Log);
+
+    /// <summary>Runs a Job that must fail with a message that matches.</summary>
+    public async Task FailsAsync(string command, string pattern)
+    {
+        Assert.True(await RunAsync(command) == 1, Log);
+        Assert.Matches($"\"decision\":\"fail\",\"reason\":\"{pattern}", Log);
+    }
+
+    /// <returns>The exit code.</returns>
+    public async Task<int> RunAsync(string command)
+    {
+        var agent = await StartAsync(command);
+        await _pod.UntilAsync(() => Task.FromResult(agent.HasExited), _token);
+        return agent.ExitCode;
+    }
+
+    /// <summary>Starts a Job in a new pod.</summary>
+    /// <returns>Its agent.</returns>
+    public async Task<Process> StartAsync(string command)
+    {
+        Kill();
+        Array.ForEach([_pod.PathOf("/log"), .. Directory.GetFiles(_pod.PathOf(PodLayout.RunFolder))], File.Delete);
+        Environment[BackupLayout.Settings] = BackupJson.Line(Settings);
+        Launch(await Rclone.FindAsync(_token), BackupLayout.RcloneArguments);
+        if (command.StartsWith(BackupLayout.TestCommand, StringComparison.Ordinal))
+            Launch(_pod.ServerProgram, [.. BackupLayout.ServerArguments, "--logfile", "/dev/null"]);
+        _containers.Add(_pod.LaunchAgent(command));
+        return _containers[^1];
+    }
+
+    public Task UntilLoggedAsync(string text) => _pod.UntilLoggedAsync(text, _token);
+
+    public void Kill()
+    {
+        _containers.ForEach(LocalPod.End);
+        _containers.Clear();
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        Kill();
+        return _pod.DisposeAsync();
+    }
+
+    private void Launch(string program, IEnumerable<string> arguments) => _containers.Add(_pod.Launch(
+        $"{program} " + string.Join(' ', arguments.Select(argument => $"'{argument}'"))
+            .Replace(PodLayout.RunFolder, _pod.PathOf(PodLayout.RunFolder))
+            .Replace(BackupLayout.Scratch, _pod.PathOf(BackupLayout.Scratch))));
+}

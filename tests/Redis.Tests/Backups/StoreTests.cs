@@ -1,0 +1,203 @@
+using System.Diagnostics;
+using System.Text;
+using Redis.Tests.Servers;
+using RedisInfra.Model.Backups;
+using static RedisInfra.Model.Backups.BackupLayout;
+using static RedisInfra.Model.Backups.BackupTopology;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>A stored backup is whole, and a test restore finds one that isn't any more.</summary>
+public sealed class StoreTests : IDisposable
+{
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
+
+    private CancellationToken Token => _deadline.Token;
+
+    public void Dispose() => _deadline.Dispose();
+
+    [Theory]
+    [Trait("Category", "Default")]
+    [InlineData("yes", true)]
+    [InlineData("no", false)]
+    public async Task Backup_DescribesItsFiles_WhichTheServersOwnToolReads(string diskless, bool hasTls)
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: hasTls);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, $"CONFIG SET repl-diskless-sync {diskless}");
+        await pod.FailsAsync(TestCommand, "RI7004 .* there is no such backup");
+        await pod.PassesAsync(await pod.BackUpAsync());
+        await servers.SendAsync(0, "DEBUG POPULATE 50000");
+        await servers.SendAsync(0, "MOVE key:1 3");
+
+        var id = await pod.BackUpAsync();
+        await pod.PassesAsync();
+
+        var file = pod.ManifestOf(id).Files.Single();
+        Assert.Equal((50000, new FileInfo(pod.PathOf(id, file.Name)).Length), (file.Keys, file.Bytes));
+        Assert.Equal([0, 3], file.Databases);
+        Assert.Matches(@"^redis \d+\.\d+\.\d+ REDIS\d{4}$", $"{file.Server} {file.Signature}");
+        Assert.StartsWith("50,000 keys in ", pod.TestOf(id).Summary);
+        using var check = Process.Start(
+            new ProcessStartInfo("redis-check-rdb", [pod.PathOf(id, file.Name)]) { RedirectStandardOutput = true })!;
+        Assert.Contains("50000 keys read", await check.StandardOutput.ReadToEndAsync(Token));
+    }
+
+    [NewerServersTheory("valkey-9.1.0")]
+    [InlineData("8.0")]
+    [InlineData("8.6")]
+    [InlineData("valkey-9.1.0")]
+    public async Task Test_KeysAndFieldsHaveExpiredSinceTheBackup_Passes(string version)
+    {
+        await using var servers = await BackedUpServers.StartAsync(Cluster, 3, 1, Token, version);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "SET {b}key value EX 8");
+        await servers.SendAsync(0, "HSETEX {b}hash EX 8 FIELDS 1 field value");
+
+        var id = await pod.BackUpAsync();
+        await servers.UntilAsync(0, info => info.KeyCount == 0);
+
+        await pod.PassesAsync();
+        Assert.StartsWith("2 keys in ", pod.TestOf(id).Summary);
+    }
+
+    [Theory]
+    [InlineData(null, "shard-1.rdb", "has changed since it was stored")]
+    [InlineData("a key\n", "shard-1.rdb.bin", "can't be read: .*failed to authenticate")]
+    public async Task Test_ByteIsFlippedOrFileIsMissing_Fails(string? key, string name, string reason)
+    {
+        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(1, "SET card 4111-1111");
+        if (key is not null)
+            pod.Encrypt(key);
+        var id = await pod.BackUpAsync();
+        await pod.PassesAsync();
+        var bytes = await File.ReadAllBytesAsync(pod.PathOf(id, name), Token);
+        Assert.Equal(key is null, Encoding.ASCII.GetString(bytes).Contains("4111-1111"));
+
+        bytes[^12] ^= 1;
+        await File.WriteAllBytesAsync(pod.PathOf(id, name), bytes, Token);
+        await pod.FailsAsync(TestCommand, $"RI7005 .* shard-1.rdb {reason}");
+        Assert.False(pod.TestOf(id).HasPassed);
+
+        File.Delete(pod.PathOf(id, name));
+        await pod.FailsAsync(TestCommand, "RI7005 .* shard-1.rdb can't be read: .*not found");
+    }
+
+    [Fact]
+    public async Task Test_KeysOfAModule_NeedsItInTheImage()
+    {
+        const string Module = "/usr/lib/redis/modules/redisearch.so";
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, $"MODULE LOAD {Module}");
+        await servers.SendAsync(0, "FT.CREATE books SCHEMA title TEXT");
+        await pod.BackUpAsync();
+
+        await pod.FailsAsync(TestCommand, "RI7005 .* doesn't load .* module ");
+        File.CreateSymbolicLink($"{Directory.CreateDirectory(pod.ImageModules).FullName}/search.so", Module);
+        await pod.PassesAsync();
+    }
+
+    [Fact]
+    public async Task Key_IsWrongOrEmpty_FailsWithoutShowingIt()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        pod.Encrypt("\n");
+        await pod.FailsAsync(RunCommand, "RI7003 ");
+        Assert.Empty(Directory.GetFileSystemEntries(pod.Folder));
+        pod.Encrypt("the-first-key\n");
+        await pod.BackUpAsync();
+
+        pod.Encrypt("the-second-key");
+        await pod.FailsAsync(TestCommand, "RI7005 .*bad password");
+
+        Assert.DoesNotContain("second-key", pod.Log);
+        await pod.FailsAsync(CheckCommand, "RI7002 .* the key should open backup .*bad password");
+        pod.Encrypt("the-first-key");
+        Assert.True(await pod.RunAsync(CheckCommand) == 0, pod.Log);
+        Assert.Single(Directory.GetFileSystemEntries(pod.Folder));
+        await pod.PassesAsync();
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Backup_DeletesOldOnes_ButNotTheTestedOneNorWhatIsNotItsOwn(bool isInS3)
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await using var s3 = isInS3 ? await S3Server.StartAsync(pod, Token) : null;
+        var own = pod.Settings with { Keep = new(Last: 1) };
+        pod.Settings = own with { Deployment = "shop/other" };
+        var others = await pod.BackUpAsync();
+        pod.Settings = own;
+        var tested = await pod.BackUpAsync();
+        await pod.PassesAsync();
+        await pod.BackUpAsync();
+        string[] stay = ["notes/a.txt", "20200101T000000Z-aaaaaa/manifest.json", "29990101T000000Z-aaaaaa/a.rdb"];
+        var folder = Path.GetFullPath(pod.PathOf(tested, ".."));
+        foreach (var file in stay.Append("20200101T000000Z-bbbbbb/a.rdb").Select(file => $"{folder}/{file}"))
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+            await File.WriteAllTextAsync(file, "{}", Token);
+        }
+
+        // Encrypted files and plain ones are counted together.
+        pod.Encrypt("a key");
+        var newest = await pod.BackUpAsync();
+
+        Assert.Equal(
+            stay.Select(file => file.Split('/')[0]).Concat([others, tested, newest]).Order(),
+            Directory.GetFiles(folder, "*", SearchOption.AllDirectories)
+                .Select(file => Path.GetFileName(Path.GetDirectoryName(file))).Distinct().Order());
+        await pod.PassesAsync(newest);
+    }
+
+    [Theory]
+    [InlineData("RCLONE_CONFIG_TARGET_SECRET_ACCESS_KEY", "a-wrong-secret", "403")]
+    [InlineData("", "target:another-bucket/orders", "NoSuchBucket")]
+    public async Task Backup_TargetIsWrong_SaysWhy(string variable, string value, string reason)
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await using var s3 = await S3Server.StartAsync(pod, Token);
+        if (variable == "")
+            pod.Settings = pod.Settings with { Target = value };
+        else
+            pod.Environment[variable] = value;
+
+        await pod.FailsAsync(CheckCommand, "RI7002 ");
+        await pod.FailsAsync(RunCommand, $"RI7002 .*{reason}");
+
+        Assert.DoesNotContain("a-wrong-secret", pod.Log);
+    }
+
+    [Fact]
+    public async Task Backup_KilledWhileItStoresOrDeletes_LeavesNoBackupThatFails()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 3, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        foreach (var shard in Enumerable.Range(0, 3))
+            await servers.SendAsync(shard, "DEBUG POPULATE 50000");
+        pod.Settings = pod.Settings with { Keep = new(Last: 1) };
+        await pod.BackUpAsync();
+
+        for (var kill = 0; kill < 20; kill++)
+        {
+            await pod.StartAsync(RunCommand);
+            await pod.UntilLoggedAsync(kill % 2 == 0 ? "\"store\"" : "\"delete\"");
+            await Task.Delay(Random.Shared.Next(kill % 2 == 0 ? 400 : 10), Token);
+            pod.Kill();
+
+            Assert.NotEmpty(pod.Ids);
+            foreach (var id in pod.Ids)
+            {
+                await pod.PassesAsync(id);
+                File.Delete(pod.PathOf(id, RestoreTest.FileName));
+            }
+        }
+    }
+}

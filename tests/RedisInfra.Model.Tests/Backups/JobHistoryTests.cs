@@ -1,0 +1,26 @@
+using RedisInfra.Model.Backups;
+
+namespace RedisInfra.Model.Tests.Backups;
+
+public class JobHistoryTests
+{
+    /// <summary>Times are minutes ago, and the schedule is hourly.</summary>
+    [Theory]
+    [InlineData(100, null, null, false, "")]
+    [InlineData(130, null, null, false, "RI7010 Error")]
+    [InlineData(900, 130, 10, false, "RI7010 Error")]
+    [InlineData(900, 70, 10, false, "RI7011 Warning")]
+    [InlineData(100, null, 10, true, "RI7011 Error")]
+    [InlineData(900, 10, 70, true, "")]
+    public void Judge_FindsWhatIsOverdueOrHasFailedLast(
+        int created, int? success, int? failure, bool isTest, string expected)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(57);
+        DateTimeOffset? Ago(int? minutes) => minutes is null ? null : now.AddMinutes(-minutes.Value);
+
+        var finding = new JobHistory("a", Ago(created)!.Value, TimeSpan.FromHours(2), Ago(success), Ago(failure))
+            .Judge(now, isTest);
+
+        Assert.Equal(expected, $"{finding?.Code} {finding?.Severity}".Trim());
+    }
+}
