@@ -16,3 +16,8 @@ config:
       monitoring: { required: true }
       # The namespace of Prometheus. Nobody else can read metrics.
       metricsClients: [ { namespace: monitoring } ]
+      # Every hour, and tested every night. Keep a copy of the key outside of the Kubernetes cluster.
+      backups:
+        to: { s3: { bucket: redis-backups, folder: prod/orders, secret: backup-login } }
+        encryptionSecret: backup-key
+        scratchSize: 100Gi

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Backups;
 using RedisInfra.Cli.Clusters;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
@@ -22,6 +23,7 @@ internal static class Root
 
         root.Add(SetupCommand.Create(console));
         root.Add(StatusCommand.Create(console));
+        root.Add(new BackupCommands(console).Create());
         root.Add(RepairCommands.Create(console));
         root.Add(ClusterCommands.Create(console, Environment.GetEnvironmentVariable));
         root.Add(RingCommands.Create(console, Environment.GetEnvironmentVariable));

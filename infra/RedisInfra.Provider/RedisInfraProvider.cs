@@ -2,6 +2,7 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Addresses;
 using RedisInfra.Provider.Agents;
+using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Certificates;
 using RedisInfra.Provider.Changes;
 using RedisInfra.Provider.Cluster;
@@ -71,6 +72,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new MonitoringObjectsResource(environment, log),
             new ZookeeperDrainResource(environment, log),
             new ZookeeperTopologyResource(environment, log),
+            new BackupCheckResource(environment, log),
             new DataCheckResource(environment, log),
             new RolloutResource(environment, log),
             new ServerClaimResource(environment, log),

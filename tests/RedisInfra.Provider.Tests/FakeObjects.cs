@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -99,6 +101,19 @@ internal sealed class FakeObjects : IKubernetesObjects
     public Task WaitAsync(
         JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken) =>
         WhyNotReady(value) is { } why ? Task.FromException(why) : Task.CompletedTask;
+
+    /// <summary>The Jobs that have run.</summary>
+    public List<(BackupJob Job, string Command)> Jobs { get; } = [];
+
+    /// <summary>How every Job fails; null when they succeed.</summary>
+    public DiagnosticException? JobFailure { get; set; }
+
+    public Task<string> RunAsync(
+        BackupJob job, string command, IProgress<string> progress, CancellationToken cancellationToken)
+    {
+        Jobs.Add((job, command));
+        return JobFailure is null ? Task.FromResult("done") : throw JobFailure;
+    }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 

@@ -133,10 +133,10 @@ internal sealed partial class StackFileDocument
             return Choice(type, key);
         if (s_types.TryGetValue(type, out var plain))
             return plain;
-        if (type == typeof(RedisStorage))
+        if (type.IsAbstract && !type.IsInterface)
         {
-            return "one of " + string.Join(", ", typeof(RedisStorage).GetNestedTypes().Select(
-                kind => Group(argument, kind, $"storage.{Keys.InCamelCase(kind.Name)}", owner)));
+            return "one of " + string.Join(", ", type.GetNestedTypes().Select(
+                kind => Group(argument, kind, $"{key}.{Keys.InCamelCase(kind.Name)}", owner)));
         }
 
         return type.GenericTypeArguments is [var item]

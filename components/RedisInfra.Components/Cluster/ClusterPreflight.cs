@@ -38,6 +38,7 @@ internal static class ClusterPreflight
             }
         }
 
+        BackupRules.AddNeeds(needs, args.Backups);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
     }

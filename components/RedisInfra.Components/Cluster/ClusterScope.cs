@@ -18,6 +18,10 @@ internal sealed record ClusterScope(
     public Output<string> Domain => Output.Tuple(Namespace, Args.ClusterDomain.ToOutput())
         .Apply(parts => $"{Layout.HeadlessName}.{parts.Item1}.svc.{parts.Item2}");
 
+    /// <summary>The declared members, and the names of their shards.</summary>
+    public Output<IEnumerable<(string Shard, string Host)>> Hosts => Domain.Apply(domain =>
+        Layout.Members.Select(member => ($"{Name}-{member.Shard}", $"{member.Pod}.{domain}")));
+
     /// <summary>The volume of each member.</summary>
     public ServerVolume Data => new(Spec.Storage, Labels.Of(Spec.Name, Labels.NodeComponent));
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
@@ -27,34 +28,28 @@ public sealed class RedisCluster : ComponentResource
         var scope = new ClusterScope(this, args, spec, RedisClusterLayout.Of(spec), accepted, access);
         scope = scope with { First = ClusterPreflight.Of(scope, options) };
         var users = ServerUsers.Of(scope, args, scope.Layout.AuthSecretName);
-        scope = scope with { Monitoring = args.Monitoring };
+        scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
         var external = ClusterExternal.Of(scope);
-        scope = scope with
-        {
-            Logins = Logins.Of(
-                scope, Labels.Text(Labels.Selector(name)),
-                [OwnUser.Admin, OwnUser.Provider, OwnUser.Replica, .. scope.ExporterUser],
-                users.Lines, [(LiveSettings.File, LiveSettings.Of(scope.Namespace, args))], args.OwnUsersRevision,
-                tls: ServerTls.Of(
-                    scope, args.Tls, args.ClusterDomain,
-                    [scope.Layout.ServiceName, $"*.{scope.Layout.HeadlessName}"], external.Hosts),
-                external: external.File),
-        };
+        scope = scope with { Logins = LoginsOf(scope, users, external) };
+        ClusterServices.Protect(scope);
+        var agent = AgentFiles.Of(scope);
+        var backups = ServerBackups.Of(scope, args, BackupTopology.Cluster, scope.Hosts);
+        scope = backups?.After(scope) ?? scope;
         var config = RedisClusterConfig.Of(scope);
         var headless = ClusterServices.Headless(scope);
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
         var drain = ClusterActions.Drain(scope, ClusterIps.Of(scope));
         var sets = ClusterWorkloads.Of(scope, config);
         var account = PodParts.Account(scope, Labels.Of(name, "account"));
-        Resource[] files = [config.Files, AgentFiles.Of(scope), scope.Logins.Secret, account];
+        Resource[] files = [config.Files, agent, scope.Logins.Secret, account];
         var check = DataCheck.Of(
             "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(
             scope, sets, drain, [check, headless, ClusterSet.Of(scope, drain), .. files]);
-        ClusterServices.Protect(scope);
         var service = ClusterServices.Client(scope, workloads);
         var rollout = Rollout.Of(scope, "rollout", sets, workloads);
         var topology = ClusterActions.Topology(scope, sets, drain, headless, service, rollout);
+        backups?.Schedule();
         MonitoringWatch.OfServers(
             scope, args,
             new Monitored(
@@ -84,6 +79,15 @@ public sealed class RedisCluster : ComponentResource
         ClusterChecks.Last(scope);
         RegisterOutputs();
     }
+
+    private static Logins LoginsOf(ClusterScope scope, ServerUsers users, ClusterExternal external) => Logins.Of(
+        scope, Labels.Text(Labels.Selector(scope.Name)),
+        [OwnUser.Admin, OwnUser.Provider, OwnUser.Replica, .. scope.OptionalUsers], users.Lines,
+        [(LiveSettings.File, LiveSettings.Of(scope, scope.Args))], scope.Args.OwnUsersRevision,
+        tls: ServerTls.Of(
+            scope, scope.Args.Tls, scope.Args.ClusterDomain,
+            [scope.Layout.ServiceName, $"*.{scope.Layout.HeadlessName}"], external.Hosts),
+        external: external.File);
 
     /// <summary>The address of the Service for clients inside the Kubernetes cluster: "host:port".</summary>
     [Output("endpoint")]

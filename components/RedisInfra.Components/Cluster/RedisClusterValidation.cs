@@ -48,7 +48,7 @@ internal static class RedisClusterValidation
                     "Set it to 1 s to 60 s");
             }
         });
-        ServerRules.Check(args, ManagedDirectives.OfCluster, found);
+        ServerRules.Check(args, name, ManagedDirectives.OfCluster, found);
         AgentRules.Check(args.Agent, found);
         CheckMinReplicas(args, found);
         ServiceRules.Check("Service", args.Service, found);

@@ -19,6 +19,9 @@ public static class Images
     /// <summary>The metrics exporter for Redis servers and Sentinels.</summary>
     public const string RedisExporter = "docker.io/oliver006/redis_exporter:v1.92.1";
 
+    /// <summary>rclone, which moves the files of backups.</summary>
+    public const string Rclone = "docker.io/rclone/rclone:1.73.3";
+
     /// <summary>ZooKeeper: at least 3.6, which can change the voting servers while it runs.</summary>
     public const string Zookeeper = "docker.io/library/zookeeper:3.9.5";
 }

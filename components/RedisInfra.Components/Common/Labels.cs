@@ -127,6 +127,18 @@ public static class Labels
         [Component] = "exporter",
     };
 
+    /// <summary>
+    /// The labels and the selector of all that takes or tests the backups of <paramref name="instance"/>. Like an
+    /// exporter, it is an instance of its own.
+    /// </summary>
+    internal static Dictionary<string, string> OfBackups(string instance) => new(StringComparer.Ordinal)
+    {
+        [Name] = "backup",
+        [Instance] = $"{instance}-backup",
+        [Component] = "backup",
+        [ManagedBy] = "redisinfra",
+    };
+
     /// <summary>The value of the component label of pods that run ZooKeeper.</summary>
     internal const string ZookeeperComponent = "server";
 

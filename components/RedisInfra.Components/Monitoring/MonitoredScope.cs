@@ -15,6 +15,11 @@ internal abstract record MonitoredScope(
     /// <summary>The monitoring of its servers; null if there is none.</summary>
     public MonitoringArgs? Monitoring { get; init; }
 
+    public bool HasBackups { get; init; }
+
+    /// <summary>The alerts and panels of its backups; null if there are none.</summary>
+    public Watched? OfBackups { get; init; }
+
     /// <summary>The users of its servers.</summary>
     public Logins Logins { get; init; } = null!;
 
@@ -22,6 +27,11 @@ internal abstract record MonitoredScope(
     public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports) =>
         Monitoring is null ? null : NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(Exporter.Role))], ports);
 
-    /// <summary>The user of the exporters, if there are any.</summary>
-    public IEnumerable<OwnUser> ExporterUser => Monitoring is null ? [] : [OwnUser.Exporter];
+    /// <summary>Connections from backups to the servers; null without backups.</summary>
+    public NetworkPolicyIngressRuleArgs? FromBackups() =>
+        HasBackups ? NetworkPolicies.Pods([Labels.OfBackups(Name)], ServerDefaults.Ports) : null;
+
+    /// <summary>The users of exporters and of backups, if there are any.</summary>
+    public IEnumerable<OwnUser> OptionalUsers =>
+        new[] { Monitoring is null ? null : OwnUser.Exporter, HasBackups ? OwnUser.Backup : null }.OfType<OwnUser>();
 }

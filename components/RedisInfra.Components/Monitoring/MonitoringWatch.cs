@@ -29,6 +29,8 @@ internal static class MonitoringWatch
         new NetworkPolicies(scope, component).WarnOfClosedMetrics();
         if (scope is MonitoredScope servers)
             RedisExporter.Declare(servers, component, watched);
+        if (scope is MonitoredScope { OfBackups: { } backups })
+            watched = watched.And(backups);
         var services = watched.Sources.Select(source => Service(scope, source, dependsOn)).ToArray();
         if (args.Dashboard)
             AddDashboard(scope, args, watched);

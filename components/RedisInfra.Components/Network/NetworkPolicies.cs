@@ -18,6 +18,9 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
     private const string NameOfNamespace = "kubernetes.io/metadata.name";
     private bool _isWarned;
 
+    /// <summary>Whether the pods need a server whose address isn't known, such as that of a bucket.</summary>
+    public bool MayConnectAnywhere { get; init; }
+
     private string Where => $"{scope.Parent.GetType().Name} \"{scope.Name}\"";
 
     /// <summary>Declares the policy of some pods; nothing if policies are switched off.</summary>
@@ -38,6 +41,8 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
             PolicyTypes = { "Ingress", "Egress" },
             Egress = { ToOwnPods(), ToNameServers() },
         };
+        if (MayConnectAnywhere)
+            spec.Egress.Add(new NetworkPolicyEgressRuleArgs());
         foreach (var rule in accepted.OfType<NetworkPolicyIngressRuleArgs>())
             spec.Ingress.Add(rule);
         _ = new NetworkPolicy(

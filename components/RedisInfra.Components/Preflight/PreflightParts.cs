@@ -113,6 +113,14 @@ internal static class PreflightParts
         }
     }
 
+    public static PreflightRuleArgs Rule(string group, string[] resources, string[] verbs)
+    {
+        var rule = new PreflightRuleArgs { Resources = resources, Verbs = verbs };
+        if (group.Length > 0)
+            rule.Group = group;
+        return rule;
+    }
+
     /// <summary>The permissions to create objects by server-side apply.</summary>
     public static PreflightRuleArgs Made(string group, params string[] resources) => Rule(group, resources, s_make);
 
@@ -187,14 +195,6 @@ internal static class PreflightParts
         RedisStorage.Nfs nfs => NfsExport.Place(nfs).Apply(place => $"NFS {place}, an export each"),
         _ => "ephemeral",
     };
-
-    private static PreflightRuleArgs Rule(string group, string[] resources, string[] verbs)
-    {
-        var rule = new PreflightRuleArgs { Resources = resources, Verbs = verbs };
-        if (group.Length > 0)
-            rule.Group = group;
-        return rule;
-    }
 
     /// <summary>
     /// Whether this program creates the namespace: its name is the output of a resource, or the component depends on a

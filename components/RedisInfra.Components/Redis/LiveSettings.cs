@@ -14,12 +14,13 @@ internal static class LiveSettings
     public const string File = "settings";
 
     /// <summary>The lines of the file for a server: a directive and its value.</summary>
-    /// <param name="accepted">Known when all inputs are accepted, so that refused inputs aren't used.</param>
+    /// <param name="scope">Its namespace is known when all inputs are accepted, so refused ones aren't used.</param>
     /// <param name="server">The server's arguments.</param>
-    public static Output<string> Of(Output<string> accepted, IRedisServer server) =>
-        Output.Tuple(accepted, server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput()).Apply(values =>
+    public static Output<string> Of(MonitoredScope scope, IRedisServer server) =>
+        Output.Tuple(scope.Namespace, server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput()).Apply(values =>
             $"maxmemory-policy {values.Item2}\n" + string.Concat(
-                values.Item3.Where(directive => LiveDirectives.Contains(directive.Key))
+                (scope.HasBackups ? values.Item3.SetItem(BackupRules.SyncDelay, "0") : values.Item3)
+                    .Where(directive => LiveDirectives.Contains(directive.Key))
                     .OrderBy(directive => directive.Key, StringComparer.Ordinal)
                     // As Redis reports them, because the agent compares names.
                     .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n")));

@@ -111,4 +111,9 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public MonitoringArgs? Monitoring { get; set; }
+
+    /// <summary>Backups, and test restores of them.</summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public RedisBackupArgs? Backups { get; set; }
 }

@@ -4,7 +4,7 @@ namespace RedisInfra.Components;
 internal static class ServerRules
 {
     /// <summary>Checks the arguments of a component whose servers all have the same settings.</summary>
-    public static void Check(RedisServerArgs args, ManagedDirectives managed, Violations found)
+    public static void Check(RedisServerArgs args, string name, ManagedDirectives managed, Violations found)
     {
         PodRules.Check(args, found);
         ValueRules.Image("Image", args.Image, found);
@@ -15,6 +15,7 @@ internal static class ServerRules
         TlsRules.Check(args.Tls, found);
         Check("", args, managed, found);
         MonitoringRules.Check(args.Monitoring, found);
+        BackupRules.Check(args.Backups, name, found, (null, args.Config));
     }
 
     /// <param name="prefix">The text before the arguments' names: <c>Pools["alpha"].</c>, or nothing.</param>

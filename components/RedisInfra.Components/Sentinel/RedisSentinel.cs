@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
@@ -33,13 +34,18 @@ public sealed class RedisSentinel : ComponentResource
         scope = args.First is null
             ? scope with { First = RedisSentinelPreflight.Of(scope, options) }
             : scope with { First = args.First, Declared = options!.Parent! };
-        scope = scope with { Monitoring = args.Monitoring };
+        scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
         var external = SentinelExternal.Of(scope);
         var users = SentinelUsers.Of(scope, external);
         scope = scope with { Logins = users.Logins };
         var account = PodParts.Account(scope, Labels.Of(name, "account"));
         SentinelServices.Protect(scope);
-        var topology = Servers(scope, account);
+        var agent = AgentFiles.Of(scope, Labels.SentinelComponent);
+        var backups = ServerBackups.Of(
+            scope, args, BackupTopology.Sentinel,
+            scope.Domain.Apply(domain => scope.Layout.MemberPods.Select(pod => (name, $"{pod}.{domain}"))));
+        scope = backups?.After(scope) ?? scope;
+        var topology = Servers(scope, account, agent);
         var ways = new List<Service> { SentinelServices.Sentinels(scope, topology) };
         if (args.Proxy is { } proxy)
         {
@@ -49,6 +55,7 @@ public sealed class RedisSentinel : ComponentResource
             ways.Add(SentinelServices.Read(scope, proxy.ReadService, proxies));
         }
 
+        backups?.Schedule();
         if (args.Monitoring is { } monitoring)
             MonitoringWatch.Declare(scope, args, monitoring, SentinelMonitoring.Watched(scope), topology);
 
@@ -168,7 +175,7 @@ public sealed class RedisSentinel : ComponentResource
     }
 
     /// <summary>Declares members and Sentinels, and the resources that manage them.</summary>
-    private static SentinelTopology Servers(RedisSentinelScope scope, ServiceAccount account)
+    private static SentinelTopology Servers(RedisSentinelScope scope, ServiceAccount account, AgentFiles agent)
     {
         var (name, layout) = (scope.Name, scope.Layout);
         var (memberConfig, sentinelConfig) = (SentinelConfigs.OfMembers(scope), SentinelConfigs.OfSentinels(scope));
@@ -176,11 +183,7 @@ public sealed class RedisSentinel : ComponentResource
         var sentinelSet = SentinelWorkloads.Sentinels(scope, sentinelConfig);
         var drain = new SentinelDrain(
             scope.ChildName("drain"), SentinelActions.Args(scope), scope.Child(scope.Logins.Secret));
-        Resource[] before =
-        [
-            account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Logins.Secret,
-            AgentFiles.Of(scope, Labels.SentinelComponent),
-        ];
+        Resource[] before = [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Logins.Secret, agent];
         var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
         var check = DataCheck.Of(
             "data-check", [memberSet], ServerConfig.CheckOf(scope.Namespace, scope.Args), drain, memberConfig.Files);

@@ -47,6 +47,7 @@ internal static class RedisSentinelPreflight
             $"{scope.Layout.SentinelPods[0]}.{scope.Layout.SentinelNodesName}");
         if (spec.Storage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
+        BackupRules.AddNeeds(needs, args.Backups);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
 

@@ -27,7 +27,7 @@ internal static class RedisSentinelValidation
         ValueRules.ComponentName(name, RedisSentinelLayout.SentinelWorkload(name), found);
         CheckCounts(args, found);
         CheckTimes(args, found);
-        ServerRules.Check(args, s_managed, found);
+        ServerRules.Check(args, name, s_managed, found);
         AgentRules.Check(args.Agent, found);
         ValueRules.Memory(
             "SentinelResources.Memory", "a Sentinel", SentinelDefaults.MinSentinelMebibytes,

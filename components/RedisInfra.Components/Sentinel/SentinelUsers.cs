@@ -31,9 +31,9 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         IEnumerable<OwnUser> proxy = scope.Spec.HasProxies ? [OwnUser.Proxy] : [];
         return new SentinelUsers(members, sentinels, Logins.Of(
             scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
-            [OwnUser.Admin, OwnUser.Provider, OwnUser.Replica, OwnUser.Sentinel, .. proxy, .. scope.ExporterUser],
+            [OwnUser.Admin, OwnUser.Provider, OwnUser.Replica, OwnUser.Sentinel, .. proxy, .. scope.OptionalUsers],
             members.Lines,
-            [(LiveSettings.File, LiveSettings.Of(scope.Namespace, args))], args.OwnUsersRevision, lines,
+            [(LiveSettings.File, LiveSettings.Of(scope, args))], args.OwnUsersRevision, lines,
             tls: ServerTls.Of(
                 scope, args.Tls, args.ClusterDomain,
                 [

@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
@@ -30,30 +31,37 @@ public sealed class RedisStandalone : ComponentResource
         var scope = new RedisStandaloneScope(this, args, spec, accepted, access);
         scope = scope with { First = RedisStandalonePreflight.Of(scope, options) };
         var users = ServerUsers.Of(scope, args, spec.AuthSecretName);
-        scope = scope with { Monitoring = args.Monitoring };
+        scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
         scope = scope with
         {
             Logins = Logins.Of(
-                scope, Labels.Text(spec.Selector), [OwnUser.Admin, .. scope.ExporterUser], users.Lines,
-                [(LiveSettings.File, LiveSettings.Of(scope.Namespace, args))], args.OwnUsersRevision,
+                scope, Labels.Text(spec.Selector), [OwnUser.Admin, .. scope.OptionalUsers], users.Lines,
+                [(LiveSettings.File, LiveSettings.Of(scope, args))], args.OwnUsersRevision,
                 tls: ServerTls.Of(scope, args.Tls, "cluster.local", [spec.ServiceName, $"*.{spec.NodesName}"])),
         };
+        var network = new NetworkPolicies(scope, args);
+        network.Declare(
+            "policy", name, Labels.Of(name, "policy"), Labels.Selector(name),
+            network.Clients([args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
+            scope.FromBackups());
+        var agent = AgentFiles.Of(scope);
+        // The pod of a Deployment has no DNS name, so backups and the exporter use the Service.
+        var host = scope.Namespace.Apply(ns => HostOf(spec, args, ns));
+        var backups = ServerBackups.Of(
+            scope, args, BackupTopology.Standalone, host.Apply(own => Enumerable.Repeat((name, own), 1)));
+        scope = backups?.After(scope) ?? scope;
         var config = VersionedConfig.Of(
             scope, "config", name, Labels.Of(name, "config"), "redis.conf",
             ServerConfig.Render(scope.Namespace, args),
             ServerConfig.Scripts);
         var server = RedisStandaloneWorkloads.Of(
             scope, config,
-            [PodParts.Account(scope, Labels.Of(name, "account")), .. RedisStandaloneVolumes.Of(scope)]);
-        var network = new NetworkPolicies(scope, args);
-        network.Declare(
-            "policy", name, Labels.Of(name, "policy"), Labels.Selector(name),
-            network.Clients([args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports));
+            [agent, PodParts.Account(scope, Labels.Of(name, "account")), .. RedisStandaloneVolumes.Of(scope)]);
         var service = ServiceOf(scope, server);
-        // The pod of a Deployment has no DNS name, so the exporter uses the Service.
+        backups?.Schedule();
         MonitoringWatch.OfServers(
             scope, args, new Monitored(1, IsCluster: false, HasReplicas: false, !spec.Persistence.IsNone),
-            RedisExporter.Route(scope, scope.Namespace.Apply(ns => HostOf(spec, args, ns))), server);
+            RedisExporter.Route(scope, host), server);
 
         // The outputs depend on the Service's URN: resources that use them wait for the server, and previews can show
         // them.

@@ -28,6 +28,7 @@ internal static class RedisStandalonePreflight
             needs.Rules.Add(PreflightParts.Awaited("", "persistentvolumeclaims"));
         if (scope.Spec.Storage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
+        BackupRules.AddNeeds(needs, args.Backups);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
     }

@@ -25,7 +25,7 @@ internal static class RedisStandaloneWorkloads
         { Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone };
         var check = ServerConfig.CheckOf(scope.Namespace, scope.Args);
         check.Kind = $"{spec.Workload}";
-        Resource[] before = [config.Files, AgentFiles.Of(scope), scope.Logins.Secret, .. dependsOn];
+        Resource[] before = [config.Files, scope.Logins.Secret, .. dependsOn];
         var options = scope.Child([DataCheck.Of("data-check", [set], check, before), .. before]);
         return spec.Workload == RedisStandaloneWorkload.Deployment
             ? OfDeployment(scope, set, options) : OfStatefulSet(scope, set, options);

@@ -43,7 +43,7 @@ internal static class VolumeParts
     }
 
     /// <summary>The volume of a claim.</summary>
-    public static VolumeArgs Claimed(string name, string claim) => new()
+    public static VolumeArgs Claimed(string name, Input<string> claim) => new()
     {
         Name = name,
         PersistentVolumeClaim = new PersistentVolumeClaimVolumeSourceArgs { ClaimName = claim },

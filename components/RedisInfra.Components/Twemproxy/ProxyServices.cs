@@ -53,7 +53,8 @@ internal static class ProxyServices
         var (shards, proxies) = (Labels.Selector(name), Labels.ProxySelector(name));
         network.Declare(
             "shards-policy", layout.ShardsName, Labels.Of(name, "policy"), shards,
-            NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports));
+            NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
+            scope.FromBackups());
         int[] ofAgent = scope.Monitoring is null ? [] : [PodLayout.ProbePort];
         network.Declare(
             "proxy-policy", layout.ProxyName, Labels.OfProxy(name), proxies,

@@ -22,11 +22,15 @@ internal static class ReplicatedShards
     }
 
     /// <summary>The servers of a shard: "host:port,host:port".</summary>
-    public static Output<string> Members(TwemproxyScope scope, RingLayout ring, RingShard shard)
+    public static Output<string> Members(TwemproxyScope scope, RingLayout ring, RingShard shard) =>
+        scope.NamespaceDomain.Apply(domain =>
+            string.Join(',', Hosts(ring, shard).Select(host => $"{host}.{domain}:{ServerDefaults.Port}")));
+
+    /// <summary>Their names within the namespace.</summary>
+    public static IEnumerable<string> Hosts(RingLayout ring, RingShard shard)
     {
         var layout = RedisSentinelLayout.Of(RedisSentinelSpec.From(shard.Pod, Shape(ring)));
-        return scope.NamespaceDomain.Apply(domain => string.Join(',', layout.MemberPods.Select(
-            pod => $"{pod}.{layout.NodesName}.{domain}:{ServerDefaults.Port}")));
+        return layout.MemberPods.Select(pod => $"{pod}.{layout.NodesName}");
     }
 
     /// <summary>The Sentinels of any shard, with * for its name: "host:port host:port".</summary>
@@ -52,12 +56,14 @@ internal static class ReplicatedShards
         (args.MaxMemoryPercent, args.MaxMemoryPolicy) = (ours.MaxMemoryPercent, ours.MaxMemoryPolicy);
         args.AllowDataLoss = ours.AllowDataLoss;
         (args.NetworkPolicy, args.MetricsClients) = (pool.NetworkPolicy, pool.MetricsClients);
-        // Shards copy keys to one another when the ring changes.
+        // Shards copy keys to one another when the ring changes. The first backup comes before any change of a shard,
+        // so its pod is always allowed.
         if (pool.NetworkPolicy)
         {
             args.Clients =
             [
                 .. ring.Shards.Select(shard => Labels.Selector(shard.Pod)).Prepend(Labels.ProxySelector(scope.Name))
+                    .Append(Labels.OfBackups(scope.Name))
                     .Select(pods => new RedisClientArgs { PodLabels = Inputs.Map(pods) }),
             ];
         }

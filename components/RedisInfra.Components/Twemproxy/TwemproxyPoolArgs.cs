@@ -76,6 +76,11 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     [OnChange(ChangeKind.Live)]
     public MonitoringArgs? Monitoring { get; set; }
 
+    /// <summary>Backups, and test restores of them. Each pool has its own.</summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public RedisBackupArgs? Backups { get; set; }
+
     /// <summary>The DNS domain of the Kubernetes cluster.</summary>
     /// <value>cluster.local unless set.</value>
     [OnChange(ChangeKind.Restart)]

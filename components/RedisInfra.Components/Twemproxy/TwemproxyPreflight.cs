@@ -29,6 +29,7 @@ internal static class TwemproxyPreflight
         PreflightParts.AddCertificate(needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName);
         PreflightParts.AddAgent(needs, args.Agent);
         AddRules(needs, scope.Spec);
+        BackupRules.AddNeeds(needs, args.Backups);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
 

@@ -21,9 +21,9 @@ internal static class TwemproxyUsers
             Labels.Text(
                 replicated.Select(shard => shard.Pod).Prepend(scope.Name), Labels.NodeComponent,
                 Labels.SentinelComponent, Labels.ProxyComponent),
-            [OwnUser.Admin, OwnUser.Provider, OwnUser.Proxy, .. ofReplicas, .. scope.ExporterUser], lines,
+            [OwnUser.Admin, OwnUser.Provider, OwnUser.Proxy, .. ofReplicas, .. scope.OptionalUsers], lines,
             scope.Layout.Rings.Select(ring => (
-                SettingsOf(ring), LiveSettings.Of(scope.Namespace, scope.ArgsOf(ring)))),
+                SettingsOf(ring), LiveSettings.Of(scope, scope.ArgsOf(ring)))),
             args.OwnUsersRevision,
             replicated.Count == 0 ? null : lines,
             new ProxyLogins(

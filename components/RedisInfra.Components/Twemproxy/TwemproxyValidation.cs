@@ -41,6 +41,7 @@ internal static class TwemproxyValidation
         }
 
         MonitoringRules.Check(args.Monitoring, found);
+        BackupRules.Check(args.Backups, name, found, args.Pools.Select(pool => ((string?)pool.Name, pool.Config)));
         return found;
     }
 

@@ -22,6 +22,8 @@ internal sealed record StackRecords(
     /// <summary>The pods of all deployments with Redis.</summary>
     public ImmutableArray<PodGroup> Groups { get; init; } = [];
 
+    public ImmutableArray<BackupRecord> Backups { get; init; } = [];
+
     /// <summary>Whether some of them are in the user's current cluster.</summary>
     public bool UseCurrentContext => Clusters.Select(cluster => cluster.Pods)
         .Concat(Servers.Select(server => server.Pods)).Concat(Pools.Select(pool => pool.Pods))
@@ -52,6 +54,7 @@ internal sealed record StackRecords(
         ])
     {
         Groups = [.. resources.Select(PodGroup.Of).OfType<PodGroup>()],
+        Backups = [.. resources.Select(BackupRecord.Of).OfType<BackupRecord>()],
         Unfinished = [.. resources.Where(one => IsUnfinished(one, resources)).Select(one => one.Name)],
     };
 

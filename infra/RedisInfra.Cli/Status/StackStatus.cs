@@ -8,10 +8,12 @@ internal sealed record StackStatus(
     ImmutableArray<ClusterStatus> Clusters, ImmutableArray<ServerStatus> Servers, ImmutableArray<PoolStatus> Pools,
     ImmutableArray<SentinelStatus> Sentinels, ImmutableArray<EnsembleStatus> Ensembles)
 {
-    /// <summary>Findings about servers that refuse writes, and about what couldn't be looked at.</summary>
+    public ImmutableArray<BackupStatus> Backups { get; init; } = [];
+
+    /// <summary>Findings about full servers, about backups, and about what couldn't be looked at.</summary>
     public ImmutableArray<string> Findings { get; init; } = [];
 
-    /// <summary>Findings about servers that will soon refuse writes. They are still ok.</summary>
+    /// <summary>Findings about servers that are nearly full, and a backup that failed. All is still ok.</summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 
     public bool Ok => Clusters.All(one => one.Ok) && Servers.All(one => one.Ok) && Pools.All(one => one.Ok)
@@ -32,19 +34,22 @@ internal sealed record StackStatus(
             one => SentinelStatusReader.ReadAsync(one, cancellationToken)));
         var ensembles = Task.WhenAll(records.Ensembles.Select(
             one => EnsembleStatusReader.ReadAsync(one, cancellationToken)));
-        var full = (await FullServers.FindAsync(records, cancellationToken))
+        var backups = await Task.WhenAll(records.Backups.Select(one => BackupStatus.ReadAsync(one, cancellationToken)));
+        var found = (await FullServers.FindAsync(records, cancellationToken))
+            .Concat(backups.SelectMany(one => one.Findings))
             .ToLookup(finding => finding.Severity, finding => $"{finding}");
         return new StackStatus(
             [.. await clusters], [.. await servers], [.. await pools], [.. await sentinels], [.. await ensembles])
         {
+            Backups = [.. backups.Select(one => one.Status)],
             Findings =
             [
                 .. records.Unfinished.Select(name => new Diagnostic(
                     "RI6062", name, "its servers should be checked", "its first update hasn't succeeded yet",
                     "Run up: it continues").ToString()),
-                .. full[Severity.Error],
+                .. found[Severity.Error],
             ],
-            Warnings = [.. full[Severity.Warning]],
+            Warnings = [.. found[Severity.Warning]],
         };
     }
 }

@@ -25,6 +25,7 @@ internal static class StatusView
                 stack.Pools,
                 stack.Sentinels,
                 stack.Ensembles,
+                stack.Backups,
                 stack.Findings,
                 stack.Warnings,
             },
@@ -57,6 +58,8 @@ internal static class StatusView
 
         SentinelStatusView.Show(console, stack.Sentinels);
         Show(console, stack.Clusters);
+        if (!stack.Backups.IsEmpty)
+            console.Write(BackupStatus.ToTable(stack.Backups));
     }
 
     public static void Show(IAnsiConsole console, IReadOnlyList<ClusterStatus> clusters)

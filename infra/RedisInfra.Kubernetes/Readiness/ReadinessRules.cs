@@ -17,6 +17,7 @@ public static class ReadinessRules
     public static bool Waits(JsonObject o) => (Group(o), o.Kind()) switch
     {
         ("apps", "StatefulSet" or "Deployment") => true,
+        ("batch", "Job") => true,
         ("", "Pod" or "PersistentVolumeClaim") => true,
         ("", "Service") => ServiceWaits(o),
         _ => false,
@@ -27,6 +28,7 @@ public static class ReadinessRules
     {
         ("apps", "StatefulSet") => WorkloadRules.StatefulSet(o, related),
         ("apps", "Deployment") => WorkloadRules.Deployment(o, related),
+        ("batch", "Job") => WorkloadRules.Job(o, related),
         ("", "Pod") => Pod(o, related),
         ("", "PersistentVolumeClaim") => Claim(o, related),
         ("", "Service") when ServiceWaits(o) => Service(o, related),

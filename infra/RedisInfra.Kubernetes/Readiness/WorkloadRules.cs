@@ -81,6 +81,14 @@ internal static class WorkloadRules
         return isDone && isAvailable ? ReadinessState.Ready : Waiting("", wanted, pods, related.Events, reasons);
     }
 
+    /// <summary>A Job without retries. It is ready when it has succeeded.</summary>
+    public static ReadinessState Job(JsonObject o, RelatedObjects related) => o.IsTrue("Complete")
+        ? ReadinessState.Ready
+        : Waiting(
+            "", 1, Owned(related.Pods, o.Uid()), related.Events,
+            o.IsTrue("Failed") ? [new(ReasonKind.Failed, o.Name(), o.Condition("Failed")!["message"].Text())]
+                : Refusals(o, related));
+
     /// <summary>"2 of 6 pods ready; orders-1-0: ContainerCreating", and the reasons of its pods.</summary>
     public static ReadinessState Waiting(
         string first, int wanted, IReadOnlyList<JsonObject> pods, IReadOnlyList<JsonObject> events,

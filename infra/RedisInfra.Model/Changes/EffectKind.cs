@@ -20,4 +20,7 @@ public enum EffectKind
 
     /// <summary>Something was changed by hand.</summary>
     Drift,
+
+    /// <summary>A backup is taken before the change.</summary>
+    Backup,
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes.Backups;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -26,6 +27,10 @@ internal interface IKubernetesObjects : IAsyncDisposable
     /// <exception cref="RedisInfra.Kubernetes.Readiness.ReadinessException">It doesn't become ready.</exception>
     Task WaitAsync(
         JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="BackupJob.RunAsync"/>
+    Task<string> RunAsync(
+        BackupJob job, string command, IProgress<string> progress, CancellationToken cancellationToken);
 
     /// <summary>Deletes the object, if it exists.</summary>
     Task DeleteAsync(ObjectText value, CancellationToken cancellationToken);

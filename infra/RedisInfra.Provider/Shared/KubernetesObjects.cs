@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Provider.Shared;
@@ -38,6 +39,10 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken) =>
         new ReadinessWaiter(_client, new ReadinessOptions { Timeout = timeout }).WaitAsync(
             value, progress, cancellationToken);
+
+    public Task<string> RunAsync(
+        BackupJob job, string command, IProgress<string> progress, CancellationToken cancellationToken) =>
+        job.RunAsync(_client, [command], progress, cancellationToken);
 
     public Task DeleteAsync(ObjectText value, CancellationToken cancellationToken) =>
         _client.DeleteAsync(value.ApiVersion, value.Kind, value.Namespace, value.Name, null, cancellationToken);

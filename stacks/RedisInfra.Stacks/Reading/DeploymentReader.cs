@@ -13,6 +13,8 @@ namespace RedisInfra.Stacks.Reading;
 /// </summary>
 internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSettings site)
 {
+    private const string Backups = "backups";
+
     private static readonly Dictionary<Type, Func<ObjectReader, string, object?>> s_values = new()
     {
         [typeof(string)] = (group, key) => group.Text(key),
@@ -41,7 +43,17 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     /// <summary>The stack file's words for the values of choices.</summary>
     private readonly Dictionary<string, string> _words = new(StringComparer.Ordinal);
 
-    public void Fill(ResourceArgs args) => Fill(args, deployment, "");
+    public void Fill(ResourceArgs args)
+    {
+        Fill(args, deployment, "");
+        if (args is ZookeeperEnsembleArgs && deployment.Keys.Contains(Backups) && deployment.Has(Backups))
+        {
+            deployment.Refuse(
+                "RI2708", Backups, "ZooKeeper should be backed up",
+                "its snapshots lack the latest changes, and a Job can't read its transaction log",
+                "Remove it, and take snapshots of its volumes");
+        }
+    }
 
     /// <summary>
     /// Translates a component's finding: <c>RedisCluster "a": Resources.Memory = 1Mi</c> becomes
@@ -122,8 +134,8 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
             return read(group, key);
         if (type.IsEnum)
             return Choice(type, group, key);
-        if (type == typeof(RedisStorage))
-            return Storage(group.Group(key), name);
+        if (type.IsAbstract && !type.IsInterface)
+            return OneOf(type, group.Group(key), key, name);
         if (type.IsGenericType)
             return List(type.GetGenericArguments()[0], group, key, name);
         // A group with defaults is filled even without keys, because some of its arguments have theirs elsewhere.
@@ -190,11 +202,12 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         return pools;
     }
 
-    private object? Storage(ObjectReader group, string name)
+    /// <summary>Reads a storage or a target. Each of its kinds has a key, and only one may be there.</summary>
+    private object? OneOf(Type type, ObjectReader group, string key, string name)
     {
         if (!group.Exists)
             return null;
-        var kinds = typeof(RedisStorage).GetNestedTypes().ToDictionary(kind => Keys.InCamelCase(kind.Name));
+        var kinds = type.GetNestedTypes().ToDictionary(kind => Keys.InCamelCase(kind.Name));
         var named = kinds.Keys.Where(group.Has).ToList();
         if (named.Count > 1)
         {
@@ -206,7 +219,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         if (!group.Keys.Any())
         {
             group.Missing(
-                kinds.Keys.First(), $"storage is one of {string.Join(", ", kinds.Keys)}", "Add one of them");
+                kinds.Keys.First(), $"{key} is one of {string.Join(", ", kinds.Keys)}", "Add one of them");
         }
         // All are read, so that the errors of a second kind are reported, too.
         var storages = named.Select(kind => Create(kinds[kind], group.Group(kind), name)).ToList();

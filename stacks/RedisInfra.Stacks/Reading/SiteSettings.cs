@@ -10,7 +10,7 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
 {
     /// <summary>The keys of <c>redis-infra:images</c>.</summary>
     public static IReadOnlyList<string> ImageKeys { get; } =
-        ["redis", "twemproxy", "haproxy", "redisExporter", "zookeeper", "agent"];
+        ["redis", "twemproxy", "haproxy", "redisExporter", "zookeeper", "agent", "rclone"];
 
     /// <summary>The value of an argument that a deployment doesn't set; null: the component's default.</summary>
     public Input<string>? ValueOf(object args, string argument) => Optional(
@@ -21,6 +21,7 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
             ("Image", ZookeeperEnsembleArgs) => Images["zookeeper"],
             ("Image", MonitoringArgs) => Images["redisExporter"],
             ("Image", RedisAgentArgs) => Images["agent"],
+            ("Image", RedisBackupArgs) => Images["rclone"],
             ("Image", _) => Images["redis"],
             ("Namespace", ComponentArgs) => Namespace,
             _ => null,

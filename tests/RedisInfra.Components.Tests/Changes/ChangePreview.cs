@@ -18,7 +18,7 @@ internal static class ChangePreview
 {
     /// <summary>Resources that only check, or that act because of others.</summary>
     private static readonly string[] s_passive =
-        ["Preflight", "SameCluster", "DataCheck", "RingDrain", "RingTopology", "VolumeExpansion"];
+        ["Preflight", "SameCluster", "BackupCheck", "DataCheck", "RingDrain", "RingTopology", "VolumeExpansion"];
 
     public static async Task<ChangeKind> OfAsync(ClusterRun before, ClusterRun after)
     {

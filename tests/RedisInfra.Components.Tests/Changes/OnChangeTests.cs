@@ -34,6 +34,7 @@ public sealed class OnChangeTests
         ["Tls.Issuer.Name"] = args => args.Tls = new RedisTlsArgs { Issuer = new() { Name = "other" } },
         ["External.Type"] = args => args.External =
             new RedisExternalArgs { Type = RedisExternalType.NodePort, Host = "nodes.example", FirstNodePort = 30400 },
+        ["Backups.ScratchSize"] = args => args.Backups.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
         ["External.Host"] = args => args.External.Host = (Input<string>)"other.example",
         ["External.FirstNodePort"] = args => args.External.FirstNodePort = 30600,
     };
@@ -98,6 +99,11 @@ public sealed class OnChangeTests
             Monitoring.ArgsTests.Changes.Where(change => change.Key != "Resources").ToDictionary(
                 change => $"Monitoring.{change.Key}",
                 change => new Action<RedisStandaloneArgs>(args => change.Value(args.Monitoring!)))),
+        .. Of(
+            () => new RedisStandaloneArgs { Backups = Backups.ArgsTests.Usual() },
+            Backups.ArgsTests.Changes.ToDictionary(
+                change => $"Backups.{change.Key}",
+                change => new Action<RedisStandaloneArgs>(args => change.Value(args.Backups!)))),
     ];
 
     private static TwemproxyPoolArgs Pool(Action<TwemproxyRingArgs> change)

@@ -8,6 +8,7 @@ public sealed class ImagesTests
     /// <summary>The docs say that these versions are tested.</summary>
     [Theory]
     [InlineData(Images.Redis, "REDIS_VERSION=")]
+    [InlineData(Images.Rclone, "RCLONE_VERSION=")]
     [InlineData(Images.HaProxy, "lab/haproxy:")]
     [InlineData(Images.Zookeeper, "lab/zookeeper:")]
     public void Default_HasTheMinorVersionOfTheLab_AndNoKnownVulnerability(string image, string inLab)

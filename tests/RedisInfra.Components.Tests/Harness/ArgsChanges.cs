@@ -77,6 +77,7 @@ internal static class ArgsChanges
         ["Config"] = args => args.Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
         ["Modules"] = args => args.Modules = [new RedisModule("/modules/a.so")],
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
+        ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),
         ["Access.Context"] = args => (args.Monitoring, args.Access.Context) = (new MonitoringArgs(), "lab"),
         ["Access.Kubeconfig"] = args =>
             (args.Monitoring, args.Access.Kubeconfig) = (new MonitoringArgs(), "/etc/kubeconfig"),
@@ -122,8 +123,8 @@ internal static class ArgsChanges
         .GetProperties(BindingFlags.Public | BindingFlags.Instance)
         .Where(property => property.DeclaringType!.IsSubclassOf(typeof(ResourceArgs)))
         .SelectMany(property => property.PropertyType.IsSubclassOf(typeof(ResourceArgs))
-            // It has tests of its own.
-            && property.PropertyType != typeof(MonitoringArgs)
+            // These have tests of their own.
+            && property.PropertyType != typeof(MonitoringArgs) && property.PropertyType != typeof(RedisBackupArgs)
             ? Paths(property.PropertyType, $"{prefix}{property.Name}.")
             : [prefix + property.Name]);
 

@@ -54,6 +54,7 @@ public sealed class ArgsTests
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
         ["OwnUsersRevision"] = args => args.OwnUsersRevision = "2",
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
+        ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),
         ["ClusterDomain"] = args => args.ClusterDomain = "example.internal",
     };
 

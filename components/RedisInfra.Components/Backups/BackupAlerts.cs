@@ -1,0 +1,61 @@
+using RedisInfra.Model.Backups;
+
+namespace RedisInfra.Components;
+
+/// <summary>The alerts and panels of backups. Their metrics come from kube-state-metrics.</summary>
+internal static class BackupAlerts
+{
+    /// <param name="component">The name of the component.</param>
+    /// <param name="names">The CronJobs that take its backups.</param>
+    /// <param name="args">Their schedules.</param>
+    public static Watched Of(string component, IReadOnlyList<string> names, RedisBackupArgs args) => new(
+        "Redis", what => Labels.Of(component, what), [],
+        ns => [.. names.SelectMany(name => Alerts(ns, name, args))],
+        ns =>
+        [
+            new Panel("Age of the last backup", "s", [.. names.Select(name => (Age(ns, name), name))]),
+            new Panel(
+                "Age of the last test restore that passed", "s",
+                [.. names.Select(name => (Age(ns, BackupLayout.TestOf(name)), name))]),
+        ]);
+
+    private static IEnumerable<AlertRule> Alerts(string ns, string name, RedisBackupArgs args)
+    {
+        var test = BackupLayout.TestOf(name);
+        var jobs = $"{{namespace=\"{ns}\",job_name=~\"{test}-[0-9a-f]+\"}}";
+        var failed = $"kube_job_status_start_time{jobs} and on (job_name) "
+            + $"kube_job_failed{jobs[..^1]},condition=\"true\"}} == 1";
+        return
+        [
+            new(
+                "RedisBackupOverdue", Overdue(name, args.Schedule), "5m", AlertSeverity.Critical,
+                $"{name} hasn't succeeded for two of its intervals",
+                "Data since the last backup can't be restored. redisinfra backup run tries now, and says why it "
+                    + "fails."),
+            new(
+                "RedisRestoreTestFailed", $"max({failed}) > ({LastSuccess(ns, test)} or vector(0))", "0m",
+                AlertSeverity.Critical, $"The last test restore of {name} has failed",
+                "Don't rely on that backup. redisinfra backup list shows the reason, and which backups have passed."),
+            new(
+                "RedisRestoreTestOverdue", Overdue(test, args.TestSchedule), "5m", AlertSeverity.Warning,
+                $"{test} hasn't succeeded for two of its intervals",
+                "Nobody knows whether the backups restore. redisinfra backup verify tests the newest one now."),
+            new(
+                "RedisBackupNotWatched", $"absent(kube_cronjob_created{Series(ns, name)})", "30m",
+                AlertSeverity.Warning, $"Prometheus has no metrics of the CronJob {name}",
+                "No other alert about backups can fire. Either the CronJob was deleted, or kube-state-metrics is "
+                    + "missing."),
+        ];
+
+        string Overdue(string cronJob, string schedule) =>
+            $"time() - ({LastSuccess(ns, cronJob)} or max(kube_cronjob_created{Series(ns, cronJob)})) > "
+            + $"{CronSchedule.OverdueSeconds(schedule)}";
+    }
+
+    private static string Series(string ns, string cronJob) => $"{{namespace=\"{ns}\",cronjob=\"{cronJob}\"}}";
+
+    private static string LastSuccess(string ns, string cronJob) =>
+        $"max(kube_cronjob_status_last_successful_time{Series(ns, cronJob)})";
+
+    private static string Age(string ns, string cronJob) => $"time() - {LastSuccess(ns, cronJob)}";
+}

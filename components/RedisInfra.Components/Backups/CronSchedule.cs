@@ -1,0 +1,28 @@
+using System.Text.RegularExpressions;
+using Cronos;
+
+namespace RedisInfra.Components;
+
+/// <summary>Schedules of CronJobs.</summary>
+internal static partial class CronSchedule
+{
+    /// <summary>Two years, the first of which is a leap year.</summary>
+    private static readonly DateTime s_from = new(2028, 1, 1, 0, 0, 0, DateTimeKind.Utc), s_to = s_from.AddYears(2);
+
+    /// <summary>Whether Kubernetes accepts it, and it comes at least once a year.</summary>
+    public static bool IsValid(string schedule) => Times(schedule).Skip(1).Any();
+
+    /// <summary>The time without a success after which something is wrong: twice the longest between two runs.
+    /// </summary>
+    public static long OverdueSeconds(string schedule) =>
+        2 * (long)Times(schedule).Zip(Times(schedule).Skip(1), (one, next) => next - one).Max().TotalSeconds;
+
+    private static IEnumerable<DateTime> Times(string schedule) =>
+        OfKubernetes().IsMatch(schedule) && CronExpression.TryParse(schedule, out var parsed)
+            ? parsed.GetOccurrences(s_from, s_to) : [];
+
+    /// <summary>Cronos knows more: L, W, #, and 7 for Sunday.</summary>
+    [GeneratedRegex(
+        @"^(@(hourly|daily|weekly|monthly)|([\d*,/-]+ +){3}([\d*,/-]|[a-zA-Z]{3})+ +([0-6*,/-]|[a-zA-Z]{3})+)$")]
+    private static partial Regex OfKubernetes();
+}

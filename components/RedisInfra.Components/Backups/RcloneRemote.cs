@@ -1,0 +1,97 @@
+using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+
+namespace RedisInfra.Components;
+
+/// <summary>A target as rclone gets it (rclone.org, "Environment Variables").</summary>
+/// <param name="Root">The bucket or the volume, as rclone names it.</param>
+/// <param name="Place">The same in messages.</param>
+internal sealed record RcloneRemote(Output<string> Root, Output<string> Place)
+{
+    /// <summary>The folder at which a claim is mounted.</summary>
+    public const string Mount = "/target";
+
+    private const string Option = "RCLONE_CONFIG_TARGET_";
+
+    /// <summary>The options of the remote. Those without a value are left out.</summary>
+    private (string Name, Input<string>? Value)[] Options { get; init; } = [];
+
+    /// <summary>The Secret with credentials; null if there is none.</summary>
+    private Input<string>? Secret { get; init; }
+
+    /// <summary>Its entries, and the variables that get them.</summary>
+    private (string Key, string Variable)[] Entries { get; init; } = [];
+
+    /// <summary>The claim that is mounted; null for a bucket.</summary>
+    public Input<string>? Claim { get; private init; }
+
+    /// <summary>More labels of the pods.</summary>
+    public Dictionary<string, string> Labels { get; private init; } = [];
+
+    /// <summary>What the user must create, as in <see cref="BackupCheck.Args.Needs"/>.</summary>
+    public IEnumerable<Output<string>> Needs => Secret is null ? []
+        : Entries.Select(entry => Output.Format($"Secret/{Secret}/{entry.Key}"));
+
+    public IEnumerable<EnvVarArgs> Variables =>
+    [
+        .. Options.Where(option => option.Value is not null)
+            .Select(option => new EnvVarArgs { Name = Option + option.Name, Value = option.Value! }),
+        .. (Secret is null ? [] : Entries).Select(entry => new EnvVarArgs
+        {
+            Name = entry.Variable,
+            ValueFrom = new EnvVarSourceArgs
+            {
+                SecretKeyRef = new SecretKeySelectorArgs { Name = Secret!, Key = entry.Key },
+            },
+        }),
+    ];
+
+    /// <summary>No bucket is ever created, so a misspelled one is an error.</summary>
+    /// <param name="target">The declared target.</param>
+    /// <param name="nfsClaim">Declares the claim of an export, and returns its name.</param>
+    public static RcloneRemote Of(RedisBackupTarget target, Func<RedisBackupTarget.Nfs, string> nfsClaim) =>
+        target switch
+        {
+            RedisBackupTarget.S3 s3 => new(Output.Format($"target:{s3.Bucket}"), Output.Format($"s3://{s3.Bucket}"))
+            {
+                Options =
+                [
+                    ("TYPE", "s3"), ("PROVIDER", s3.Endpoint is null ? "AWS" : "Other"), ("ENDPOINT", s3.Endpoint),
+                    ("REGION", s3.Region), ("ENV_AUTH", "true"), ("NO_CHECK_BUCKET", "true"),
+                ],
+                Secret = s3.Secret,
+                Entries = [.. new[] { "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY" }.Select(key => (key, key))],
+            },
+            RedisBackupTarget.Gcs gcs => new(Output.Format($"target:{gcs.Bucket}"), Output.Format($"gs://{gcs.Bucket}"))
+            {
+                Options =
+                [
+                    ("TYPE", "gcs"), ("BUCKET_POLICY_ONLY", "true"), UsesIdentity(gcs.Secret),
+                    ("NO_CHECK_BUCKET", "true"),
+                ],
+                Secret = gcs.Secret,
+                Entries = [("credentials.json", $"{Option}SERVICE_ACCOUNT_CREDENTIALS")],
+            },
+            RedisBackupTarget.Azure azure => new(
+                Output.Format($"target:{azure.Container}"), Output.Format($"azure://{azure.Account}/{azure.Container}"))
+            {
+                Options =
+                [
+                    ("TYPE", "azureblob"), ("ACCOUNT", azure.Account), UsesIdentity(azure.Secret),
+                    ("NO_CHECK_CONTAINER", "true"), ("UPLOAD_CONCURRENCY", "4"),
+                ],
+                Secret = azure.Secret,
+                Entries = [("AZURE_STORAGE_KEY", $"{Option}KEY")],
+                Labels = azure.Secret is null ? new() { ["azure.workload.identity/use"] = "true" } : [],
+            },
+            RedisBackupTarget.Claim claim =>
+                new(Output.Create(Mount), Output.Format($"claim://{claim.Name}")) { Claim = claim.Name },
+            RedisBackupTarget.Nfs nfs =>
+                new(Output.Create(Mount), Output.Create($"nfs://{nfs.Server}{nfs.Path.TrimEnd('/')}"))
+                { Claim = nfsClaim(nfs) },
+            _ => throw new InvalidOperationException($"bug in RedisInfra: {target.GetType().Name} is not handled"),
+        };
+
+    private static (string, Input<string>?) UsesIdentity(Input<string>? secret) =>
+        ("ENV_AUTH", secret is null ? "true" : "false");
+}

@@ -1,0 +1,110 @@
+using System.CommandLine;
+using System.Globalization;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Status;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Backups;
+
+/// <summary>
+/// <c>redisinfra backup list | run | verify [NAME]</c>. Each starts a Job, so this machine needs no access to the
+/// target.
+/// </summary>
+internal sealed class BackupCommands(IAnsiConsole console)
+{
+    private readonly Option<string?> _stack =
+        new("--stack", "-s") { Description = "The stack. Default: the selected one.", Recursive = true };
+
+    private readonly Option<bool> _json =
+        new("--json", "-j") { Description = "Write one JSON document.", Recursive = true };
+
+    private readonly Argument<string?> _name = new("name")
+    {
+        Description = "The deployment; for a pool, NAME-POOL. Not needed if only one has backups.",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private readonly Option<string?> _backup =
+        new("--backup") { Description = "The id of a backup. Default: the newest one.", HelpName = "id" };
+
+    public Command Create()
+    {
+        Command list = new("list", "Show the backups in the target.") { _name };
+        Command run = new("run", "Take a backup now.") { _name };
+        Command verify = new("verify", "Load a backup into a temporary server, and check it.") { _name, _backup };
+        list.SetAction(async (parsed, token) =>
+        {
+            var rows = BackupJson.Read<List<BackupRow>>(await RunAsync(parsed, [BackupLayout.ListCommand], token))!;
+            return await WriteAsync(parsed, new { Backups = rows }, () => Show(rows));
+        });
+        run.SetAction((parsed, token) => ReportAsync(parsed, [BackupLayout.RunCommand], token));
+        verify.SetAction((parsed, token) => ReportAsync(
+            parsed, parsed.GetValue(_backup) is { } id ? [BackupLayout.TestCommand, id] : [BackupLayout.TestCommand],
+            token));
+        return new Command("backup", "List, take and test backups.") { _stack, _json, list, run, verify };
+    }
+
+    private static BackupRecord Choose(IReadOnlyList<BackupRecord> all, string? name) =>
+        all.Where(record => name is null || record.Name == name).ToList() is [var only] ? only
+        : throw new RefusedException(new Diagnostic(
+            "RI7013", "backup", name is null ? "no deployment is named" : $"\"{name}\" is named",
+            all is [] ? "nothing in this stack has backups"
+                : $"these have backups: {string.Join(", ", all.Select(record => record.Name))}",
+            all is [] ? "Declare backups, and run up" : "Name one of them").ToString());
+
+    private async Task<int> ReportAsync(ParseResult parsed, string[] command, CancellationToken token)
+    {
+        var result = await RunAsync(parsed, command, token);
+        return await WriteAsync(parsed, new { Result = result }, () => console.WriteLine(result));
+    }
+
+    private async Task<string> RunAsync(ParseResult parsed, string[] command, CancellationToken token)
+    {
+        var records = await StateReader.ReadAsync(console, ProjectFolder.Of(parsed), parsed.GetValue(_stack), token);
+        var record = Choose(records.Backups, parsed.GetValue(_name));
+        await using var client = await record.Pods.ConnectAsync(token);
+        var job = BackupJob.Of(await record.GetAsync(client, command[0] == BackupLayout.TestCommand, token));
+        // Only what the CronJob itself would do counts for status and alerts.
+        if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
+            job = job with { Owner = null };
+        if (parsed.GetValue(_json) || !console.Profile.Capabilities.Interactive)
+            return await job.RunAsync(client, command, new Progress<string>(), token);
+        return await console.Status().StartAsync("starting a Job", status => job.RunAsync(
+            client, command, new Progress<string>(text => status.Status(Markup.Escape(text))), token));
+    }
+
+    private async Task<int> WriteAsync(ParseResult parsed, object document, Action show)
+    {
+        if (parsed.GetValue(_json))
+            await parsed.InvocationConfiguration.Output.WriteAsync(BackupJson.Write(document));
+        else
+            show();
+        return ExitCodes.Done;
+    }
+
+    private void Show(List<BackupRow> rows)
+    {
+        var table = new Table().Border(TableBorder.Rounded).AddColumn(new TableColumn("backup").NoWrap())
+            .AddColumns("of", "server");
+        foreach (var number in new[] { "shards", "keys", "size" })
+            table.AddColumn(new TableColumn(number).RightAligned());
+        table.AddColumn("test");
+        foreach (var row in rows)
+        {
+            table.AddRow(
+                row.Id, Markup.Escape(row.Deployment), Markup.Escape(row.Server),
+                row.Shards.ToString(CultureInfo.InvariantCulture), Amounts.Count(row.Keys), Amounts.Bytes(row.Bytes),
+                row.Test is null ? "" : row.Test.HasPassed ? "[green]passed[/]" : "[red]failed[/]");
+        }
+
+        if (rows is [])
+            console.WriteLine("There are no backups yet.");
+        else
+            console.Write(table);
+        foreach (var row in rows.Where(row => row.Test?.HasPassed == false))
+            console.WriteLine($"{row.Id}: {row.Test!.Summary}");
+    }
+}

@@ -1,0 +1,34 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Cli.Status;
+
+/// <summary>The backups of a deployment, or of one of its pools, in a stack's state.</summary>
+/// <param name="CronJob">The name of the CronJob that takes them.</param>
+/// <param name="Pods">Its cluster and namespace.</param>
+internal sealed record BackupRecord(string CronJob, PodPlace Pods)
+{
+    private const string ResourceType = "redisinfra:index:BackupCheck";
+
+    /// <summary>The name of the deployment, or "name-pool".</summary>
+    public string Name => CronJob[..CronJob.LastIndexOf('-')];
+
+    /// <summary>Null for other resources.</summary>
+    public static BackupRecord? Of(StateResource resource) =>
+        resource.Type == ResourceType && PodPlace.Read(resource.Inputs["kubernetes"]) is { } place
+            ? new($"{resource.Inputs["name"]}", place) : null;
+
+    /// <summary>The CronJob of the backups, or that of their tests.</summary>
+    /// <exception cref="DiagnosticException">It doesn't exist.</exception>
+    public async Task<JsonObject> GetAsync(KubeClient client, bool isTest, CancellationToken cancellationToken) =>
+        await client.GetAsync(
+            BackupJob.ApiVersion, "CronJob", null, isTest ? BackupLayout.TestOf(CronJob) : CronJob, cancellationToken)
+        ?? throw new DiagnosticException(Unreadable("it doesn't exist"));
+
+    public Diagnostic Unreadable(string why) => new(
+        "RI7012", Name, "the CronJob of its backups should be read", $"that failed: {why.TrimEnd('.')}",
+        "Run up --refresh, and make sure that you have the rights that docs/production.md lists");
+}

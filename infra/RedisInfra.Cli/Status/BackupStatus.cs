@@ -1,0 +1,53 @@
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Diagnostics;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Status;
+
+/// <summary>The state of backups, as their CronJobs know it. The target isn't asked.</summary>
+/// <param name="Name">The name of the deployment, or "name-pool".</param>
+/// <param name="Target">Where they are; "" if that isn't known.</param>
+/// <param name="LastBackup">Null if none has succeeded.</param>
+/// <param name="LastTest">The last test restore that passed; null if none has.</param>
+internal sealed record BackupStatus(string Name, string Target, DateTimeOffset? LastBackup, DateTimeOffset? LastTest)
+{
+    public static async Task<(BackupStatus Status, Diagnostic[] Findings)> ReadAsync(
+        BackupRecord record, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await using var client = await record.Pods.ConnectAsync(cancellationToken);
+            var backups = await record.GetAsync(client, isTest: false, cancellationToken);
+            var tests = await record.GetAsync(client, isTest: true, cancellationToken);
+            var jobs = await client.ListAsync(
+                BackupJob.ApiVersion, "Job", null, new(Labels: "app.kubernetes.io/managed-by=redisinfra"),
+                cancellationToken);
+            var (taken, tested) = (CronJobs.HistoryOf(backups, jobs.Items), CronJobs.HistoryOf(tests, jobs.Items));
+            var now = TimeProvider.System.GetUtcNow();
+            return (
+                new(record.Name, BackupJob.Of(backups).Settings?.Place ?? "", taken.LastSuccess, tested.LastSuccess),
+                [.. new[] { taken.Judge(now, isTest: false), tested.Judge(now, isTest: true) }.OfType<Diagnostic>()]);
+        }
+        catch (DiagnosticException failure)
+        {
+            return (new(record.Name, "", null, null), [.. failure.Diagnostics]);
+        }
+        catch (KubeException failure)
+        {
+            return (new(record.Name, "", null, null), [record.Unreadable(failure.Message)]);
+        }
+    }
+
+    public static Table ToTable(IEnumerable<BackupStatus> all)
+    {
+        var table = new Table().Border(TableBorder.Rounded)
+            .AddColumns("backups of", "target", "last backup", "last test that passed");
+        foreach (var one in all)
+            table.AddRow(Markup.Escape(one.Name), Markup.Escape(one.Target), Ago(one.LastBackup), Ago(one.LastTest));
+        return table;
+    }
+
+    private static string Ago(DateTimeOffset? time) =>
+        time is null ? "none" : $"{Amounts.About(TimeProvider.System.GetUtcNow() - time.Value)} ago";
+}

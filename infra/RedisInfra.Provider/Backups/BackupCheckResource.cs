@@ -1,0 +1,121 @@
+using Pulumi;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Backups;
+
+/// <summary>
+/// redisinfra:index:BackupCheck: comes before all that changes servers. A change is compared with the CronJob, which
+/// describes the last update that has succeeded. So taking back an update that has failed needs no backup.
+/// </summary>
+internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<BackupCheckInputs>(BackupCheckInputs.Schema)
+{
+    protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
+
+    protected override Task PreviewAsync(Change<BackupCheckInputs> change, CancellationToken cancellationToken) =>
+        environment.TryAsync(
+            Timeouts.Preview,
+            async token =>
+            {
+                await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, token);
+                // This update may create them.
+                foreach (var missing in await MissingAsync(objects, change.Inputs, token))
+                    await log.WarnAsync(change.Urn, $"{missing with { Severity = Severity.Warning }}");
+                if (await PlanAsync(objects, change, token) is var (_, why))
+                    await log.InfoAsync(change.Urn, EffectKind.Backup, $"a backup is taken first, because {why}");
+            },
+            why => change.IsNew ? Task.CompletedTask
+                : log.UncheckedAsync(change.Urn, new Unchecked("the need for a backup", why)),
+            cancellationToken);
+
+    protected override async Task RunAsync(Change<BackupCheckInputs> change, CancellationToken cancellationToken)
+    {
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        var (inputs, token) = (change.Inputs, either.Token);
+        var progress = new Progress<string>(text => log.Progress(change.Urn, text));
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
+        if (change.Old is null || !inputs.HasTargetOf(change.Old))
+        {
+            if (await MissingAsync(objects, inputs, token) is [_, ..] missing)
+                throw new DiagnosticException(missing);
+            await RunAsync(inputs.Job, BackupLayout.CheckCommand, "No server was changed. Run up again");
+        }
+
+        if (change.Old?.Settings.Place is { } old && old != inputs.Settings.Place)
+            await ReleaseClaimAsync(objects, inputs.Job, token);
+        if (await PlanAsync(objects, change, token) is var (job, why))
+        {
+            var result = await RunAsync(
+                job, BackupLayout.RunCommand,
+                $"No server was changed. It was taken because {why}. Run up again, or set backups.beforeChanges to "
+                + "false to go on without a backup");
+            await log.InfoAsync(change.Urn, result);
+        }
+
+        async Task<string> RunAsync(BackupJob job, string command, string fix)
+        {
+            try
+            {
+                return await objects.RunAsync(job, command, progress, token);
+            }
+            catch (DiagnosticException failure)
+            {
+                throw new DiagnosticException(failure.Diagnostics[0] with { Fix = fix });
+            }
+        }
+    }
+
+    /// <summary>The Job that must run first, and the reason; null if none must.</summary>
+    private static async Task<(BackupJob Job, string Why)?> PlanAsync(
+        IKubernetesObjects objects, Change<BackupCheckInputs> change, CancellationToken token)
+    {
+        var (inputs, declared) = (change.Inputs, change.Inputs.Job);
+        if (!inputs.BeforeChanges)
+            return null;
+        var cronJob = await objects.GetAsync(
+            new(BackupJob.ApiVersion, "CronJob", declared.Namespace, declared.Name, ""), token);
+        if (cronJob is not null && BackupJob.Of(cronJob) is { Settings: { } running, Owner: var owner })
+        {
+            return inputs.Settings.RisksAfter(running) is [_, ..] risks
+                ? (declared.With(inputs.Settings.Before(running)) with { Owner = owner }, string.Join(" and ", risks))
+                : null;
+        }
+
+        return change.IsNew && await objects.ListAsync("v1", "Pod", inputs.Pods, token) is [_, ..]
+            ? (declared, "the servers already run, and have none yet") : null;
+    }
+
+    private static async Task<List<Diagnostic>> MissingAsync(
+        IKubernetesObjects objects, BackupCheckInputs inputs, CancellationToken token)
+    {
+        List<Diagnostic> missing = [];
+        foreach (var need in inputs.Needs.Select(text => text.Split('/')))
+        {
+            var place = new ObjectText("v1", need[0], inputs.Kubernetes.Namespace, need[1], "");
+            var why = await objects.GetAsync(place, token) is not { } found ? "it doesn't exist"
+                : need is [_, _, var key] && found.SecretTexts().All(entry => entry.Key != key || entry.Value == "")
+                    ? $"it has no entry \"{key}\"" : null;
+            if (why is not null)
+                missing.Add(new("RI7007", place.Words, "backups need it", why, "Create it, or correct its name"));
+        }
+
+        return [.. missing.Distinct()];
+    }
+
+    /// <summary>Kubernetes doesn't delete the claim of an old target while a pod names it, even one that has ended.
+    /// </summary>
+    private static async Task ReleaseClaimAsync(IKubernetesObjects objects, BackupJob job, CancellationToken token)
+    {
+        var selector = string.Join(',', job.Labels.Select(label => $"{label.Key}={label.Value}"));
+        foreach (var pod in await objects.ListAsync("v1", "Pod", selector, token))
+        {
+            if (KubernetesPods.Read(pod).IsOver)
+                await objects.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name(), ""), token);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Components.Tests.Standalone;
+
+namespace RedisInfra.Components.Tests.Backups;
+
+/// <summary>
+/// No argument is declared and then ignored: each has an entry here, and each entry changes what is declared.
+/// </summary>
+public sealed class ArgsTests
+{
+    private static readonly RedisBackupTarget.S3 s_s3 = new() { Bucket = "backups" };
+    private static readonly RedisBackupTarget.Gcs s_gcs = new() { Bucket = "backups" };
+    private static readonly RedisBackupTarget.Azure s_azure = new() { Account = "shop", Container = "backups" };
+    private static readonly RedisBackupTarget.Claim s_claim = new() { Name = "backups" };
+    private static readonly RedisBackupTarget.Nfs s_nfs = new() { Server = "nfs.example", Path = "/a" };
+
+    internal static Dictionary<string, Action<RedisBackupArgs>> Changes { get; } = new()
+    {
+        ["To"] = args => args.To = s_claim,
+        ["Schedule"] = args => args.Schedule = "@daily",
+        ["TestSchedule"] = args => args.TestSchedule = "0 4 * * sun",
+        ["Keep.Last"] = args => args.Keep.Last = 1,
+        ["Keep.Daily"] = args => args.Keep.Daily = 1,
+        ["Keep.Weekly"] = args => args.Keep.Weekly = 1,
+        ["Keep.Monthly"] = args => args.Keep.Monthly = 1,
+        ["BeforeChanges"] = args => args.BeforeChanges = false,
+        ["EncryptionSecret"] = args => args.EncryptionSecret = "backup-key",
+        ["ServiceAccountAnnotations"] = args => args.ServiceAccountAnnotations = new() { ["a"] = "b" },
+        ["Timeout"] = args => args.Timeout = TimeSpan.FromHours(1),
+        ["ScratchSize"] = args => args.ScratchSize = Quantity.Gibibytes(9),
+        ["ScratchStorageClass"] = args =>
+            (args.ScratchSize, args.ScratchStorageClass) = (Quantity.Gibibytes(9), "fast"),
+        ["Image"] = args => args.Image = "mirror.example/rclone:1.73.3",
+    };
+
+    public static TheoryData<string> Names => [.. Changes.Keys];
+
+    internal static RedisBackupArgs Usual() => new() { To = s_s3 };
+
+    [Fact]
+    public void Args_Declared_AreAllTried() => Assert.Equal(
+        ArgsChanges.Paths(typeof(RedisBackupArgs)).Where(path => !path.StartsWith("Resources.")).Order(),
+        Changes.Keys.Order());
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task Args_OneChanged_ChangesWhatIsDeclared(string name)
+    {
+        var changed = Usual();
+        Changes[name](changed);
+
+        Assert.NotEqual(await DeclaredAsync(Usual()), await DeclaredAsync(changed));
+    }
+
+    [Fact]
+    public async Task Target_AnyArgumentChanged_ChangesWhatIsDeclared()
+    {
+        RedisBackupTarget[] targets =
+        [
+            s_s3, s_s3 with { Bucket = "b" }, s_s3 with { Folder = "b" }, s_s3 with { Endpoint = "https://b" },
+            s_s3 with { Region = "b" }, s_s3 with { Secret = "b" }, s_gcs, s_gcs with { Bucket = "b" },
+            s_gcs with { Secret = "b" }, s_azure, s_azure with { Account = "b" }, s_azure with { Container = "b" },
+            s_azure with { Secret = "b" }, s_claim, s_claim with { Name = "b" }, s_nfs, s_nfs with { Server = "b" },
+            s_nfs with { Path = "/b" },
+        ];
+        HashSet<string> declared = [];
+
+        foreach (var target in targets)
+            Assert.True(declared.Add(await DeclaredAsync(new() { To = target })), $"{target}");
+    }
+
+    private static async Task<string> DeclaredAsync(RedisBackupArgs args) =>
+        ArgsChanges.Declared(await ServerRun.OfAsync(new RedisStandaloneArgs { Backups = args }));
+}

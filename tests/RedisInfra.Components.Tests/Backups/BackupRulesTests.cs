@@ -1,0 +1,56 @@
+using RedisInfra.Components.Tests.Monitoring;
+
+namespace RedisInfra.Components.Tests.Backups;
+
+public sealed class BackupRulesTests
+{
+    [Fact]
+    public async Task Check_EverythingWrong_FindsAllAtOnce()
+    {
+        var found = await RedisStandaloneValidation.Check(new string('a', 45), new()
+        {
+            Config = { ["Repl-Diskless-Sync-Delay"] = "5" },
+            Backups = new()
+            {
+                To = new RedisBackupTarget.S3 { Bucket = "s3://backups", Folder = "../other", Endpoint = "s3.example" },
+                Schedule = "hourly",
+                Keep = { Last = 0 },
+                Timeout = TimeSpan.FromDays(1),
+                ScratchStorageClass = "fast",
+                Image = "rclone",
+            },
+        }).AllAsync();
+
+        Assert.Equal(
+            "RI2007 RI2701 RI2702 RI2703 RI2704 RI2704 RI2704 RI2705 RI2706 RI2707",
+            string.Join(' ', found.Select(finding => finding.Code).Order()));
+    }
+
+    [Theory]
+    [InlineData("*/5 * * * *", 5)]
+    [InlineData("@hourly", 60)]
+    [InlineData("0 9-17 * * mon-fri", 64 * 60)]
+    [InlineData("0 0 1 * *", 31 * 24 * 60)]
+    [InlineData("0 0 30 2 *", null)]
+    [InlineData("0 0 L * *", null)]
+    [InlineData("0 0 * * 7", null)]
+    [InlineData("0 24 * * *", null)]
+    [InlineData("0 0 0 * * *", null)]
+    public void Schedule_IsOverdueAfterTwiceItsLongestPause_OrIsRefused(string schedule, int? minutes) =>
+        Assert.Equal(2 * 60L * minutes, CronSchedule.IsValid(schedule) ? CronSchedule.OverdueSeconds(schedule) : null);
+
+    [Fact]
+    public Task Alerts_UseMetricsOfKubeStateMetrics()
+    {
+        HashSet<string> told =
+        [
+            "kube_cronjob_created", "kube_cronjob_status_last_successful_time", "kube_job_status_start_time",
+            "kube_job_failed",
+        ];
+        var watched = BackupAlerts.Of("cache", ["cache-backup"], ArgsTests.Usual());
+
+        Assert.All(watched.Alerts("prod"), rule => PromQl.Check(rule.Expression, told));
+        Assert.All(watched.Panels("prod"), panel => PromQl.Check(panel.Queries.Single().Expression, told));
+        return PromQl.ReadByPrometheusAsync(watched.Alerts("prod"));
+    }
+}

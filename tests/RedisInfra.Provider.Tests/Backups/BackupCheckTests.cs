@@ -1,0 +1,128 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+using static RedisInfra.Provider.Tests.Bags;
+
+namespace RedisInfra.Provider.Tests.Backups;
+
+/// <summary>A new target is tried, and a risky change gets a backup first.</summary>
+public sealed class BackupCheckTests
+{
+    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:BackupCheck::cache-backup-check");
+
+    private static readonly BackupSettings s_running = new(
+        "prod/cache", BackupTopology.Cluster, [new("0", "a", 6379), new("1", "b", 6379)], "redis:8.2", "target:b/cache",
+        new(Last: 1));
+
+    private static readonly Dictionary<string, BackupSettings> s_changes = new()
+    {
+        ["image"] = s_running with { Image = "valkey:9" },
+        ["fewer shards"] = s_running with { Servers = [new("0", "a", 6379)] },
+        ["more shards"] = s_running with { Servers = [.. s_running.Servers, new("2", "c", 6379)] },
+        ["ring"] = s_running with { Ring = "md5" },
+        ["consent"] = s_running with { Consent = "change-1" },
+        ["retention"] = s_running with { Keep = new(Last: 2) },
+        ["target"] = s_running with { Place = "s3://other/cache" },
+    };
+
+    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod" } };
+    private readonly FakeEngine _engine = new();
+
+    private string Commands => string.Join(' ', _cluster.Jobs.Select(job => job.Command));
+
+    [Theory]
+    [InlineData("image", "backup")]
+    [InlineData("fewer shards", "backup")]
+    [InlineData("ring", "backup")]
+    [InlineData("consent", "backup")]
+    [InlineData("more shards", "")]
+    [InlineData("retention", "")]
+    [InlineData("target", "check-target")]
+    public async Task Update_RunsWhatThePreviewSaid(string change, string commands)
+    {
+        AddCronJob();
+
+        await UpdateAsync(Inputs(s_running), Inputs(s_changes[change]), preview: true);
+        Assert.Equal("", Commands);
+        Assert.Equal(commands == "backup", _engine.Lines.Any(line => line.Message.StartsWith("a backup is taken")));
+        await UpdateAsync(Inputs(s_running), Inputs(s_changes[change]));
+
+        Assert.Equal(commands, Commands);
+        Assert.All(_cluster.Jobs, job => Assert.Equal(
+            ("redis:8.2", 2), (job.Job.Settings!.Image, job.Job.Settings.Servers.Count)));
+    }
+
+    [Fact]
+    public async Task Update_TakesBackAChangeThatFailed_NeedsNoBackup()
+    {
+        AddCronJob();
+
+        await UpdateAsync(Inputs(s_changes["image"]), Inputs(s_running));
+
+        Assert.Equal("", Commands);
+    }
+
+    [Fact]
+    public async Task Update_BackupFails_StopsUnlessItIsSwitchedOff()
+    {
+        AddCronJob();
+        _cluster.JobFailure = new(new Diagnostic("RI7006", "Job", "it should succeed", "it hasn't", "Run it again"));
+
+        var failure = await Assert.ThrowsAnyAsync<Exception>(
+            () => UpdateAsync(Inputs(s_running), Inputs(s_changes["image"])));
+
+        Assert.Contains("No server was changed. It was taken because the image changes", failure.Message);
+        await UpdateAsync(Inputs(s_running), Inputs(s_changes["image"]).Add("beforeChanges", new(false)));
+    }
+
+    [Theory]
+    [InlineData(false, "check-target")]
+    [InlineData(true, "check-target backup")]
+    public async Task Create_TriesTheTarget_AndBacksUpServersThatRun(bool run, string commands)
+    {
+        if (run)
+            _cluster.Add("Pod", "cache-0");
+
+        await _cluster.Provider(_engine).Create(new(s_urn, Inputs(s_running), default, false), default);
+
+        Assert.Equal(commands, Commands);
+    }
+
+    [Fact]
+    public async Task Create_SecretsOrEntriesAreMissing_NamesAllBeforeAnyJob()
+    {
+        _cluster.Add("Secret", "login");
+        var inputs = Inputs(s_running).Add("needs", List(new("Secret/login/id"), new("Secret/key/key")));
+
+        var failure = await Assert.ThrowsAnyAsync<Exception>(
+            () => _cluster.Provider(_engine).Create(new(s_urn, inputs, default, false), default));
+
+        Assert.Matches("(?s)prod/login.*no entry \"id\".*prod/key.*doesn't exist", failure.Message);
+        Assert.Equal("", Commands);
+    }
+
+    private static ImmutableDictionary<string, PropertyValue> Inputs(BackupSettings settings)
+    {
+        var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(BackupJson.Line(settings))));
+        var template = Map(
+            ("metadata", Map(("labels", Map(("a", new("b")))))),
+            ("spec", Map(("containers", List(Map(("env", List(variable))))))));
+        return Of(
+            ("name", new("cache-backup")), ("kubernetes", Deployment()),
+            ("pods", new("app.kubernetes.io/instance=cache")), ("job", Map(("template", template))));
+    }
+
+    private void AddCronJob() => _cluster.Add("CronJob", "cache-backup")["spec"] = JsonNode.Parse($$"""
+        { "jobTemplate": { "spec": { "template": { "spec": { "containers": [{ "env": [
+          { "name": "{{BackupLayout.Settings}}", "value": {{BackupJson.Line(BackupJson.Line(s_running))}} }
+        ] }] } } } } }
+        """);
+
+    private Task UpdateAsync(
+        ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs,
+        bool preview = false) =>
+        _cluster.Provider(_engine).Update(new(s_urn, "id", old, inputs, default, [], preview, old), default);
+}
