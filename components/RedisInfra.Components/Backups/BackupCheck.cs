@@ -4,7 +4,7 @@ using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Comes before all that changes servers. It tries a new target, and takes a backup before a risky change. The
+/// Comes before all restarts and moves. It tries a new target, and takes a backup before a risky change. The
 /// provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
 internal sealed class BackupCheck(string name, BackupCheck.Args args, CustomResourceOptions options)

@@ -9,12 +9,15 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>
-/// redisinfra:index:BackupCheck: comes before all that changes servers. A change is compared with the CronJob, which
+/// redisinfra:index:BackupCheck: comes before restarts and moves. A change is compared with the CronJob, which
 /// describes the last update that has succeeded. So taking back an update that has failed needs no backup.
 /// </summary>
 internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<BackupCheckInputs>(BackupCheckInputs.Schema)
 {
+    /// <summary>Users and settings of running servers have changed before, because a backup needs some.</summary>
+    private const string Untouched = "No pod was restarted, and no key was moved";
+
     protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
 
     protected override Task PreviewAsync(Change<BackupCheckInputs> change, CancellationToken cancellationToken) =>
@@ -43,7 +46,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         {
             if (await MissingAsync(objects, inputs, token) is [_, ..] missing)
                 throw new DiagnosticException(missing);
-            await RunAsync(inputs.Job, BackupLayout.CheckCommand, "No server was changed. Run up again");
+            await RunAsync(inputs.Job, BackupLayout.CheckCommand, $"{Untouched}. Run up again");
         }
 
         if (change.Old?.Settings.Place is { } old && old != inputs.Settings.Place)
@@ -52,8 +55,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         {
             var result = await RunAsync(
                 job, BackupLayout.RunCommand,
-                $"No server was changed. It was taken because {why}. Run up again, or set backups.beforeChanges to "
-                + "false to go on without a backup");
+                $"{Untouched}. A backup is needed because {why}. Run up again, or set backups.beforeChanges to false "
+                + "to go on without one");
             await log.InfoAsync(change.Urn, result);
         }
 

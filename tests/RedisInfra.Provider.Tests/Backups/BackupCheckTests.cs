@@ -74,7 +74,7 @@ public sealed class BackupCheckTests
         var failure = await Assert.ThrowsAnyAsync<Exception>(
             () => UpdateAsync(Inputs(s_running), Inputs(s_changes["image"])));
 
-        Assert.Contains("No server was changed. It was taken because the image changes", failure.Message);
+        Assert.Contains("no key was moved. A backup is needed because the image changes", failure.Message);
         await UpdateAsync(Inputs(s_running), Inputs(s_changes["image"]).Add("beforeChanges", new(false)));
     }
 
