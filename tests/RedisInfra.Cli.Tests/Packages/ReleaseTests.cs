@@ -28,7 +28,7 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
         var about = await XDocument.LoadAsync(nuspec, LoadOptions.None, default);
         Assert.All(
             about.Descendants().Where(element => element.Name.LocalName == "dependency"),
-            dependency => Assert.Contains("Pulumi", (string?)dependency.Attribute("id")));
+            dependency => Assert.Matches("Pulumi|^Cronos$", (string?)dependency.Attribute("id")));
         using var plugin = package.GetEntry("content/pulumi-plugin.json")!.Open();
         var json = (await JsonNode.ParseAsync(plugin))!;
         Assert.Equal(
