@@ -14,8 +14,11 @@ internal static partial class CronSchedule
 
     /// <summary>The time without a success after which something is wrong: twice the longest between two runs.
     /// </summary>
-    public static long OverdueSeconds(string schedule) =>
-        2 * (long)Times(schedule).Zip(Times(schedule).Skip(1), (one, next) => next - one).Max().TotalSeconds;
+    public static long OverdueSeconds(string schedule)
+    {
+        var times = Times(schedule).ToList();
+        return 2 * (long)times.Zip(times.Skip(1), (one, next) => next - one).Max().TotalSeconds;
+    }
 
     private static IEnumerable<DateTime> Times(string schedule) =>
         OfKubernetes().IsMatch(schedule) && CronExpression.TryParse(schedule, out var parsed)
