@@ -24,13 +24,8 @@ internal static class BackupRun
             Log.Write("keep", failure.Message);
         }
 
-        Log.Write(LogLine.Done, $"backup {id} has {Contents(manifest)}");
+        Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}");
     }
-
-    /// <summary>"1,234 keys in 1.5 MiB".</summary>
-    public static string Contents(BackupManifest manifest) =>
-        $"{Amounts.Count(manifest.Files.Sum(file => file.Keys), "key")} in "
-        + Amounts.Bytes(manifest.Files.Sum(file => file.Bytes));
 
     private static async Task<(BackupManifest Manifest, string Folder)> CutAsync(BackupSettings settings)
     {

@@ -54,6 +54,21 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         T? Json<T>(string path) where T : class => BackupJson.Read<T>(Pod.Read($"{copy}/{path}") ?? "");
     }
 
+    /// <summary>A backup whose manifest can be read.</summary>
+    /// <param name="id">Null for the newest one of the deployment.</param>
+    public async Task<StoredBackup> FindAsync(string? id)
+    {
+        // A newest one that can't be read must not be passed over.
+        var backup = (await ListAsync())
+            .Where(one => id is not null ? one.Id == id
+                : one.Manifest is null ? one.IsUnreadable : one.Manifest.Deployment == settings.Deployment)
+            .MaxBy(one => one.Manifest?.Time ?? StoredBackup.TimeOf(one.Id));
+        return backup is { Manifest: not null } ? backup : throw new DiagnosticException(new Diagnostic(
+            "RI7004", settings.Place, $"{id ?? $"the newest backup of {settings.Deployment}"} should be read",
+            backup?.IsUnreadable == true ? $"the manifest of {backup.Id} can't be read" : "there is no such backup",
+            "Check the target, or take a backup"));
+    }
+
     /// <summary>Stores the files of a folder, and then the manifest. rclone compares sizes and checksums.</summary>
     public async Task AddAsync(string id, BackupManifest manifest, string folder)
     {

@@ -16,19 +16,8 @@ internal static class TestRun
     /// <param name="id">Null for the newest one of the deployment.</param>
     public static async Task RunAsync(BackupSettings settings, BackupStore store, string? id)
     {
-        // A newest one that can't be read must not be passed over.
-        var backup = (await store.ListAsync())
-            .Where(one => id is not null ? one.Id == id
-                : one.Manifest is null ? one.IsUnreadable : one.Manifest.Deployment == settings.Deployment)
-            .MaxBy(one => one.Manifest?.Time ?? StoredBackup.TimeOf(one.Id));
-        if (backup?.Manifest is not { } manifest)
-        {
-            throw new DiagnosticException(new Diagnostic(
-                "RI7004", settings.Place, $"{id ?? $"the newest backup of {settings.Deployment}"} should be tested",
-                backup?.IsUnreadable == true ? $"the manifest of {backup.Id} can't be read" : "there is no such backup",
-                "Check the target, or take a backup"));
-        }
-
+        var backup = await store.FindAsync(id);
+        var manifest = backup.Manifest!;
         List<string> failures = [];
         foreach (var file in manifest.Files)
         {
@@ -37,7 +26,7 @@ internal static class TestRun
                 failures.Add(failure);
         }
 
-        var summary = failures is [] ? BackupRun.Contents(manifest) : string.Join("; ", failures);
+        var summary = failures is [] ? manifest.Contents() : string.Join("; ", failures);
         await store.NoteAsync(backup.Id, new(TimeProvider.System.GetUtcNow(), failures is [], summary));
         if (failures is not [])
         {

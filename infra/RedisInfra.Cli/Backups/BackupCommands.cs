@@ -10,8 +10,8 @@ using Spectre.Console;
 namespace RedisInfra.Cli.Backups;
 
 /// <summary>
-/// <c>redisinfra backup list | run | verify [NAME]</c>. Each starts a Job, so this machine needs no access to the
-/// target.
+/// <c>redisinfra backup list | run | verify | download [NAME]</c>. Each starts a Job, so this machine needs no access
+/// to the target.
 /// </summary>
 internal sealed class BackupCommands(IAnsiConsole console)
 {
@@ -30,21 +30,28 @@ internal sealed class BackupCommands(IAnsiConsole console)
     private readonly Option<string?> _backup =
         new("--backup") { Description = "The id of a backup. Default: the newest one.", HelpName = "id" };
 
+    private readonly Option<string> _to = new("--to")
+    {
+        Description = "The folder in which a folder with the id of the backup is created.",
+        HelpName = "folder",
+        DefaultValueFactory = _ => ".",
+    };
+
     public Command Create()
     {
         Command list = new("list", "Show the backups in the target.") { _name };
         Command run = new("run", "Take a backup now.") { _name };
         Command verify = new("verify", "Load a backup into a temporary server, and check it.") { _name, _backup };
+        Command download = new("download", "Copy a backup to this machine, as plain RDB.") { _name, _backup, _to };
         list.SetAction(async (parsed, token) =>
         {
             var rows = BackupJson.Read<List<BackupRow>>(await RunAsync(parsed, [BackupLayout.ListCommand], token))!;
             return await WriteAsync(parsed, new { Backups = rows }, () => Show(rows));
         });
         run.SetAction((parsed, token) => ReportAsync(parsed, [BackupLayout.RunCommand], token));
-        verify.SetAction((parsed, token) => ReportAsync(
-            parsed, parsed.GetValue(_backup) is { } id ? [BackupLayout.TestCommand, id] : [BackupLayout.TestCommand],
-            token));
-        return new Command("backup", "List, take and test backups.") { _stack, _json, list, run, verify };
+        verify.SetAction((parsed, token) => ReportAsync(parsed, [BackupLayout.TestCommand, .. IdOf(parsed)], token));
+        download.SetAction(DownloadAsync);
+        return new("backup", "List, take, test and download backups.") { _stack, _json, list, run, verify, download };
     }
 
     private static BackupRecord Choose(IReadOnlyList<BackupRecord> all, string? name) =>
@@ -55,13 +62,26 @@ internal sealed class BackupCommands(IAnsiConsole console)
                 : $"these have backups: {string.Join(", ", all.Select(record => record.Name))}",
             all is [] ? "Declare backups, and run up" : "Name one of them").ToString());
 
+    private string[] IdOf(ParseResult parsed) => parsed.GetValue(_backup) is { } id ? [id] : [];
+
+    private async Task<int> DownloadAsync(ParseResult parsed, CancellationToken token)
+    {
+        var download = new BackupDownload(parsed.GetRequiredValue(_to));
+        var result = await RunAsync(
+            parsed, [BackupLayout.SendCommand, download.Digest, .. IdOf(parsed)], token, download);
+        return await WriteAsync(
+            parsed, new { Result = result, download.Folder },
+            () => console.WriteLine($"{result}, and is in {download.Folder}"));
+    }
+
     private async Task<int> ReportAsync(ParseResult parsed, string[] command, CancellationToken token)
     {
         var result = await RunAsync(parsed, command, token);
         return await WriteAsync(parsed, new { Result = result }, () => console.WriteLine(result));
     }
 
-    private async Task<string> RunAsync(ParseResult parsed, string[] command, CancellationToken token)
+    private async Task<string> RunAsync(
+        ParseResult parsed, string[] command, CancellationToken token, BackupDownload? download = null)
     {
         var records = await StateReader.ReadAsync(console, ProjectFolder.Of(parsed), parsed.GetValue(_stack), token);
         var record = Choose(records.Backups, parsed.GetValue(_name));
@@ -69,11 +89,18 @@ internal sealed class BackupCommands(IAnsiConsole console)
         var job = BackupJob.Of(await record.GetAsync(client, command[0] == BackupLayout.TestCommand, token));
         // Only what the CronJob itself would do counts for status and alerts.
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
-            job = job with { Owner = null };
+            job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
         if (parsed.GetValue(_json) || !console.Profile.Capabilities.Interactive)
             return await job.RunAsync(client, command, new Progress<string>(), token);
-        return await console.Status().StartAsync("starting a Job", status => job.RunAsync(
-            client, command, new Progress<string>(text => status.Status(Markup.Escape(text))), token));
+        return await console.Progress().AutoClear(true)
+            .Columns(new ProgressBarColumn(), new ElapsedTimeColumn(), new TaskDescriptionColumn())
+            .StartAsync(bars =>
+            {
+                var bar = bars.AddTask("starting a Job", maxValue: 1).IsIndeterminate();
+                download?.Progress = share => bar.IsIndeterminate(false).Value(share);
+                return job.RunAsync(
+                    client, command, new Progress<string>(text => bar.Description(Markup.Escape(text))), token);
+            });
     }
 
     private async Task<int> WriteAsync(ParseResult parsed, object document, Action show)

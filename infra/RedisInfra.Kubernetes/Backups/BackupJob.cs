@@ -23,7 +23,10 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The uid of the CronJob, if a result should count as one of its own; otherwise null.</summary>
     public string? Owner { get; init; }
 
-    /// <summary>What its agent is told; null if that can't be read.</summary>
+    /// <summary>Gets a tunnel to the agent when that listens. It may fail with an <see cref="IOException"/>.</summary>
+    public Func<Stream, CancellationToken, Task>? Receive { get; init; }
+
+    /// <summary>The settings of its agent; null if they can't be read.</summary>
     public BackupSettings? Settings => BackupJson.Read<BackupSettings>(VariableIn(Spec)?["value"].Text() ?? "");
 
     /// <summary>The labels of its pods.</summary>
@@ -53,7 +56,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         CancellationToken cancellationToken)
     {
         var job = await client.ApplyAsync(Manifest(command), null, cancellationToken);
-        LogLine? last = null;
+        var (last, receive, broken) = ((LogLine?)null, Receive, (string?)null);
         try
         {
             var limit = TimeSpan.FromSeconds(job.At("spec", "activeDeadlineSeconds").Number() + 60);
@@ -66,14 +69,18 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
                 last = await LastLineAsync(client, job, cancellationToken) ?? last;
                 if (last is { IsLast: false })
                     progress.Report(last.Reason);
+                if (last is { Decision: LogLine.Listen } && receive is not null)
+                    (broken, receive) = (await TunnelAsync(client, job, receive, cancellationToken), null);
             }
 
             await waiting;
-            return last is { IsLast: true } ? last.Reason : throw Failure(job, "its log can't be read");
+            return last is { IsLast: true } && broken is null ? last.Reason
+                : throw Failure(job, broken ?? "its log can't be read");
         }
         catch (ReadinessException exception)
         {
-            throw Failure(job, last is { Decision: LogLine.Fail } ? last.Reason : exception.Message);
+            var why = last is { Decision: LogLine.Fail } ? last.Reason : exception.Message;
+            throw Failure(job, broken is null ? why : $"{broken.TrimEnd('.')}. {why}");
         }
         finally
         {
@@ -96,13 +103,33 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         "RI7006", $"Job {job.Namespace()}/{job.Name()}", "it should succeed", $"it hasn't: {why.TrimEnd('.')}",
         "Run the command again when that is solved"));
 
+    private static async Task<string?> PodAsync(KubeClient client, JsonObject job, CancellationToken token) =>
+        (await client.ListAsync("v1", "Pod", job.Namespace(), new(Selectors.PodsOf(job)), token)).Items
+        is [var pod, ..] ? pod.Name() : null;
+
+    /// <returns>Why it broke; null if it didn't. The agent then ends, and may know more.</returns>
+    private static async Task<string?> TunnelAsync(
+        KubeClient client, JsonObject job, Func<Stream, CancellationToken, Task> receive, CancellationToken token)
+    {
+        try
+        {
+            var pod = await PodAsync(client, job, token) ?? throw new IOException("its pod is gone");
+            await using var tunnel = await client.PortForwardAsync(pod, PodLayout.CallPort, job.Namespace(), token);
+            await receive(tunnel, token);
+            return null;
+        }
+        catch (IOException exception)
+        {
+            return exception.Message;
+        }
+    }
+
     private static async Task<LogLine?> LastLineAsync(KubeClient client, JsonObject job, CancellationToken token)
     {
         try
         {
-            var pods = await client.ListAsync("v1", "Pod", job.Namespace(), new(Selectors.PodsOf(job)), token);
-            var log = pods.Items is not [var pod, ..] ? ""
-                : await client.LogsAsync(pod.Name(), PodLayout.Agent, null, false, job.Namespace(), token);
+            var log = await PodAsync(client, job, token) is not { } pod ? ""
+                : await client.LogsAsync(pod, PodLayout.Agent, null, false, job.Namespace(), token);
             return BackupJson.Read<LogLine>(log.TrimEnd().Split('\n')[^1]);
         }
         catch (KubeException)

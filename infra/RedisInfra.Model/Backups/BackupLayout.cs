@@ -17,6 +17,12 @@ public static class BackupLayout
     /// <summary>The agent's command whose last words are a list of <see cref="BackupRow"/>.</summary>
     public const string ListCommand = "list-backups";
 
+    /// <summary>
+    /// The agent's command that sends a backup through a tunnel. The <see cref="BackupTransfer.Digest"/> of a token
+    /// follows, and perhaps an id.
+    /// </summary>
+    public const string SendCommand = "send-backup";
+
     /// <summary>The last part of the names of objects for backups.</summary>
     public const string Role = "backup";
 

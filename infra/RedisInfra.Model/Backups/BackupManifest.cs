@@ -1,3 +1,5 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Model.Backups;
 
 /// <summary>Describes a backup. It is stored last, so a folder without one is no backup.</summary>
@@ -20,4 +22,8 @@ public sealed record BackupManifest(
 
     /// <summary>The lines of nutcracker.yml that say which shard has a key; null unless it is a pool.</summary>
     public string? Ring { get; init; }
+
+    /// <summary>"1,234 keys in 1.5 MiB".</summary>
+    public string Contents() =>
+        $"{Amounts.Count(Files.Sum(file => file.Keys), "key")} in {Amounts.Bytes(Files.Sum(file => file.Bytes))}";
 }

@@ -1,6 +1,6 @@
 namespace RedisInfra.Model.Backups;
 
-/// <summary>What the pod of a backup or a test restore is told. It contains no secrets.</summary>
+/// <summary>The settings of a Job for backups. They contain no secrets.</summary>
 /// <param name="Deployment">"namespace/name". Backups of others in the same target are left alone.</param>
 /// <param name="Topology">What the servers are.</param>
 /// <param name="Servers">All masters and replicas.</param>

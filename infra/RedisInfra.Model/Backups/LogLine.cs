@@ -8,6 +8,9 @@ public sealed record LogLine(string Decision, string Reason)
     /// <summary>The decisions with which a Job ends.</summary>
     public const string Done = "done", Fail = "fail";
 
+    /// <summary>The decision of a Job that waits for a tunnel: see <see cref="BackupTransfer"/>.</summary>
+    public const string Listen = "listen";
+
     /// <summary>Whether the Job ends with it.</summary>
     public bool IsLast => Decision is Done or Fail;
 }

@@ -76,10 +76,16 @@ public sealed class BackupTests(LabCluster lab) : IAsyncLifetime
         (await _project.RunAsync("status")).Succeeded().Says("s3://backups/orders", " ago");
         (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
+        var copies = Path.Combine(Export, "copies");
+        (await _project.RunAsync("backup", "download", "--to", copies)).Succeeded().Says("has 1 key in");
+        Assert.Equal(4, Directory.GetFiles($"{copies}/{backups[^1]!["id"]}", "*.rdb").Length);
+
         var file = $"{bucket}/orders/{backups[^1]!["id"]}/shard-0.rdb.bin";
         var bytes = await File.ReadAllBytesAsync(file);
         bytes[^1] ^= 1;
         await File.WriteAllBytesAsync(file, bytes);
+        (await _project.RunAsync("backup", "download", "--to", $"{copies}/damaged")).Failed("RI7002", "shard-0.rdb");
+        Assert.Empty(Directory.GetFileSystemEntries($"{copies}/damaged"));
         (await _project.RunAsync("backup", "verify")).Failed("RI7005", "shard-0.rdb can't be read");
         (await _project.RunAsync("status")).Failed("RI7011 orders-backup-test");
         (await _project.RunAsync("destroy", "--yes")).Succeeded();

@@ -1,0 +1,67 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The Job's side of a <see cref="BackupTransfer"/>. It needs room for one file at a time.</summary>
+internal static class SendRun
+{
+    /// <summary>The Job of a command that was killed ends after this time.</summary>
+    private static readonly TimeSpan s_connectWithin = TimeSpan.FromMinutes(2);
+
+    /// <param name="store">The backups.</param>
+    /// <param name="digest">That of the token.</param>
+    /// <param name="id">Null for the newest backup of the deployment.</param>
+    public static async Task RunAsync(BackupStore store, string digest, string? id)
+    {
+        var backup = await store.FindAsync(id);
+        if (backup.Manifest!.IsEncrypted)
+            await store.TryKeyAsync(backup);
+        try
+        {
+            await using var tunnel = await AcceptAsync(digest);
+            await tunnel.WriteAsync(Encoding.UTF8.GetBytes($"{BackupJson.Line(backup)}\n"));
+            foreach (var file in backup.Manifest.Files)
+                await SendAsync(store, backup, file, tunnel);
+            // The pod must not end while bytes are still in the tunnel.
+            await tunnel.ReadExactlyAsync(new byte[1]);
+        }
+        catch (Exception exception) when (exception is IOException or OperationCanceledException)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI7014", backup.Id, "it should be downloaded", $"that failed: {exception.Message.TrimEnd('.')}",
+                "Download it again; if that fails too, choose another backup"));
+        }
+
+        Log.Write(LogLine.Done, $"backup {backup.Id} has {backup.Manifest.Contents()}");
+    }
+
+    private static async Task<Stream> AcceptAsync(string digest)
+    {
+        using var deadline = new CancellationTokenSource(s_connectWithin);
+        using var listener = new TcpListener(Pod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
+        listener.Start();
+        Log.Write(LogLine.Listen, "downloading");
+        var tunnel = new NetworkStream(await listener.AcceptSocketAsync(deadline.Token), ownsSocket: true);
+        var token = new byte[BackupTransfer.TokenBytes];
+        await tunnel.ReadExactlyAsync(token, deadline.Token);
+        return BackupTransfer.Digest(token) == digest ? tunnel
+            : throw new IOException("somebody else has connected to the Job, and got nothing");
+    }
+
+    private static async Task SendAsync(BackupStore store, StoredBackup backup, BackupFile file, Stream tunnel)
+    {
+        await store.DownloadAsync(backup, file.Name, BackupLayout.Loaded);
+        var path = Pod.PathOf($"{BackupLayout.Scratch}/{BackupLayout.Loaded}");
+        await using var content = File.OpenRead(path);
+        File.Delete(path);
+        // The other side would wait for bytes that never come.
+        if (content.Length != file.Bytes)
+            throw new IOException($"{file.Name} has changed since it was stored");
+        await content.CopyToAsync(tunnel);
+    }
+}
