@@ -22,6 +22,10 @@ switch (args)
             (settings, store) => TestRun.RunAsync(settings, store, id.FirstOrDefault()));
     case [BackupLayout.SendCommand, var digest, .. { Length: <= 1 } id]:
         return await BackupCommand.RunAsync((_, store) => SendRun.RunAsync(store, digest, id.FirstOrDefault()));
+    case [BackupLayout.PlanCommand]:
+        return await BackupCommand.RunAsync(RestoreRun.PlanAsync);
+    case [BackupLayout.RestoreCommand]:
+        return await BackupCommand.RunAsync(RestoreRun.RunAsync);
     case [var command] when Enum.TryParse(command, ignoreCase: true, out ServerKind kind):
         TimeSpan? hangTimeout = Environment.GetEnvironmentVariable(PodLayout.HangTimeout) is { } seconds
             ? TimeSpan.FromSeconds(int.Parse(seconds, CultureInfo.InvariantCulture)) : null;

@@ -17,7 +17,7 @@ internal sealed record FunctionLibrary(RespValue Name, RespValue Engine, RespVal
     public static IReadOnlyList<FunctionLibrary> Read(RespValue reply) => reply.Kind != RespKind.Array ? [] :
     [
         .. reply.Items.Select(item => new FunctionLibrary(
-                Field(item, "library_name"), Field(item, "engine"), Field(item, "library_code")))
+                item.Field("library_name"), item.Field("engine"), item.Field("library_code")))
             .OrderBy(library => library.Name.Text, StringComparer.Ordinal),
     ];
 
@@ -44,15 +44,5 @@ internal sealed record FunctionLibrary(RespValue Name, RespValue Engine, RespVal
                 .Select(library => RespCommand.OfBinary(["FUNCTION", "DELETE"], library.Name.Bytes))],
             default, cancellationToken);
         throw new RedisErrorException($"FUNCTION LOAD of {libraries[refused].Name.Text}", loads[refused].Text);
-    }
-
-    private static RespValue Field(RespValue library, string name)
-    {
-        for (var i = 0; i + 1 < library.Items.Count; i += 2)
-        {
-            if (library.Items[i].Text == name)
-                return library.Items[i + 1];
-        }
-        throw new FormatException($"FUNCTION LIST WITHCODE has a library without {name}");
     }
 }

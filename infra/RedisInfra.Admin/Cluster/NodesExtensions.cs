@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Observation;
 using RedisInfra.Model.Topology;
@@ -9,17 +10,13 @@ public static class NodesExtensions
 {
     /// <summary>Sends commands to a member and throws if a reply is an error.</summary>
     /// <exception cref="RedisErrorException">The first error among the replies.</exception>
-    public static async Task<RespValue[]> ExecuteAsync(
-        this INodes nodes, Member member, IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken)
-    {
-        var replies = await nodes.SendAsync(member, commands, default, cancellationToken);
-        for (var i = 0; i < replies.Length; i++)
-        {
-            if (replies[i].IsError)
-                throw new RedisErrorException($"{commands[i].Name} at {member.Name}", replies[i].Text);
-        }
-        return replies;
-    }
+    public static Task<RespValue[]> ExecuteAsync(
+        this INodes nodes, Member member, IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken) =>
+        nodes.At(member).ExecuteAsync(commands, cancellationToken);
+
+    /// <summary>One member, for code that doesn't know of others.</summary>
+    internal static KeyServer At(this INodes nodes, Member member) =>
+        new(member.Name, (commands, token) => nodes.SendAsync(member, commands, default, token));
 
     /// <summary>Finds the replica with the highest replication offset.</summary>
     public static async Task<Member> FurthestAsync(

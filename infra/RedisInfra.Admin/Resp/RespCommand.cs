@@ -45,6 +45,15 @@ public sealed class RespCommand
     /// <summary>The command's name.</summary>
     public override string ToString() => Name;
 
+    /// <summary>A command of texts, numbers, bytes and parts of replies.</summary>
+    internal static RespCommand OfWords(params ReadOnlySpan<RespWord> words)
+    {
+        var arguments = new ReadOnlyMemory<byte>[words.Length];
+        for (var i = 0; i < words.Length; i++)
+            arguments[i] = words[i].Bytes;
+        return Encode(arguments);
+    }
+
     private static RespCommand Encode(ReadOnlyMemory<byte>[] arguments)
     {
         if (arguments.Length == 0)

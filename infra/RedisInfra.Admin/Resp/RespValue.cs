@@ -59,6 +59,18 @@ public readonly struct RespValue
     /// <summary>A bulk string of text.</summary>
     public static RespValue Bulk(string text) => new(RespKind.Bulk, 0, Encoding.UTF8.GetBytes(text));
 
+    /// <summary>The value after a name, in an array of names and values.</summary>
+    /// <exception cref="FormatException">It doesn't have that name.</exception>
+    public RespValue Field(string name)
+    {
+        for (var i = 0; i + 1 < Items.Count; i += 2)
+        {
+            if (Items[i].Text == name)
+                return Items[i + 1];
+        }
+        throw new FormatException($"a reply has no {name}");
+    }
+
     /// <summary>The kind and, for short texts, the text.</summary>
     public override string ToString() => Kind switch
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Migration;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Changes;
@@ -101,7 +102,7 @@ public static class RingReader
         INodes nodes, RingChange change, Member member, int index, CancellationToken cancellationToken)
     {
         var count = new ServerCount();
-        await new RingKeys(nodes, member).EachAsync(keys =>
+        await new KeyScan(nodes.At(member)).EachAsync(keys =>
         {
             foreach (var key in keys)
             {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Ring;
 using RedisInfra.Model.Topology;
@@ -25,12 +26,11 @@ public sealed class RingVerifier(INodes nodes, RingChange change)
 
     private async Task<RingServerReport> LookAsync(Member member, int index, CancellationToken cancellationToken)
     {
-        var listing = new RingKeys(nodes, member);
+        var listing = new KeyScan(nodes.At(member));
         var report = new RingServerReport(member);
         while (!listing.IsDone)
         {
-            var replies = await nodes.SendAsync(member, [listing.Ask()], default, cancellationToken);
-            var keys = listing.Read(replies[0]).ToList();
+            var keys = await listing.NextAsync(cancellationToken);
             var wrong = keys.Select(key => (Key: key, Owner: change.NewOwner(key.Span)))
                 .Where(key => key.Owner != index).ToList();
             report = report with { Keys = report.Keys + keys.Count };

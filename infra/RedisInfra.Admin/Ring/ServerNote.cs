@@ -17,6 +17,12 @@ public sealed record ServerNote(string Library)
     /// <summary>The phase of a move.</summary>
     public static ServerNote Move { get; } = new("redisinfra_ring_move");
 
+    /// <summary>The restore that has found the server empty, and hasn't finished.</summary>
+    public static ServerNote Restore { get; } = new("redisinfra_restore");
+
+    /// <summary>Whether a library is a note, and so says nothing about another deployment.</summary>
+    public static bool IsNote(string library) => library.StartsWith("redisinfra_", StringComparison.Ordinal);
+
     /// <summary>The command whose reply <see cref="TextOf"/> reads.</summary>
     public RespCommand Read => RespCommand.Of("FUNCTION", "LIST", "LIBRARYNAME", Library, "WITHCODE");
 

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Ring;
 using RedisInfra.Model.Backups;
@@ -11,16 +12,18 @@ namespace RedisInfra.Agent;
 internal sealed class BackupConnection(RespConnection connection, BackupServer server, BackupTopology topology)
     : IAsyncDisposable
 {
+    public KeyServer Keys { get; } = KeyServer.Of(connection);
+
     /// <summary>The way to a server, with the password and the certificates that are mounted now.</summary>
-    public static RespConnectionOptions OptionsOf(BackupServer server)
+    public static RespConnectionOptions OptionsOf(BackupServer server, BackupSettings settings)
     {
         var access = AccessFolder.Now;
         return new()
         {
             Name = $"{server}",
             Host = server.Host,
-            User = BackupLayout.User,
-            Password = access.Read(BackupLayout.Password),
+            User = settings.Restore is null ? BackupLayout.User : BackupLayout.RestoreUser,
+            Password = access.Read(settings.Restore is null ? BackupLayout.Password : BackupLayout.RestorePassword),
             Tls = access.Read("internal") == "tls" && access.Certificates is { } own
                 ? new() { CaCertificate = own.Authority, Own = (own.Certificate, own.Key) } : null,
             Connect = async token =>
@@ -36,9 +39,9 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
             BackupTopology.Twemproxy => [ServerNote.Fence.Read, ServerNote.Move.Read],
             _ => [],
         };
-        var replies = await ExecuteAsync([RespCommand.Of("INFO"), .. more]);
+        var replies = await Keys.ExecuteAsync([RespCommand.Of("INFO"), .. more, ServerNote.Restore.Read], default);
         var info = replies[0].Text;
-        return topology switch
+        ServerReading reading = topology switch
         {
             BackupTopology.Cluster =>
                 new(server, $"{info}\n{replies[1].Text}") { Node = NodeTable.Parse(replies[2].Text).Self },
@@ -49,21 +52,15 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
             },
             _ => new(server, info),
         };
+        return reading with { Restore = ServerNote.TextOf(replies[^1]) };
     }
 
     /// <summary>A longer pause of somebody else isn't shortened by it.</summary>
     public async Task<ServerReading> PauseAndReadAsync(TimeSpan time)
     {
-        await ExecuteAsync([RespCommand.Of("CLIENT", "PAUSE", $"{(int)time.TotalMilliseconds}", "WRITE")]);
+        await Keys.ExecuteAsync(RespCommand.Of("CLIENT", "PAUSE", $"{(int)time.TotalMilliseconds}", "WRITE"), default);
         return await ReadAsync();
     }
 
     public ValueTask DisposeAsync() => connection.DisposeAsync();
-
-    private async Task<RespValue[]> ExecuteAsync(RespCommand[] commands)
-    {
-        var replies = await connection.ExecuteManyAsync(commands);
-        return Array.FindIndex(replies, reply => reply.IsError) is >= 0 and var failed
-            ? throw new RedisErrorException($"{commands[failed].Name} at {server}", replies[failed].Text) : replies;
-    }
 }

@@ -91,6 +91,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         {
             throw new DiagnosticException(finding with
             {
+                Code = "RI7003",
                 What = $"the key should open backup {backup.Id}",
                 Fix = "Use the key of these backups, or another folder for a new key",
             });
@@ -105,17 +106,36 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         await rclone.CallAsync($"{name} should be deleted", "operations/deletefile", new { fs = root, remote = name });
     }
 
-    /// <summary>Copies a file of a backup to the scratch volume.</summary>
-    public async Task DownloadAsync(StoredBackup backup, string file, string name) => await rclone.CallAsync(
-        $"{backup.Id}/{file} should be read", "operations/copyfile",
+    /// <summary>Copies a file to the scratch volume.</summary>
+    /// <param name="backup">Its backup; null for a plain file in the target's folder.</param>
+    /// <param name="file">Its name there.</param>
+    /// <param name="name">The name of the copy.</param>
+    /// <returns>The path of the copy.</returns>
+    public async Task<string> DownloadAsync(StoredBackup? backup, string file, string name)
+    {
+        await rclone.CallAsync(
+            $"{PathOf(backup, file)} should be read", "operations/copyfile",
+            new
+            {
+                srcFs = await RootAsync(backup?.Manifest!.IsEncrypted == true),
+                srcRemote = PathOf(backup, file),
+                dstFs = Pod.PathOf(BackupLayout.Scratch),
+                dstRemote = name,
+                _config = new { IgnoreTimes = true },
+            });
+        return Pod.PathOf($"{BackupLayout.Scratch}/{name}");
+    }
+
+    /// <summary>The bytes that <see cref="DownloadAsync"/> would give; null if there is no such file.</summary>
+    public async Task<long?> SizeAsync(StoredBackup? backup, string file) => (long?)(await rclone.CallAsync(
+        $"{PathOf(backup, file)} should be found", "operations/stat",
         new
         {
-            srcFs = await RootAsync(backup.Manifest!.IsEncrypted),
-            srcRemote = $"{backup.Id}/{file}",
-            dstFs = Pod.PathOf(BackupLayout.Scratch),
-            dstRemote = name,
-            _config = new { IgnoreTimes = true },
-        });
+            fs = await RootAsync(backup?.Manifest!.IsEncrypted == true),
+            remote = PathOf(backup, file),
+            opt = new { filesOnly = true },
+        },
+        missing: new JsonObject()))["item"]?["Size"];
 
     public Task NoteAsync(string id, RestoreTest test) =>
         WriteAsync(settings.Target, $"{id}/{RestoreTest.FileName}", test);
@@ -129,6 +149,8 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         await rclone.CallAsync(
             what, "operations/purge", new { fs = settings.Target, remote = id }, missing: new JsonObject());
     }
+
+    private static string PathOf(StoredBackup? backup, string file) => backup is null ? file : $"{backup.Id}/{file}";
 
     private async Task WriteAsync<T>(string root, string path, T content)
     {

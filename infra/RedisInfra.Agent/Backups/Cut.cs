@@ -28,7 +28,7 @@ internal sealed class Cut(BackupSettings settings) : IAsyncDisposable
         {
             try
             {
-                var connection = await RespConnection.ConnectAsync(BackupConnection.OptionsOf(server));
+                var connection = await RespConnection.ConnectAsync(BackupConnection.OptionsOf(server, settings));
                 return await (_servers[server] = Keep(new BackupConnection(connection, server, settings.Topology)))
                     .ReadAsync();
             }
@@ -47,8 +47,8 @@ internal sealed class Cut(BackupSettings settings) : IAsyncDisposable
     /// <exception cref="IOException">Among others: they wouldn't be from the same moment.</exception>
     public async Task<BackupManifest> TakeAsync(IReadOnlyList<CutShard> planned, TimeSpan pause, string folder)
     {
-        var streams = await Task.WhenAll(planned.Select(async shard =>
-            Keep(await SnapshotStream.OpenAsync(BackupConnection.OptionsOf(shard.Source.Server), shard.Source))));
+        var streams = await Task.WhenAll(planned.Select(async shard => Keep(
+            await SnapshotStream.OpenAsync(BackupConnection.OptionsOf(shard.Source.Server, settings), shard.Source))));
         var files = planned.Select((_, index) => Keep(File.Create($"{folder}/shard-{index}.rdb"))).ToList();
 
         var start = TimeProvider.System.GetTimestamp();

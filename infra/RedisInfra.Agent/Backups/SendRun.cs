@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Text;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Agent;
 
@@ -32,9 +31,7 @@ internal static class SendRun
         }
         catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI7014", backup.Id, "it should be downloaded", $"that failed: {exception.Message.TrimEnd('.')}",
-                "Download it again; if that fails too, choose another backup"));
+            throw BackupTransfer.Failure(backup.Id, $"that failed: {exception.Message.TrimEnd('.')}");
         }
 
         Log.Write(LogLine.Done, $"backup {backup.Id} has {backup.Manifest.Contents()}");
@@ -55,8 +52,7 @@ internal static class SendRun
 
     private static async Task SendAsync(BackupStore store, StoredBackup backup, BackupFile file, Stream tunnel)
     {
-        await store.DownloadAsync(backup, file.Name, BackupLayout.Loaded);
-        var path = Pod.PathOf($"{BackupLayout.Scratch}/{BackupLayout.Loaded}");
+        var path = await store.DownloadAsync(backup, file.Name, BackupLayout.Loaded);
         await using var content = File.OpenRead(path);
         File.Delete(path);
         // The other side would wait for bytes that never come.

@@ -1,9 +1,5 @@
-using System.Net.Sockets;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
@@ -40,27 +36,15 @@ internal static class TestRun
 
     private static async Task<string?> FailureAsync(BackupStore store, StoredBackup backup, BackupFile file)
     {
-        var path = Pod.PathOf($"{BackupLayout.Scratch}/{BackupLayout.Loaded}");
         try
         {
-            // A server that is still starting would load the file before it is checked.
-            await using var server = await RespConnection.ConnectAsync(new()
-            {
-                Name = "the temporary server",
-                Connect = async _ => new NetworkStream(await Sidecar.ConnectAsync(PodLayout.Socket), ownsSocket: true),
-                ConnectTimeout = Sidecar.StartWithin,
-                CommandTimeout = Retention.LongestRun,
-            });
-            await store.DownloadAsync(backup, file.Name, BackupLayout.Loaded);
-            await using (var downloaded = File.OpenRead(path))
-            {
-                if (SnapshotFormat.Sha256(downloaded) != file.Sha256)
-                    return $"{file.Name} has changed since it was stored";
-            }
-
-            await LoadModulesAsync(server);
-            await server.ExecuteAsync(default, "DEBUG", "RELOAD", "NOSAVE");
-            var keys = InfoText.Parse((await server.ExecuteAsync(default, "INFO", "keyspace")).Text).KeyCount;
+            var path = await store.DownloadAsync(backup, file.Name, "tested.rdb");
+            await using var downloaded = new FileStream(
+                path, new FileStreamOptions { Options = FileOptions.DeleteOnClose });
+            if (SnapshotFormat.Sha256(downloaded) != file.Sha256)
+                return $"{file.Name} has changed since it was stored";
+            await using var server = await TemporaryServer.ConnectAsync();
+            var keys = (await server.LoadAsync(path)).KeyCount;
             return keys >= file.Keys ? null : $"{file.Name} has {keys} of {Amounts.Count(file.Keys, "key")}";
         }
         catch (DiagnosticException failure)
@@ -73,18 +57,5 @@ internal static class TestRun
                 + $"{string.Concat(file.Modules.Select(module => $"module {module}, "))}"
                 + $"and {Amounts.Bytes(file.UsedMemory)} of memory";
         }
-        finally
-        {
-            File.Delete(path);
-        }
-    }
-
-    /// <summary>Those of the image, as for every other server.</summary>
-    private static async Task LoadModulesAsync(RespConnection server)
-    {
-        var id = InfoText.Parse((await server.ExecuteAsync(default, "INFO", "server")).Text).Number("process_id");
-        var loaded = (await server.ExecuteAsync(default, "MODULE", "LIST")).Items.SelectMany(module => module.Items);
-        var paths = Processes.ModulesOf((int)id).Except(loaded.Select(field => field.Text));
-        await server.ExecuteManyAsync([.. paths.Select(path => RespCommand.Of("MODULE", "LOAD", path))]);
     }
 }

@@ -50,7 +50,7 @@ internal sealed class BackupDownload(string parent)
 
                 copy.Flush(flushToDisk: true);
                 if (SnapshotFormat.Sha256(copy) != file.Sha256)
-                    throw Damaged(id, $"{file.Name} has changed since it was stored");
+                    throw BackupTransfer.Failure(id, $"{file.Name} has changed since it was stored");
             }
 
             await File.WriteAllTextAsync(
@@ -77,7 +77,7 @@ internal sealed class BackupDownload(string parent)
         if (BackupJson.Read<StoredBackup>(Encoding.UTF8.GetString([.. line])) is not { Manifest: { } manifest } backup)
             throw new IOException("the Job has sent no manifest");
         return manifest.Files.Select(file => file.Name).Append(backup.Id).All(IsPlain) ? (backup.Id, manifest)
-            : throw Damaged(backup.Id, "its manifest names a file in another folder");
+            : throw BackupTransfer.Failure(backup.Id, "its manifest names a file in another folder");
 
         static bool IsPlain(string name) => name is [not '.', ..] && name == Path.GetFileName(name);
     }
@@ -102,7 +102,4 @@ internal sealed class BackupDownload(string parent)
         RefusedException Refusal(string why) => new(new Diagnostic(
             "RI7015", folder, "this folder should be created", why, "Choose another one with --to").ToString());
     }
-
-    private static DiagnosticException Damaged(string id, string why) => new(new Diagnostic(
-        "RI7014", id, "it should be downloaded", why, "Download it again; if that fails too, choose another backup"));
 }

@@ -23,6 +23,19 @@ public static class BackupLayout
     /// </summary>
     public const string SendCommand = "send-backup";
 
+    /// <summary>
+    /// The agent's command whose last words are a <see cref="RestorePlan"/>. Its temporary server has the image and
+    /// the modules of the deployment, and stays empty. It connects to no other server.
+    /// </summary>
+    public const string PlanCommand = "plan-restore";
+
+    /// <summary>The agent's command that restores. Its temporary server must be able to load the files.</summary>
+    public const string RestoreCommand = "restore";
+
+    /// <summary>The user that restores, and the file in <see cref="PodLayout.AccessFolder"/> with its password.
+    /// </summary>
+    public const string RestoreUser = "redisinfra-restore", RestorePassword = "restore";
+
     /// <summary>The last part of the names of objects for backups.</summary>
     public const string Role = "backup";
 
@@ -44,7 +57,7 @@ public static class BackupLayout
     /// <summary>The folder for snapshots on their way. All containers mount it.</summary>
     public const string Scratch = "/scratch";
 
-    /// <summary>The file that the temporary server of a test restore loads.</summary>
+    /// <summary>The file that the temporary server loads.</summary>
     public const string Loaded = "dump.rdb";
 
     /// <summary>The Unix socket at which rclone takes orders.</summary>

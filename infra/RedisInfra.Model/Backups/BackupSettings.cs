@@ -26,6 +26,9 @@ public sealed record BackupSettings(
     /// <summary>How long a backup waits for a failover, a move or a save to end. 5 minutes by default.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(5);
 
+    /// <summary>What the servers should get from the target; null unless the Job restores.</summary>
+    public RestoreRequest? Restore { get; init; }
+
     /// <summary>Why a change to these settings needs a backup first; empty if it needs none.</summary>
     public IReadOnlyList<string> RisksAfter(BackupSettings running)
     {

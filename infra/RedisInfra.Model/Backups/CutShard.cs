@@ -19,5 +19,7 @@ public sealed record CutShard(ServerReading Master, ServerReading Source)
             Databases = [.. Master.Info.Databases.Order()],
             Modules = [.. Source.Modules.Order(StringComparer.Ordinal)],
             UsedMemory = Source.Info.Number("used_memory"),
+            DataMemory = Source.Info.DataMemory,
+            ExpiringHashes = Master.Info.ExpiringHashCount,
         };
 }

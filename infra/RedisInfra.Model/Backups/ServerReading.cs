@@ -30,6 +30,9 @@ public sealed record ServerReading(BackupServer Server, string Text)
     /// <summary>Whether it takes part in a move of a pool's keys.</summary>
     public bool IsRingMoving { get; init; }
 
+    /// <summary>The restore that has begun at it, and hasn't finished; "" if there is none.</summary>
+    public string Restore { get; init; } = "";
+
     /// <summary>Whether slots move from or to it, in either way.</summary>
     public bool AreSlotsMoving => Node?.HasOpenSlots == true || s_ofMigrations.Any(name => Info.Number(name) > 0);
 

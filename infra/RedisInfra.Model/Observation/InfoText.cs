@@ -13,16 +13,24 @@ public sealed class InfoText
     /// </summary>
     public const string PortOfBackups = "65536";
 
+    private static readonly string[] s_notData =
+        ["used_memory_startup", "mem_total_replication_buffers", "mem_clients_normal", "mem_aof_buffer"];
+
     private readonly Dictionary<string, string> _fields;
 
     private InfoText(Dictionary<string, string> fields) => _fields = fields;
 
     /// <summary>Number of keys in all databases, from the lines <c>db0:keys=…</c>.</summary>
-    public long KeyCount => _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, "keys"));
+    public long KeyCount => InAllDatabases("keys");
 
     /// <summary>Number of keys with an expiry in all databases.</summary>
-    public long ExpiringKeyCount =>
-        _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, "expires"));
+    public long ExpiringKeyCount => InAllDatabases("expires");
+
+    /// <summary>Number of hashes with fields that expire, as Redis or Valkey calls them.</summary>
+    public long ExpiringHashCount => InAllDatabases("subexpiry") + InAllDatabases("keys_with_volatile_items");
+
+    /// <summary>The memory of keys and values: without the process itself, and without buffers.</summary>
+    public long DataMemory => Math.Max(0, Number("used_memory") - s_notData.Sum(Number));
 
     /// <summary>The numbers of the databases that have keys.</summary>
     public IEnumerable<int> Databases => _fields.Keys.Where(name => IsNumbered(name, "db"))
@@ -61,6 +69,9 @@ public sealed class InfoText
     public long Number(string name) =>
         long.TryParse(Text(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value
             : 0;
+
+    private long InAllDatabases(string name) =>
+        _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, name));
 
     private static bool IsNumbered(string name, string what) => name.Length > what.Length
         && name.StartsWith(what, StringComparison.Ordinal) && char.IsAsciiDigit(name[what.Length]);

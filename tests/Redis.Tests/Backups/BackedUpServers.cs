@@ -8,19 +8,21 @@ using RedisInfra.Model.Observation;
 
 namespace Redis.Tests.Backups;
 
-/// <summary>The servers of a topology, with the user for backups. Server s is the first master of shard s.</summary>
+/// <summary>The servers of a topology, with the users of Jobs. Server s is the first master of shard s.</summary>
 internal sealed class BackedUpServers(
     RedisServers servers, BackupTopology topology, string version, CancellationToken token) : IAsyncDisposable
 {
     private readonly ClusterConnections _connections = servers.Connect(
         new() { Tls = servers.CaCertificate is { } authority ? new() { CaCertificate = authority } : null });
 
-    /// <summary>The arguments that give a server the user.</summary>
+    /// <summary>The arguments that give a server the users.</summary>
     public static string[] User =>
     [
-        "--user", OwnUser.Backup.Name, "on", $">{AccessFiles.PasswordOf(OwnUser.Backup)}",
-        .. OwnUser.Backup.Rules!.Split(' '),
+        .. new[] { OwnUser.Backup, OwnUser.Restore }.SelectMany(user =>
+            $"--user {user.Name} on >{AccessFiles.PasswordOf(user)} {user.Rules}".Split(' ')),
     ];
+
+    public int Shards => Declared.DistinctBy(server => server.Shard).Count();
 
     public BackupTopology Topology => topology;
 
@@ -62,6 +64,10 @@ internal sealed class BackedUpServers(
 
     public async Task<RespValue> SendAsync(int server, RespCommand command) =>
         (await _connections.ExecuteAsync(servers.Started[server], [command], token))[0];
+
+    /// <summary>Errors are among the replies.</summary>
+    public Task<RespValue[]> SendAsync(int server, IReadOnlyList<RespCommand> commands) =>
+        _connections.SendAsync(servers.Started[server], commands, new(TimeSpan.FromMinutes(1)), token);
 
     /// <summary>Words are separated by spaces.</summary>
     public Task<RespValue> SendAsync(int server, string words) => SendAsync(server, RespCommand.Of(words.Split(' ')));

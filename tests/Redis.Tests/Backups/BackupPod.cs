@@ -4,6 +4,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Ring;
 
 namespace Redis.Tests.Backups;
 
@@ -24,7 +25,7 @@ internal sealed class BackupPod : IAsyncDisposable
         _pod.MountAgent();
         foreach (var folder in new[] { PodLayout.RunFolder, BackupLayout.Scratch })
             Directory.CreateDirectory(_pod.PathOf(folder));
-        _pod.Mount(others: [(OwnUser.Backup.Task, AccessFiles.PasswordOf(OwnUser.Backup)), .. servers.TlsFiles]);
+        Mount(servers);
     }
 
     public BackupSettings Settings { get; set; }
@@ -63,15 +64,40 @@ internal sealed class BackupPod : IAsyncDisposable
         Settings = Settings with { IsEncrypted = true };
     }
 
+    /// <summary>From now on it restores into these servers. Its temporary server keeps its version.</summary>
+    public void RestoreInto(BackedUpServers servers, RestoreRequest? request = null)
+    {
+        Mount(servers);
+        var names = servers.Declared.Select(server => server.Shard).Distinct();
+        var ring = new RingPool("", [.. names.Select(name => new RingServer(name, name, 6379, 1))]);
+        Settings = Settings with
+        {
+            Deployment = "new/orders",
+            Topology = servers.Topology,
+            Servers = servers.Declared,
+            Restore = (request ?? new() { Backup = RestoreRequest.Latest }) with
+            {
+                Databases = servers.Topology is BackupTopology.Cluster or BackupTopology.Twemproxy ? 1 : 16,
+                Ring = servers.Topology == BackupTopology.Twemproxy ? RingFenceText.Lines(ring) : null,
+            },
+        };
+    }
+
+    /// <returns>The last words of a Job that must succeed.</returns>
+    public async Task<string> SucceedsAsync(string command)
+    {
+        Assert.True(await RunAsync(command) == 0, Log);
+        return Log.Split('\n').Select(BackupJson.Read<LogLine>).Last(line => line is not null)!.Reason;
+    }
+
     /// <returns>The id of the new backup.</returns>
     public async Task<string> BackUpAsync()
     {
-        Assert.True(await RunAsync(BackupLayout.RunCommand) == 0, Log);
+        await SucceedsAsync(BackupLayout.RunCommand);
         return Ids[^1];
     }
 
-    public async Task PassesAsync(string id = "") =>
-        Assert.True(await RunAsync($"{BackupLayout.TestCommand} {id}") == 0, Log);
+    public Task PassesAsync(string id = "") => SucceedsAsync($"{BackupLayout.TestCommand} {id}");
 
     /// <summary>Runs a Job that must fail with a message that matches.</summary>
     public async Task FailsAsync(string command, string pattern)
@@ -96,7 +122,7 @@ internal sealed class BackupPod : IAsyncDisposable
         Array.ForEach([_pod.PathOf("/log"), .. Directory.GetFiles(_pod.PathOf(PodLayout.RunFolder))], File.Delete);
         Environment[BackupLayout.Settings] = BackupJson.Line(Settings);
         Launch(await Rclone.FindAsync(_token), BackupLayout.RcloneArguments);
-        if (command.StartsWith(BackupLayout.TestCommand, StringComparison.Ordinal))
+        if (command.Split(' ')[0] is BackupLayout.TestCommand or BackupLayout.PlanCommand or BackupLayout.RestoreCommand)
             Launch(_pod.ServerProgram, [.. BackupLayout.ServerArguments, "--logfile", "/dev/null"]);
         _containers.Add(_pod.LaunchAgent(command));
         return _containers[^1];
@@ -115,6 +141,12 @@ internal sealed class BackupPod : IAsyncDisposable
         Kill();
         return _pod.DisposeAsync();
     }
+
+    private void Mount(BackedUpServers servers) => _pod.Mount(others:
+    [
+        .. new[] { OwnUser.Backup, OwnUser.Restore }.Select(user => (user.Task, AccessFiles.PasswordOf(user))),
+        .. servers.TlsFiles,
+    ]);
 
     private void Launch(string program, IEnumerable<string> arguments) => _containers.Add(_pod.Launch(
         $"{program} " + string.Join(' ', arguments.Select(argument => $"'{argument}'"))

@@ -115,7 +115,7 @@ public sealed class StoreTests : IDisposable
         await pod.FailsAsync(TestCommand, "RI7005 .*bad password");
 
         Assert.DoesNotContain("second-key", pod.Log);
-        await pod.FailsAsync(CheckCommand, "RI7002 .* the key should open backup .*bad password");
+        await pod.FailsAsync(CheckCommand, "RI7003 .* the key should open backup .*bad password");
         pod.Encrypt("the-first-key");
         Assert.True(await pod.RunAsync(CheckCommand) == 0, pod.Log);
         Assert.Single(Directory.GetFileSystemEntries(pod.Folder));

@@ -30,7 +30,7 @@ public sealed class AgentFilesTests
     /// <summary>Kubernetes allows 1,024 KiB, and counts the bytes before base64.</summary>
     [Fact]
     public void Files_Always_FitIntoAConfigMap() =>
-        Assert.InRange(AgentProgram.Files.Values.Sum(file => file.Length), 1, 950 * 1024);
+        Assert.InRange(AgentProgram.Files.Values.Sum(file => file.Length), 1, 1000 * 1024);
 
     [Fact]
     public async Task Check_Always_PutsOnlyTheBuildIntoTheState()

@@ -1,5 +1,5 @@
-using System.Threading.Channels;
 using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Migration;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Ring;
@@ -14,10 +14,10 @@ namespace RedisInfra.Admin.Ring.Moving;
 internal sealed class RingCarrier
 {
     private const int MaxFailures = 2;
-    private const int PartsAhead = 4;
     private readonly RingContext _context;
     private readonly int _source;
     private readonly MigratePace _pace;
+    private readonly KeyCopier _copier;
     private readonly Dictionary<int, int> _failures = [];
     private readonly List<ReadOnlyMemory<byte>> _doubtful = [];
 
@@ -25,7 +25,11 @@ internal sealed class RingCarrier
     {
         (_context, _source) = (context, source);
         _pace = new MigratePace(context.Budget);
-        Changed = new ChangedKeys(IsGiven);
+        _copier = new(context.Nodes.At(Server), NewOwner, context.Options.MaxBatchBytes)
+        {
+            PartKeys = () => _pace.Keys,
+        };
+        Changed = new ChangedKeys(key => NewOwner(key.Span) >= 0);
     }
 
     /// <summary>Keys that clients have changed.</summary>
@@ -40,74 +44,9 @@ internal sealed class RingCarrier
     /// <summary>The server whose keys are copied.</summary>
     public Member Server => _context.Members[_source];
 
-    /// <summary>
-    /// Copies all keys that leave the server. The next keys are listed during a copy, so that the server is never idle.
-    /// </summary>
-    public async Task CopyAllAsync(CancellationToken cancellationToken)
-    {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var ready = Channel.CreateBounded<(int Owner, List<(ReadOnlyMemory<byte> Key, long Bytes)> Keys)>(PartsAhead);
-        var listing = ListAsync(ready.Writer, stop.Token);
-        try
-        {
-            await foreach (var (owner, keys) in ready.Reader.ReadAllAsync(stop.Token))
-                await CopyAsync(owner, keys, isFirst: true, stop.Token);
-        }
-        finally
-        {
-            // Listing is only cancelled if copying has failed, because that closes the connection.
-            if (!listing.IsCompleted)
-                await stop.CancelAsync();
-            await listing;
-        }
-    }
-
-    /// <summary>Lists the keys that leave, in parts that can be copied.</summary>
-    private async Task ListAsync(
-        ChannelWriter<(int Owner, List<(ReadOnlyMemory<byte> Key, long Bytes)> Keys)> ready,
-        CancellationToken cancellationToken)
-    {
-        try
-        {
-            var listing = new RingKeys(_context.Nodes, Server);
-            var waiting = new Dictionary<int, List<ReadOnlyMemory<byte>>>();
-            while (!listing.IsDone)
-            {
-                var replies = await _context.Nodes.SendAsync(Server, [listing.Ask()], default, cancellationToken);
-                foreach (var key in listing.Read(replies[0]).Where(IsGiven))
-                {
-                    var owner = _context.Change.NewOwner(key.Span);
-                    if (!waiting.TryGetValue(owner, out var keys))
-                        waiting[owner] = keys = [];
-                    keys.Add(key);
-                }
-                foreach (var (owner, keys) in waiting)
-                {
-                    if (keys.Count < _pace.Keys && !listing.IsDone)
-                        continue;
-                    foreach (var part in await PartsAsync(keys, cancellationToken))
-                        await ready.WriteAsync((owner, part), cancellationToken);
-                    keys.Clear();
-                }
-            }
-            ready.Complete();
-        }
-        catch (Exception exception)
-        {
-            ready.Complete(exception);
-        }
-    }
-
-    /// <summary>Groups existing keys into parts for one copy each.</summary>
-    private async Task<List<List<(ReadOnlyMemory<byte> Key, long Bytes)>>> PartsAsync(
-        List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
-    {
-        var sizes = await _context.Nodes.ExecuteAsync(
-            Server, [.. keys.Select(RingCommands.Size)], cancellationToken);
-        var there = keys.Zip(sizes).Where(key => !key.Second.IsNull)
-            .Select(key => (key.First, key.Second.Integer)).ToList();
-        return [.. there.Chunk(_pace.Keys).SelectMany(chunk => Parts([.. chunk]))];
-    }
+    /// <summary>Copies all keys that leave the server.</summary>
+    public Task CopyAllAsync(CancellationToken cancellationToken) =>
+        _copier.EachPartAsync((part, token) => CopyAsync(part, isFirst: true, token), cancellationToken);
 
     /// <summary>Copies keys again that have changed since the last call; returns their number.</summary>
     public async Task<int> CarryChangedAsync(CancellationToken cancellationToken)
@@ -130,14 +69,16 @@ internal sealed class RingCarrier
         _doubtful.Clear();
     }
 
-    private bool IsGiven(ReadOnlyMemory<byte> key) => !RingOwnKeys.Contains(key.Span)
-        && _context.Change.OldOwner(key.Span) == _source && _context.Change.NewOwner(key.Span) != _source;
+    /// <summary>The server that a key leaves for; -1 if it doesn't leave this one.</summary>
+    private int NewOwner(ReadOnlySpan<byte> key) => !RingOwnKeys.Contains(key)
+        && _context.Change.OldOwner(key) == _source && _context.Change.NewOwner(key) is var owner && owner != _source
+            ? owner : -1;
 
     /// <summary>Checks all copies after the server was emptied: their keys may not exist any more.</summary>
     private async Task LookAtCopiesAsync(CancellationToken cancellationToken)
     {
         foreach (var member in _context.Members.Where((_, i) => i != _source))
-            await new RingKeys(_context.Nodes, member).EachAsync(Changed.Add, cancellationToken);
+            await new KeyScan(_context.Nodes.At(member)).EachAsync(Changed.Add, cancellationToken);
     }
 
     /// <summary>Copies keys to one server, and deletes those there that don't exist here any more.</summary>
@@ -150,42 +91,21 @@ internal sealed class RingCarrier
             at += batch.Count;
             // EXISTS also deletes an expired key, and so its copy.
             var replies = await _context.Nodes.ExecuteAsync(Server,
-                [.. batch.Select(RingCommands.Size), .. batch.Select(RingCommands.Exists)], cancellationToken);
+                [.. batch.Select(_copier.Size), .. batch.Select(RingCommands.Exists)], cancellationToken);
             var there = batch.Select((key, i) => (Key: key, Bytes: replies[i].Integer,
                 IsThere: replies[batch.Count + i].Integer > 0)).ToList();
             var gone = there.Where(key => !key.IsThere).Select(key => key.Key).ToList();
             if (gone.Count > 0)
                 await DeleteAsync(owner, gone, cancellationToken);
-            foreach (var part in Parts([.. there.Where(key => key.IsThere).Select(key => (key.Key, key.Bytes))]))
-                await CopyAsync(owner, part, isFirst: false, cancellationToken);
+            var sizes = there.Where(key => key.IsThere).Select(key => (key.Key, key.Bytes));
+            foreach (var part in _copier.Parts(owner, sizes))
+                await CopyAsync(part, isFirst: false, cancellationToken);
         }
     }
 
-    /// <summary>Groups keys into parts up to the size limit; a bigger key is copied alone.</summary>
-    private IEnumerable<List<(ReadOnlyMemory<byte> Key, long Bytes)>> Parts(
-        List<(ReadOnlyMemory<byte> Key, long Bytes)> keys)
+    private async Task CopyAsync(KeyPart part, bool isFirst, CancellationToken cancellationToken)
     {
-        var part = new List<(ReadOnlyMemory<byte> Key, long Bytes)>();
-        long bytes = 0;
-        foreach (var key in keys)
-        {
-            if (part.Count > 0 && bytes + key.Bytes > _context.Options.MaxBatchBytes)
-            {
-                yield return part;
-                (part, bytes) = ([], 0);
-            }
-            part.Add(key);
-            bytes += key.Bytes;
-        }
-        if (part.Count > 0)
-            yield return part;
-    }
-
-    private async Task CopyAsync(int owner, List<(ReadOnlyMemory<byte> Key, long Bytes)> keys, bool isFirst,
-        CancellationToken cancellationToken)
-    {
-        var names = keys.Select(key => key.Key).ToList();
-        var bytes = keys.Sum(key => key.Bytes);
+        var (owner, keys, bytes) = part;
         await _context.Sending.WaitAsync(cancellationToken);
         try
         {
@@ -197,9 +117,9 @@ internal sealed class RingCarrier
                 var start = _context.Nodes.Time.GetTimestamp();
                 var isDirect = !IsPaused && _context.Nodes.Access.Tls is null
                     && _failures.GetValueOrDefault(owner) < MaxFailures
-                    && await MigrateAsync(owner, names, bytes, cancellationToken);
+                    && await MigrateAsync(owner, keys, bytes, cancellationToken);
                 if (!isDirect)
-                    await ThroughAsync(owner, names, cancellationToken);
+                    await ThroughAsync(owner, keys, cancellationToken);
                 var took = _context.Nodes.Time.GetElapsedTime(start);
                 await _context.RestAsync(took, cancellationToken);
             }
@@ -246,16 +166,9 @@ internal sealed class RingCarrier
     private async Task ThroughAsync(
         int owner, List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
     {
-        var replies = await _context.Nodes.ExecuteAsync(Server,
-            [.. keys.SelectMany(key => new[] { RingCommands.Dump(key), RingCommands.TimeLeft(key) })],
-            cancellationToken);
-        var commands = keys.Select((key, i) =>
-        {
-            var (packed, left) = (replies[2 * i], replies[(2 * i) + 1].Integer);
-            return packed.IsNull || left == -2 ? RingCommands.Delete([key])
-                : RingCommands.Restore(key, left == -1 ? 0 : Math.Max(1, left), packed.Bytes);
-        }).ToList();
-        await _context.Nodes.ExecuteAsync(_context.Members[owner], commands, cancellationToken);
+        var commands = (await _copier.DumpAsync(keys, "PTTL", cancellationToken))
+            .Select(key => key.IsGone ? RingCommands.Delete([key.Key]) : key.Restore("REPLACE"));
+        await _context.Nodes.ExecuteAsync(_context.Members[owner], [.. commands], cancellationToken);
     }
 
     private Task DeleteAsync(

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using RedisInfra.Admin.Cluster;
 using RedisInfra.Admin.Resp;
 
@@ -25,23 +24,10 @@ internal static class RingCommands
 
     public static RespCommand Kill(string id) => RespCommand.Of("CLIENT", "KILL", "ID", id);
 
-    public static RespCommand Size(ReadOnlyMemory<byte> key) =>
-        RespCommand.OfBinary(["MEMORY", "USAGE"], [key, Bytes("SAMPLES"), Bytes("1")]);
-
     public static RespCommand Exists(ReadOnlyMemory<byte> key) => RespCommand.OfBinary(["EXISTS"], key);
-
-    public static RespCommand Dump(ReadOnlyMemory<byte> key) => RespCommand.OfBinary(["DUMP"], key);
-
-    public static RespCommand TimeLeft(ReadOnlyMemory<byte> key) => RespCommand.OfBinary(["PTTL"], key);
 
     public static RespCommand Delete(IEnumerable<ReadOnlyMemory<byte>> keys) =>
         RespCommand.OfBinary(["UNLINK"], keys);
-
-    /// <param name="key">The key.</param>
-    /// <param name="leftMs">The remaining time to live in ms; 0 for no limit.</param>
-    /// <param name="packed">The result of DUMP.</param>
-    public static RespCommand Restore(ReadOnlyMemory<byte> key, long leftMs, ReadOnlyMemory<byte> packed) =>
-        RespCommand.OfBinary(["RESTORE"], [key, Bytes(Text(leftMs)), packed, Bytes("REPLACE")]);
 
     /// <summary>Copies keys without deleting them: until the switch only the old server's data is valid.</summary>
     public static RespCommand Copy(
@@ -63,6 +49,4 @@ internal static class RingCommands
     }
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
-
-    private static ReadOnlyMemory<byte> Bytes(string text) => Encoding.ASCII.GetBytes(text);
 }

@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Copying;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Ring;
+using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Admin.Ring.Moving;
 
@@ -99,7 +101,8 @@ public sealed class RingMover(
         if (_options.Mode == RingMoveMode.Exact)
         {
             context.Tally.Step("waiting for disks");
-            await RingKept.UntilAsync(context, cancellationToken);
+            await Task.WhenAll(change.Shares().Select(share => share.Young).Distinct()
+                .Select(server => KeptAt(change.Members[server]).UntilAsync(cancellationToken)));
         }
 
         context.Tally.Step("deleting moved keys");
@@ -113,6 +116,12 @@ public sealed class RingMover(
             ChangedAgain = context.Tally.ChangedAgain,
         };
     }
+
+    private KeysKept KeptAt(Member server) => new(nodes.At(server), nodes.Time, why => new DiagnosticException(
+        new Diagnostic(
+            "RI3454", $"server {server.Name} at {server.Endpoint}", $"its new keys aren't saved yet: {why}",
+            "the copies at the old servers are kept until then; clients already use the new one",
+            "Correct this, and run again: it continues")));
 
     /// <summary>Does everything until the new proxies are in use.</summary>
     private async Task<RingMoveOutcome> SwitchAsync(

@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Copying;
 
 namespace RedisInfra.Admin.Ring.Moving;
 
@@ -20,11 +21,10 @@ internal static class RingSweeper
         Func<ReadOnlyMemory<byte>, int> ownerOf, Action<int, long> deleted, CancellationToken cancellationToken)
     {
         var member = context.Members[server];
-        var listing = new RingKeys(context.Nodes, member);
+        var listing = new KeyScan(context.Nodes.At(member));
         while (!listing.IsDone)
         {
-            var replies = await context.Nodes.SendAsync(member, [listing.Ask()], default, cancellationToken);
-            var wrong = listing.Read(replies[0]).Select(key => (Owner: ownerOf(key), Key: key))
+            var wrong = (await listing.NextAsync(cancellationToken)).Select(key => (Owner: ownerOf(key), Key: key))
                 .Where(key => key.Owner != server).ToList();
             foreach (var chunk in wrong.GroupBy(key => key.Owner, key => key.Key)
                 .SelectMany(owned => owned.Chunk(KeysAtOnce).Select(keys => (owned.Key, Keys: keys))))

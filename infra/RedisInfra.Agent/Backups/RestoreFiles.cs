@@ -1,0 +1,53 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The files of a restore. They were found in the target.</summary>
+/// <param name="Backup">Their backup; null for plain files.</param>
+/// <param name="Stored">All backups in the same folder.</param>
+/// <param name="All">The files. Plain ones have only a name and a size.</param>
+internal sealed record RestoreFiles(
+    StoredBackup? Backup, IReadOnlyList<StoredBackup> Stored, IReadOnlyList<BackupFile> All)
+{
+    public static async Task<RestoreFiles> FindAsync(BackupSettings settings, BackupStore store)
+    {
+        var stored = settings.Restore!.Backup is null ? [] : await store.ListAsync();
+        var backup = settings.Restore.Backup is null ? null : new RestoreRules(settings).Choose(stored);
+        if (backup?.Manifest!.IsEncrypted == true)
+            await store.TryKeyAsync(backup);
+        var (found, faults) = (new List<BackupFile>(), new List<Diagnostic>());
+        foreach (var file in backup?.Manifest!.Files ?? settings.Restore.Files.Select(Plain))
+        {
+            var size = await store.SizeAsync(backup, file.Name);
+            if (size is null || (backup is not null && size != file.Bytes))
+                faults.Add(Damaged(backup, file, size is null ? "it doesn't exist" : "its size has changed"));
+            found.Add(file with { Bytes = size ?? 0 });
+        }
+
+        return faults is [] ? new(backup, stored, found) : throw new DiagnosticException(faults);
+
+        static BackupFile Plain(string name) => new(name, 0, "", 0);
+    }
+
+    /// <summary>The copy of a file on the scratch volume.</summary>
+    public static string PathOf(int index) => Pod.PathOf($"{BackupLayout.Scratch}/restored-{index}.rdb");
+
+    /// <summary>Copies all files to the scratch volume, and checks their sums.</summary>
+    public async Task DownloadAsync(BackupStore store)
+    {
+        foreach (var (index, file) in All.Index())
+        {
+            Log.Write("download", $"downloading file {index + 1} of {All.Count}, {Amounts.Bytes(file.Bytes)}");
+            await using var copy = File.OpenRead(
+                await store.DownloadAsync(Backup, file.Name, Path.GetFileName(PathOf(index))));
+            if (Backup is null ? !SnapshotFormat.IsIntact(copy) : SnapshotFormat.Sha256(copy) != file.Sha256)
+                throw new DiagnosticException(Damaged(Backup, file, "it has a wrong checksum, or is no RDB file"));
+        }
+    }
+
+    private static Diagnostic Damaged(StoredBackup? backup, BackupFile file, string why) => new(
+        "RI7017", backup is null ? file.Name : $"{backup.Id}/{file.Name}", "it should be restored", why,
+        backup is null ? "Check its path, and upload it again" : "Choose another backup");
+}

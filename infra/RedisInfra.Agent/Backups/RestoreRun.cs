@@ -1,0 +1,172 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Ring;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// A restore. It only adds keys, so after any fault it simply copies all files again. A note at the masters says that
+/// they were empty when it began. See docs/adr/0029-restores.md.
+/// </summary>
+internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
+{
+    private const int MostAttempts = 5;
+
+    /// <summary>It doubles with each attempt. Waiting for masters that answer is no attempt.</summary>
+    private static readonly TimeSpan s_tryAgain = TimeSpan.FromSeconds(1);
+
+    private readonly string _note =
+        $"{settings.Place}: {source.Files.Backup?.Id ?? BackupJson.Line(settings.Restore!.Files)}";
+
+    private RestoreSurvey? _survey;
+    private (int Count, long Last) _attempts = (0, TimeProvider.System.GetTimestamp());
+
+    /// <summary>Finds what can be found without the files' contents, and without the servers.</summary>
+    public static async Task PlanAsync(BackupSettings settings, BackupStore store)
+    {
+        var (files, rules) = (await RestoreFiles.FindAsync(settings, store), new RestoreRules(settings));
+        await using var server = await TemporaryServer.ConnectAsync();
+        if (rules.Check(files.All, await RestoreTarget.ExpiresFieldsAsync(server.Keys)).ToList() is [_, ..] faults)
+            throw new DiagnosticException(faults);
+        var modules = (await server.ModulesAsync()).Select(module => module.Field("name").Text);
+        Log.Write(LogLine.Done, BackupJson.Line(files.Backup is { } backup
+            ? rules.Plan(backup, files.Stored, modules) : rules.Plan([.. files.All.Select(file => file.Bytes)])));
+    }
+
+    public static async Task RunAsync(BackupSettings settings, BackupStore store)
+    {
+        var files = await RestoreFiles.FindAsync(settings, store);
+        await files.DownloadAsync(store);
+        await using var server = await TemporaryServer.ConnectAsync();
+        Log.Write(LogLine.Done, await new RestoreRun(settings, new(files, server)).RepeatAsync());
+    }
+
+    private async Task<string> RepeatAsync()
+    {
+        for (var last = ""; ; await Task.Delay(s_tryAgain * (1 << _attempts.Count)))
+        {
+            try
+            {
+                await using var target = new RestoreTarget(settings);
+                await target.ConnectAsync();
+                return await AttemptAsync(target);
+            }
+            catch (Exception exception) when (Cut.IsExpected(exception))
+            {
+                if (exception is RedisErrorException { Code: "OOM" } || _attempts.Count >= MostAttempts
+                    || TimeProvider.System.GetElapsedTime(_attempts.Last) > settings.Patience)
+                {
+                    throw Unfinished(exception.Message, "Check the servers and their memory with status");
+                }
+
+                if (exception.Message != last)
+                    Log.Write("wait", last = exception.Message);
+            }
+        }
+    }
+
+    private async Task<string> AttemptAsync(RestoreTarget target)
+    {
+        try
+        {
+            var survey = await BeginAsync(target);
+            await CopyAsync(target, survey);
+            Log.Write("keep", "waiting for disks and replicas");
+            var summary = Verify(target, survey, await target.SettleAsync());
+            // A note that stays would stop all backups.
+            await target.ExecuteAsync(ServerNote.Restore.Delete);
+            return summary;
+        }
+        finally
+        {
+            _attempts = (_attempts.Count + 1, TimeProvider.System.GetTimestamp());
+        }
+    }
+
+    /// <summary>The first write comes when nothing speaks against the restore.</summary>
+    private async Task<RestoreSurvey> BeginAsync(RestoreTarget target)
+    {
+        if (_survey is null)
+        {
+            var keys = target.Masters.Sum(master => master.Reading.Info.KeyCount);
+            if (keys > 0 && target.Masters.All(master => master.Reading.Restore != _note))
+            {
+                throw new DiagnosticException(new Diagnostic(
+                    "RI7024", settings.Deployment, "a restore needs empty servers",
+                    $"they have {Amounts.Count(keys, "key")}", "Nothing was changed. Restore into a new deployment"));
+            }
+
+            var survey = new RestoreSurvey(settings, source, target);
+            await survey.RunAsync();
+            _survey = survey;
+        }
+
+        await target.ExecuteAsync(ServerNote.Restore.Write(_note));
+        foreach (var (name, code) in _survey.Libraries)
+        {
+            foreach (var reply in await target.SendAsync(RespCommand.OfWords("FUNCTION", "LOAD", code)))
+            {
+                // A library that an application has loaded is newer.
+                if (reply.IsError && reply.Text != $"ERR Library '{name}' already exists")
+                    throw new RedisErrorException($"FUNCTION LOAD of {name}", reply.Text);
+            }
+        }
+
+        return _survey;
+    }
+
+    /// <summary>The last file comes first, because the survey has left it loaded.</summary>
+    private async Task CopyAsync(RestoreTarget target, RestoreSurvey survey)
+    {
+        var (done, shown) = (0L, -1L);
+        foreach (var (index, file) in survey.Files.Index().Reverse())
+        {
+            await source.LoadAsync(index);
+            var copier = source.CopierOf(file, target);
+            foreach (var database in file.Databases)
+            {
+                await source.Server.ExecuteAsync(RespCommand.OfWords("SELECT", database), default);
+                await target.SelectAsync(database);
+                await copier.EachPartAsync(
+                    async (part, token) =>
+                    {
+                        await target.Masters[part.Owner].Writer.AddAsync(source.Server, copier, part, token);
+                        if (100 * (done += part.Keys.Count) / Math.Max(1, survey.Keys) is var share && share != shown)
+                            Log.Write("copy", $"restoring {Amounts.Count(survey.Keys, "key")}: {shown = share} %");
+                    },
+                    default);
+            }
+        }
+    }
+
+    /// <summary>Keys that expire can't be counted, and neither can hashes whose fields do.</summary>
+    private string Verify(RestoreTarget target, RestoreSurvey survey, List<ServerReading> masters)
+    {
+        var writers = target.Masters.Select(master => master.Writer).ToList();
+        var evicted = masters.Sum(Evicted) - target.Masters.Sum(master => Evicted(master.Reading));
+        if (evicted > 0)
+            throw Unfinished($"the servers have evicted {Amounts.Count(evicted, "key")}", "Give them more memory");
+        var missing = writers.Sum(writer => writer.Lasting) - survey.Files.Sum(file => file.ExpiringHashes)
+            - masters.Sum(master => master.Info.KeyCount - master.Info.ExpiringKeyCount);
+        if (missing > 0)
+        {
+            throw Unfinished(
+                $"the servers lack {Amounts.Count(missing, "key")}",
+                "Stop clients that delete keys, and check that no two files have the same key");
+        }
+
+        var (added, existing) = (writers.Sum(writer => writer.Added), writers.Sum(writer => writer.Existing));
+        var left = survey.Files.Sum(file => file.Keys) - added - existing;
+        return $"restored {Amounts.Count(added + existing, "key")} from {_note}"
+            + (existing > 0 ? $"; the servers already had {Amounts.Count(existing)} of them, which were kept" : "")
+            + (left > 0 ? $"; {Amounts.Count(left)} more had expired, or were at a shard that didn't serve them" : "");
+
+        static long Evicted(ServerReading master) => master.Info.Number("evicted_keys");
+    }
+
+    private DiagnosticException Unfinished(string why, string fix) => new(new Diagnostic(
+        "RI7025", settings.Deployment, "the restore should finish", why.TrimEnd('.'),
+        $"{(_survey is null ? "This run has written nothing" : "The keys so far stay")}. {fix}, and run up again: it "
+        + "continues"));
+}

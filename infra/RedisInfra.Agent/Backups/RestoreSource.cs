@@ -1,0 +1,64 @@
+using RedisInfra.Admin.Copying;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Observation;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The downloaded files, as a source of keys.</summary>
+internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporary)
+{
+    private const int PartBytes = 1 << 20;
+
+    private (int Index, InfoText? Info) _loaded = (-1, null);
+
+    public RestoreFiles Files => files;
+
+    /// <summary>The server with the loaded file. If it ends, another attempt wouldn't help.</summary>
+    public KeyServer Server => temporary.Keys with
+    {
+        SendAsync = async (commands, _) =>
+        {
+            try
+            {
+                // Cancelling would close the connection, which the next attempt needs.
+                return await temporary.Keys.SendAsync(commands, CancellationToken.None);
+            }
+            catch (RedisConnectionException exception)
+            {
+                throw Failure(_loaded.Index, exception.Message);
+            }
+        },
+    };
+
+    /// <returns>The INFO of the server with that file.</returns>
+    public async Task<InfoText> LoadAsync(int index)
+    {
+        try
+        {
+            if (_loaded.Index != index)
+                _loaded = (index, await temporary.LoadAsync(RestoreFiles.PathOf(index)));
+            return _loaded.Info!.KeyCount >= files.All[index].Keys ? _loaded.Info
+                : throw Failure(index, $"it has {_loaded.Info.KeyCount} of {files.All[index].Keys} keys");
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
+        {
+            throw Failure(index, exception.Message);
+        }
+    }
+
+    public KeyCopier CopierOf(BackupFile file, RestoreTarget target)
+    {
+        var own = KeyRouters.Of(file, files.Backup?.Manifest!.Ring);
+        return new(Server, key => own(key) < 0 ? -1 : target.Route(key), Math.Min(PartBytes, target.Largest))
+        {
+            IsPrivate = true,
+        };
+    }
+
+    private DiagnosticException Failure(int index, string why) => new(new Diagnostic(
+        "RI7023", files.All[index].Name, "the temporary server should load it", $"that has failed: {why}",
+        "Set restore.serverImage to an image with the version and the modules that wrote the file, and "
+        + "restore.serverMemory to the memory of its keys"));
+}

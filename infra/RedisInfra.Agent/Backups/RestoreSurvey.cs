@@ -1,0 +1,111 @@
+using RedisInfra.Admin.Copying;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Ring;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Observation;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Looks at every key before one is written: whether the servers can read it, and have room for it.</summary>
+internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource source, RestoreTarget target)
+{
+    private readonly double[] _memory = new double[target.Masters.Count];
+    private readonly HashSet<string> _types = [];
+    private readonly List<Diagnostic> _faults = [];
+
+    /// <summary>The code of each library of functions, by its name.</summary>
+    public Dictionary<string, RespValue> Libraries { get; } = [];
+
+    /// <summary>The files, as the temporary server has found them.</summary>
+    public List<BackupFile> Files { get; } = [];
+
+    /// <summary>The keys that will be copied.</summary>
+    public long Keys { get; private set; }
+
+    /// <exception cref="DiagnosticException">All reasons why the restore can't be done.</exception>
+    public async Task RunAsync()
+    {
+        foreach (var (index, file) in source.Files.All.Index())
+        {
+            Log.Write("check", $"checking file {index + 1} of {source.Files.All.Count}");
+            var info = await source.LoadAsync(index);
+            Files.Add(file with
+            {
+                Keys = info.KeyCount,
+                Databases = [.. info.Databases],
+                ExpiringHashes = info.ExpiringHashCount,
+            });
+            await ReadLibrariesAsync();
+            await MeasureAsync(file, info);
+        }
+
+        var expiresFields = await RestoreTarget.ExpiresFieldsAsync(target.Masters[0].Server);
+        _faults.AddRange(new RestoreRules(settings).Check(Files, expiresFields));
+        _faults.AddRange(target.Masters.Select((master, i) => RestoreRules.CheckRoom(master.Reading, (long)_memory[i]))
+            .OfType<Diagnostic>());
+        if (_faults is not [])
+            throw new DiagnosticException([.. _faults.Distinct()]);
+    }
+
+    /// <summary>The memory that the file takes is divided by the sizes of its keys.</summary>
+    private async Task MeasureAsync(BackupFile file, InfoText info)
+    {
+        var (bytes, copier) = (new long[_memory.Length], source.CopierOf(file, target));
+        foreach (var database in info.Databases)
+        {
+            await source.Server.ExecuteAsync(RespCommand.OfWords("SELECT", database), default);
+            await copier.EachPartAsync(
+                (part, token) =>
+                {
+                    (bytes[part.Owner], Keys) = (bytes[part.Owner] + part.Bytes, Keys + part.Keys.Count);
+                    return CheckTypesAsync(copier, part, token);
+                },
+                default);
+        }
+
+        for (var i = 0; i < bytes.Length; i++)
+            _memory[i] += (double)info.DataMemory * bytes[i] / Math.Max(1, bytes.Sum());
+    }
+
+    /// <summary>Tries one key of each type that can't be rebuilt by commands.</summary>
+    private async Task CheckTypesAsync(KeyCopier copier, KeyPart part, CancellationToken token)
+    {
+        var types = await source.Server.ExecuteAsync(
+            [.. part.Keys.Select(key => RespCommand.OfWords("TYPE", key))], token);
+        foreach (var (key, type) in part.Keys.Zip(types.Select(type => type.Text)))
+        {
+            if (KeyRebuilder.Knows(type) || _types.Contains(type)
+                || (await copier.DumpAsync([key], "PEXPIRETIME", token)).Single() is not { IsGone: false } dumped)
+            {
+                continue;
+            }
+
+            _types.Add(type);
+            if (!await target.Masters[part.Owner].Writer.ReadsAsync(dumped, token))
+            {
+                _faults.Add(new(
+                    "RI7021", settings.Deployment, $"the files have keys of type {type}", "its servers can't read them",
+                    "Restore into servers with the version and the modules of the old ones"));
+            }
+        }
+    }
+
+    private async Task ReadLibrariesAsync()
+    {
+        var reply = await source.Server.ExecuteAsync(RespCommand.Of("FUNCTION", "LIST", "WITHCODE"), default);
+        foreach (var library in reply.Items)
+        {
+            var (name, code) = (library.Field("library_name").Text, library.Field("library_code"));
+            if (ServerNote.IsNote(name) || Libraries.TryAdd(name, code) || Libraries[name].Text == code.Text)
+                continue;
+            if ((await target.ExecuteAsync(new ServerNote(name).Read)).Any(loaded => loaded.Items is []))
+            {
+                _faults.Add(new(
+                    "RI7022", settings.Place, $"the files have different versions of the library {name}",
+                    "all masters need the same functions",
+                    "Load the version that you want at all masters with FUNCTION LOAD, and run up again"));
+            }
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using RedisInfra.Admin.Copying;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Servers;
+using RedisInfra.Model.Slots;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The masters that get the keys, as one attempt has found them.</summary>
+internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
+{
+    /// <summary>A server may be busy with a large key, or with its disk.</summary>
+    private static readonly TimeSpan s_answerWithin = TimeSpan.FromMinutes(1);
+
+    private readonly List<RespConnection> _open = [];
+
+    public List<(ServerReading Reading, KeyServer Server, KeyWriter Writer)> Masters { get; } = [];
+
+    public KeyRouter Route { get; private set; } = null!;
+
+    /// <summary>The most bytes of a key that is sent at once. The buffer of a client must hold it.</summary>
+    public long Largest { get; } = Math.Clamp(
+        settings.Restore!.MaxMemory is > 0 and var memory ? memory / 16 : long.MaxValue, 256 << 10, 16 << 20);
+
+    /// <summary>Whether a server knows HPEXPIREAT. Without arguments, it changes nothing.</summary>
+    public static async Task<bool> ExpiresFieldsAsync(KeyServer server) =>
+        !(await server.SendAsync([RespCommand.Of("HPEXPIREAT")], default))[0].Text.Contains("unknown command");
+
+    public async Task ConnectAsync()
+    {
+        var masters = await ReadMastersAsync();
+        Route = KeyRouters.Of(masters, settings.Restore!.Ring);
+        foreach (var master in masters)
+        {
+            var connection = await RespConnection.ConnectAsync(
+                BackupConnection.OptionsOf(master.Server, settings) with { CommandTimeout = s_answerWithin });
+            _open.Add(connection);
+            var server = KeyServer.Of(connection);
+            var functions = await server.ExecuteAsync(RespCommand.Of("FUNCTION", "DUMP"), default);
+            Masters.Add((master, server, new(server, DumpFormat.Of(functions.Bytes.Span), Largest)));
+        }
+    }
+
+    /// <summary>Sends a command to all masters at once. Errors are among the replies.</summary>
+    public async Task<IEnumerable<RespValue>> SendAsync(RespCommand command) =>
+        (await Task.WhenAll(Masters.Select(master => master.Server.SendAsync([command], default))))
+        .Select(replies => replies[0]);
+
+    /// <summary>Sends a command to all masters at once.</summary>
+    public Task<RespValue[]> ExecuteAsync(RespCommand command) =>
+        Task.WhenAll(Masters.Select(master => master.Server.ExecuteAsync(command, default)));
+
+    /// <summary>Selects a database, and deletes the keys there that an earlier attempt has left unfinished.</summary>
+    public async Task SelectAsync(int database)
+    {
+        await ExecuteAsync(RespCommand.OfWords("SELECT", database));
+        foreach (var (_, server, _) in Masters.Where(master => master.Reading.Info.Databases.Contains(database)))
+        {
+            List<RespCommand> left = [];
+            await new KeyScan(server, $"{KeyRebuilder.Unfinished}*").EachAsync(
+                keys => left.AddRange(keys.Select(key => RespCommand.OfWords("UNLINK", key))), default);
+            await server.ExecuteAsync(left, default);
+        }
+    }
+
+    /// <summary>Waits for disks and replicas, and reads the masters again.</summary>
+    /// <exception cref="IOException">They aren't those that got the keys any more.</exception>
+    public async Task<List<ServerReading>> SettleAsync()
+    {
+        await Task.WhenAll(Masters.Select(master => new KeysKept(
+            master.Server, TimeProvider.System,
+            why => new IOException($"the keys at {master.Server.Name} aren't safe: {why}")).UntilAsync(default)));
+        var now = await ReadMastersAsync();
+        return now.Select(Identity).SequenceEqual(Masters.Select(master => Identity(master.Reading))) ? now
+            : throw new IOException("a master has changed, or has other keys now");
+
+        static object Identity(ServerReading master) =>
+            (master.Info.Text("run_id"), master.Node?.Slots, master.Fence?.Generation);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var connection in _open)
+            await connection.DisposeAsync();
+    }
+
+    private async Task<List<ServerReading>> ReadMastersAsync()
+    {
+        await using var cut = new Cut(settings);
+        var plan = await cut.PlanAsync();
+        return plan.Obstacles is [] ? [.. plan.Shards.Select(shard => shard.Master)]
+            : throw new IOException(string.Join("; ", plan.Obstacles));
+    }
+}

@@ -1,0 +1,55 @@
+using System.Net.Sockets;
+using RedisInfra.Admin.Copying;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Observation;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The server in another container of the pod, which loads one file at a time.</summary>
+internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposable
+{
+    public KeyServer Keys { get; } = KeyServer.Of(connection);
+
+    /// <summary>Connects, and loads the modules of its image, as for every other server.</summary>
+    public static async Task<TemporaryServer> ConnectAsync()
+    {
+        var server = new TemporaryServer(await RespConnection.ConnectAsync(new()
+        {
+            Name = "the temporary server",
+            Connect = async _ => new NetworkStream(await Sidecar.ConnectAsync(PodLayout.Socket), ownsSocket: true),
+            ConnectTimeout = Sidecar.StartWithin,
+            CommandTimeout = Retention.LongestRun,
+        }));
+        var id = (await server.Keys.InfoAsync("server", default)).Number("process_id");
+        var loaded = (await server.ModulesAsync()).SelectMany(module => module.Items);
+        var paths = Processes.ModulesOf((int)id).Except(loaded.Select(field => field.Text));
+        await server.Keys.SendAsync([.. paths.Select(path => RespCommand.Of("MODULE", "LOAD", path))], default);
+        return server;
+    }
+
+    public async Task<IReadOnlyList<RespValue>> ModulesAsync() =>
+        (await Keys.ExecuteAsync(RespCommand.Of("MODULE", "LIST"), default)).Items;
+
+    /// <summary>Replaces its data by that of a file on the scratch volume.</summary>
+    /// <returns>Its INFO afterwards.</returns>
+    public async Task<InfoText> LoadAsync(string path)
+    {
+        var link = Pod.PathOf($"{BackupLayout.Scratch}/{BackupLayout.Loaded}");
+        File.Delete(link);
+        File.CreateSymbolicLink(link, Path.GetFileName(path));
+        try
+        {
+            await Keys.ExecuteAsync(RespCommand.Of("DEBUG", "RELOAD", "NOSAVE"), default);
+            return await Keys.InfoAsync("default", default);
+        }
+        finally
+        {
+            // A server that has crashed would load it again when it starts.
+            File.Delete(link);
+        }
+    }
+
+    public ValueTask DisposeAsync() => connection.DisposeAsync();
+}

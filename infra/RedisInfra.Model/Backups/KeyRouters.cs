@@ -1,0 +1,49 @@
+using RedisInfra.Model.Ring;
+using RedisInfra.Model.Slots;
+
+namespace RedisInfra.Model.Backups;
+
+/// <summary>Which file of a backup has a key, and which master gets it.</summary>
+public static class KeyRouters
+{
+    /// <summary>
+    /// Gives 0 for the keys that clients could read at the shard of this file. Others are left from a move, and may be
+    /// older than the same key in another file.
+    /// </summary>
+    /// <param name="file">The file.</param>
+    /// <param name="ring">As <see cref="BackupManifest.Ring"/>.</param>
+    public static KeyRouter Of(BackupFile file, string? ring) =>
+        file.Slots is { } slots ? OfSlots([slots])
+        : Read(ring) is { IsCertain: true } pool ? OfRing(pool, [file.Shard]) : _ => 0;
+
+    /// <summary>Gives the index of the master at which clients look for a key.</summary>
+    /// <param name="masters">All masters.</param>
+    /// <param name="declared">As <see cref="RestoreRequest.Ring"/>. The ring that the masters have noted wins.</param>
+    public static KeyRouter Of(IReadOnlyList<ServerReading> masters, string? declared) =>
+        masters[0].Node is not null ? OfSlots([.. masters.Select(master => master.Node!.Slots.Replace(' ', ','))])
+        : (CutPlanner.RingOf(masters) ?? Read(declared)) is { IsCertain: true } pool
+            ? OfRing(pool, [.. masters.Select(master => master.Server.Shard)])
+            : key => KeySlot.Of(key) % masters.Count;
+
+    private static RingPool? Read(string? ring) => ring is null ? null
+        : RingFenceText.ReadLines("", ring.Split('\n')) ?? throw new FormatException("the ring can't be read");
+
+    private static KeyRouter OfSlots(string[] shards)
+    {
+        var owners = Enumerable.Repeat(-1, SlotRange.SlotCount).ToArray();
+        foreach (var (index, slots) in shards.Index())
+        {
+            foreach (var slot in SlotSet.Parse(slots))
+                owners[slot] = index;
+        }
+
+        return key => owners[KeySlot.Of(key)];
+    }
+
+    private static KeyRouter OfRing(RingPool pool, string[] shards)
+    {
+        var ring = new KeyRing(pool);
+        var owners = ring.Servers.Select(server => Array.IndexOf(shards, server.Name)).ToArray();
+        return key => owners[ring.IndexOf(key)];
+    }
+}

@@ -1,0 +1,17 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>A restore that can be done.</summary>
+/// <param name="Summary">Such as "backup 20261225T180000Z-3f9a1c of shop/orders: 1,234 keys in 1.5 MiB".</param>
+/// <param name="Time">The time that it is expected to take.</param>
+/// <param name="ServerMemory">The bytes of memory that the temporary server needs; an estimate for plain files.</param>
+public sealed record RestorePlan(string Summary, TimeSpan Time, long ServerMemory)
+{
+    /// <summary>The id of the backup; null for plain files.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>An image that can read the files; null for plain files.</summary>
+    public string? Image { get; init; }
+
+    /// <summary>What the user should know first. Each is a sentence.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+}

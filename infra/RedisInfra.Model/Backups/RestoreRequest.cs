@@ -1,0 +1,23 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>What should be restored, and the room for it.</summary>
+public sealed record RestoreRequest
+{
+    /// <summary>The word for the newest backup.</summary>
+    public const string Latest = "latest";
+
+    /// <summary>The id of a backup, or <see cref="Latest"/>; null for <see cref="Files"/>.</summary>
+    public string? Backup { get; init; }
+
+    /// <summary>The paths of plain RDB files in the folder; empty for a <see cref="Backup"/>.</summary>
+    public IReadOnlyList<string> Files { get; init; } = [];
+
+    /// <summary>The bytes that each shard may use (maxmemory); 0 for no limit.</summary>
+    public long MaxMemory { get; init; }
+
+    /// <summary>The number of databases that clients can select.</summary>
+    public int Databases { get; init; } = 1;
+
+    /// <summary>The declared ring of a pool, as in <see cref="BackupManifest.Ring"/>; null for others.</summary>
+    public string? Ring { get; init; }
+}

@@ -1,0 +1,127 @@
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Observation;
+
+namespace RedisInfra.Model.Backups;
+
+/// <summary>What a restore takes, and what it refuses before it writes a key.</summary>
+/// <param name="settings">The deployment that gets the keys, and its request.</param>
+public sealed class RestoreRules(BackupSettings settings)
+{
+    /// <summary>A cautious guess, which includes a network and a bucket.</summary>
+    private const double KeysPerSecond = 30_000, BytesPerSecond = 20 << 20;
+
+    /// <summary>Files are compressed, and small keys have much overhead in memory.</summary>
+    private const int MemoryPerFileByte = 8;
+
+    private const long ServerReserve = 96 << 20;
+
+    private RestoreRequest Request => settings.Restore!;
+
+    private long Room => Request.MaxMemory * settings.Servers.DistinctBy(server => server.Shard).Count();
+
+    /// <summary>The backup that is meant.</summary>
+    /// <exception cref="DiagnosticException">There is none, or it isn't clear which.</exception>
+    public StoredBackup Choose(IReadOnlyList<StoredBackup> stored)
+    {
+        var isLatest = Request.Backup == RestoreRequest.Latest;
+        var whole = stored.Where(one => one.Manifest is not null || one.IsUnreadable)
+            .OrderByDescending(one => one.Manifest?.Time ?? StoredBackup.TimeOf(one.Id)).ToList();
+        var newest = whole.Where(one => one.Manifest is not null).DistinctBy(one => one.Manifest!.Deployment).ToList();
+        var backup = whole.Find(one => isLatest || one.Id == Request.Backup);
+        var why = backup switch
+        {
+            null => "there is no such backup",
+            { Manifest: null } => $"the manifest of {backup.Id} can't be read",
+            _ when !isLatest => null,
+            _ when newest.Count > 1 => "the folder has backups of "
+                + string.Join(" and ", newest.Select(one => $"{one.Manifest!.Deployment} (newest: {one.Id})")),
+            { Test.HasPassed: false } => $"the test restore of {backup.Id} has failed",
+            _ => null,
+        };
+        return why is null ? backup! : throw new DiagnosticException(new Diagnostic(
+            "RI7016", settings.Place, $"backup {Request.Backup} should be restored", why,
+            whole is [] ? "Check the bucket and the folder"
+                : $"Set the id of a backup. The newest are {Amounts.List(whole.Select(one => one.Id), 5)}"));
+    }
+
+    /// <summary>Plans the restore of a backup from its manifest.</summary>
+    /// <param name="backup">The chosen one.</param>
+    /// <param name="stored">All in its folder.</param>
+    /// <param name="modules">Those of the deployment's image.</param>
+    public RestorePlan Plan(StoredBackup backup, IReadOnlyList<StoredBackup> stored, IEnumerable<string> modules)
+    {
+        var (manifest, files) = (backup.Manifest!, backup.Manifest!.Files);
+        List<string> warnings = [];
+        // After FLUSHALL, the newest backup may be one of empty servers.
+        if (Request.Backup == RestoreRequest.Latest && stored.Where(one => Keys(one) > 2 * Keys(backup))
+            .MaxBy(one => one.Manifest!.Time) is { } fuller)
+        {
+            warnings.Add($"Backup {fuller.Id} is older, but has {Amounts.Count(Keys(fuller), "key")}.");
+        }
+
+        if (backup.Test is { HasPassed: false } test)
+            warnings.Add($"Its test restore has failed: {test.Summary}.");
+        if (files.SelectMany(file => file.Modules).Except([.. modules, "lua"]).ToList() is [_, ..] missing)
+        {
+            warnings.Add($"The deployment lacks the modules {string.Join(", ", missing)}. If the backup has keys of "
+                + "them, the restore is refused before it writes a key.");
+        }
+
+        return new(
+            $"backup {backup.Id} of {manifest.Deployment}: {manifest.Contents()}",
+            Time(Keys(backup), files.Sum(file => Math.Max(file.Bytes, file.DataMemory))),
+            ServerReserve + (files.Max(file => file.UsedMemory) * 13 / 10))
+        { Id = backup.Id, Image = manifest.Image, Warnings = warnings };
+
+        static long Keys(StoredBackup one) => one.Manifest?.Files.Sum(file => file.Keys) ?? 0;
+    }
+
+    /// <summary>Plans the restore of plain files, of which only the sizes are known.</summary>
+    public RestorePlan Plan(IReadOnlyList<long> sizes) => new(
+        $"{Amounts.Count(sizes.Count, "RDB file")} of {Amounts.Bytes(sizes.Sum())} in {settings.Place}",
+        Time(sizes.Sum() / 100, sizes.Sum()),
+        ServerReserve + Math.Min(MemoryPerFileByte * sizes.Max(), Room > 0 ? Room * 13 / 10 : long.MaxValue))
+    {
+        Warnings = ["The keys in plain files are counted and checked when the restore begins, before it writes one."],
+    };
+
+    /// <summary>What the deployment can't hold of these files.</summary>
+    /// <param name="files">The files, as their manifest or their loaded server describes them.</param>
+    /// <param name="expiresFields">Whether the deployment's servers know HPEXPIREAT.</param>
+    public IEnumerable<Diagnostic> Check(IReadOnlyList<BackupFile> files, bool expiresFields)
+    {
+        if (files.SelectMany(file => file.Databases).DefaultIfEmpty().Max() is var last && last >= Request.Databases)
+        {
+            yield return new(
+                "RI7018", settings.Deployment, $"the files have keys in database {last}",
+                $"it has only {Amounts.Count(Request.Databases, "database")}",
+                $"Restore into a standalone or a Sentinel set with at least {last + 1} databases");
+        }
+
+        if (files.Sum(file => file.ExpiringHashes) > 0 && !expiresFields)
+        {
+            yield return new(
+                "RI7019", settings.Deployment, "the files have hashes with fields that expire",
+                $"{settings.Image} can't expire fields", "Restore into Redis 7.4, Valkey 9, or a newer version");
+        }
+
+        if (files.Sum(file => file.DataMemory) is var needed && Room > 0 && needed > Room)
+            yield return TooLittleMemory(settings.Deployment, needed, Room);
+    }
+
+    /// <summary>Why a master can't get its keys; null if it can. A server that evicts would drop them silently.
+    /// </summary>
+    public static Diagnostic? CheckRoom(ServerReading master, long needed) =>
+        master.Info.Number("maxmemory") > 0 && RoomOf(master.Info) is var room && needed > room
+            ? TooLittleMemory(master.Server.Shard, needed, room) : null;
+
+    private static long RoomOf(InfoText info) => info.Number("maxmemory") - info.Number("used_memory_startup")
+        - (info.Number("repl_backlog_active") * info.Number("repl_backlog_size"));
+
+    private static Diagnostic TooLittleMemory(string where, long needed, long room) => new(
+        "RI7020", where, $"its keys need {Amounts.Bytes(needed)} of memory",
+        $"maxmemory leaves room for {Amounts.Bytes(room)}", "Give the servers more memory, or declare more shards");
+
+    private static TimeSpan Time(long keys, long bytes) =>
+        TimeSpan.FromSeconds(Math.Ceiling(10 + (keys / KeysPerSecond) + (bytes / BytesPerSecond)));
+}

@@ -1,0 +1,217 @@
+using Redis.Tests.Servers;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Ring;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Ring;
+using static RedisInfra.Model.Backups.BackupLayout;
+using static RedisInfra.Model.Backups.BackupTopology;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>A restore gives the same contents in any shape, or refuses before it writes.</summary>
+public sealed class RestoreTests : IDisposable
+{
+    private const string Valkey = "valkey-9.1.0", Oldest = NewerServers.System;
+
+    /// <summary>With so little memory, the large keys of the sample are rebuilt by commands.</summary>
+    private static readonly RestoreRequest s_inPieces = new() { Backup = RestoreRequest.Latest, MaxMemory = 6 << 20 };
+
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(5));
+
+    private CancellationToken Token => _deadline.Token;
+
+    public void Dispose() => _deadline.Dispose();
+
+    [NewerServersTheory(Valkey)]
+    [Trait("Category", "Default")]
+    [InlineData(Oldest, Cluster, 3, Oldest, false)]
+    [InlineData("8.6", Cluster, 5, "8.6", true)]
+    [InlineData(Oldest, BackupTopology.Sentinel, 1, "8.6", false)]
+    [InlineData("8.6", Twemproxy, 4, Oldest, false)]
+    [InlineData("8.6", Cluster, 3, Valkey, false)]
+    [InlineData(Valkey, Standalone, 1, "8.0", false)]
+    public async Task ThreeShards_IntoAnyShapeAndVersion_HaveEqualContents(
+        string from, BackupTopology topology, int shards, string to, bool inPieces)
+    {
+        await using var old = await BackedUpServers.StartAsync(Cluster, 3, 0, Token, from);
+        await using var young =
+            await BackedUpServers.StartAsync(topology, shards, shards == 1 ? 1 : 0, Token, to);
+        await using var pod = new BackupPod(old, Token);
+        await SampleData.FillAsync(old, expiresFields: from != Oldest && to != Oldest);
+        pod.Encrypt("the key");
+        var id = await pod.BackUpAsync();
+        pod.RestoreInto(young, inPieces ? s_inPieces : null);
+
+        var plan = BackupJson.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand))!;
+        var summary = await pod.SucceedsAsync(RestoreCommand);
+
+        Assert.StartsWith($"backup {id} of shop/orders: 620 keys in ", plan.Summary);
+        Assert.Equal($"restored 620 keys from {pod.Folder}: {id}", summary);
+        var expected = await SampleData.DigestAsync(old);
+        Assert.Equal(expected, await SampleData.DigestAsync(young));
+        if (shards == 1)
+            Assert.Equal(620, (await young.InfoAsync(1)).KeyCount);
+        for (var shard = 0; topology == Twemproxy && shard < shards; shard++)
+        {
+            var ring = new KeyRing(RingFenceText.ReadLines("", pod.Settings.Restore!.Ring!.Split('\n'))!);
+            var keys = (await young.SendAsync(shard, "KEYS key:*")).Items;
+            Assert.All(keys, key => Assert.Equal($"shard-{shard}", ring.Of(key.Text).Name));
+        }
+    }
+
+    [Fact]
+    public async Task PlainFiles_WithDatabases_OverTls_AreRestoredUnlessDamaged()
+    {
+        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var young = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: true);
+        await using var pod = new BackupPod(old, Token);
+        await SampleData.FillAsync(old);
+        foreach (var line in new[] { "MOVE list:large 5", "MOVE key:3 15", "SAVE" })
+            await old.SendAsync(0, line);
+        var (file, bytes) = ($"{pod.Folder}/other.rdb", await File.ReadAllBytesAsync($"{old[0].Folder}/dump.rdb"));
+        pod.RestoreInto(young, s_inPieces with { Backup = null, Files = ["other.rdb"] });
+
+        await pod.FailsAsync(PlanCommand, "RI7017 other.rdb: .* it doesn't exist");
+        await File.WriteAllBytesAsync(file, bytes[..^100]);
+        await pod.FailsAsync(RestoreCommand, "RI7017 other.rdb: .* wrong checksum");
+        await File.WriteAllBytesAsync(file, bytes);
+        Assert.Contains("1 RDB file of ", await pod.SucceedsAsync(PlanCommand));
+        await pod.SucceedsAsync(RestoreCommand);
+
+        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(young));
+    }
+
+    [NewerServersTheory("8.6")]
+    [InlineData("8.6")]
+    public async Task WhatDoesNotFit_IsRefusedAllAtOnce_AndNothingIsWritten(string version)
+    {
+        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, version);
+        await using var young = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var pod = new BackupPod(old, Token);
+        await SampleData.FillAsync(old, expiresFields: true);
+        foreach (var line in new[] { "MOVE key:1 3", "VADD vectors VALUES 2 1 2 one", "DEBUG POPULATE 100000 more" })
+            await old.SendAsync(0, line);
+        var id = await pod.BackUpAsync();
+        await young.SendAsync(1, "CONFIG SET maxmemory 3mb maxmemory-policy allkeys-lru");
+        pod.RestoreInto(young, new() { Backup = id, MaxMemory = 3 << 20 });
+
+        await pod.FailsAsync(PlanCommand, "RI7018 .* database 3.*RI7020 new/orders");
+        await pod.FailsAsync(RestoreCommand, "RI7021 .* type vectorset.*RI7018 .*RI7019 .*RI7020 shard-1");
+        await young.SendAsync(1, "SET mine 1");
+        await pod.FailsAsync(RestoreCommand, "RI7024 .* they have 1 key");
+        var bytes = await File.ReadAllBytesAsync(pod.PathOf(id, "shard-0.rdb"));
+        bytes[5000] ^= 1;
+        await File.WriteAllBytesAsync(pod.PathOf(id, "shard-0.rdb"), bytes);
+        await pod.FailsAsync(RestoreCommand, "RI7017 .* wrong checksum");
+
+        Assert.Matches(@"^0 mine string -1 \w+,\[\]$", string.Join(',', await SampleData.DigestAsync(young)));
+    }
+
+    [NewerServersTheory("8.6")]
+    [InlineData("8.6", "8.0")]
+    [InlineData("8.6", Valkey)]
+    [InlineData(Valkey, Valkey)]
+    public async Task KeysAndFieldsThatHaveExpiredSinceTheBackup_AreLeftOut(string from, string to)
+    {
+        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, from);
+        await using var young = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, to);
+        await using var pod = new BackupPod(old, Token);
+        string[] lines =
+            ["SET key v EX 5", "HSETEX gone EX 5 FIELDS 1 a b", "HSETEX half EX 5 FIELDS 1 a b", "HSET half c d"];
+        foreach (var line in to == "8.0" ? [.. lines, "VADD vectors VALUES 2 1 2 one"] : lines)
+            await old.SendAsync(0, line);
+        await pod.BackUpAsync();
+        await old.UntilAsync(0, info => info.ExpiringKeyCount + info.ExpiringHashCount == 0);
+        pod.RestoreInto(young);
+
+        await pod.SucceedsAsync(RestoreCommand);
+
+        await young.UntilAsync(0, info => info.ExpiringHashCount == 0);
+        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(young));
+    }
+
+    [Fact]
+    public async Task KeysThatAMoveHasLeftAtOtherShards_AndNotes_AreLeftOut()
+    {
+        await using var old = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var young = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(old, Token);
+        var ring = new RingPool("", [new("shard-0", "a", 1, 1), new("shard-1", "b", 1, 1)]);
+        string[] keys = ["apple", "pear", "plum", "fig", "lime", "date"];
+        for (var shard = 0; shard < 2; shard++)
+        {
+            await old.SendAsync(shard, ServerNote.Fence.Write(RingFenceText.Of(new(1, false, ring, null))));
+            await old.SendAsync(shard, [.. keys.Select(key => RespCommand.Of("SET", key, $"shard-{shard}"))]);
+        }
+
+        await pod.BackUpAsync();
+        pod.RestoreInto(young);
+
+        Assert.Contains("; 6 more had expired, or were at a shard", await pod.SucceedsAsync(RestoreCommand));
+        foreach (var key in keys)
+            Assert.Equal(new KeyRing(ring).Of(key).Name, (await young.SendAsync(0, $"GET {key}")).Text);
+        Assert.Empty((await young.SendAsync(0, "FUNCTION LIST")).Items);
+    }
+
+    [Fact]
+    public async Task KilledAgainAndAgain_AndAFailover_EndWithAllKeys_AndKeepWhatClientsWrote()
+    {
+        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var young = await BackedUpServers.StartAsync(Cluster, 3, 1, Token);
+        await using var pod = new BackupPod(old, Token);
+        await SampleData.FillAsync(old);
+        await old.SendAsync(0, "DEBUG POPULATE 150000 more");
+        await pod.BackUpAsync();
+        pod.RestoreInto(young, s_inPieces);
+        foreach (var share in new[] { 1, 2, 3 })
+        {
+            await pod.StartAsync(RestoreCommand);
+            await pod.UntilLoggedAsync($"keys: {share}");
+        }
+
+        pod.Kill();
+        foreach (var servers in new[] { old, young })
+            await servers.SendAsync(0, "SET key:0 newer");
+        var agent = await pod.StartAsync(RestoreCommand);
+        await pod.UntilLoggedAsync("keys: 2");
+        var heir = (await Task.WhenAll(Enumerable.Range(3, 3).Select(young.InfoAsync))).ToList()
+            .FindIndex(info => info.Number("master_port") == young[0].Port) + 3;
+        young[0].Kill();
+        await young.SendAsync(heir, "CLUSTER FAILOVER TAKEOVER");
+        await agent.WaitForExitAsync(Token);
+
+        Assert.True(agent.ExitCode == 0 && pod.Log.Contains("\"wait\""), pod.Log);
+        Assert.Equal(150_620, (await Task.WhenAll(new[] { heir, 1, 2 }.Select(young.InfoAsync))).Sum(i => i.KeyCount));
+        foreach (var (servers, master) in new[] { (old, 0), (young, heir), (young, 1), (young, 2) })
+        {
+            var more = (await servers.SendAsync(master, "KEYS more:*")).Items;
+            await servers.SendAsync(master, [.. more.Select(key => RespCommand.Of("DEL", key.Text))]);
+        }
+
+        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(young, heir, 1, 2));
+    }
+
+    [Fact]
+    public async Task ServersThatEvictMeanwhile_FailIt_AndItContinuesWithMoreMemory()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "DEBUG POPULATE 200000");
+        await pod.BackUpAsync();
+        await servers.SendAsync(0, "FLUSHALL");
+        pod.RestoreInto(servers);
+
+        var agent = await pod.StartAsync(RestoreCommand);
+        await pod.UntilLoggedAsync("keys: 1");
+        await servers.SendAsync(0, "CONFIG SET maxmemory 8mb maxmemory-policy allkeys-random");
+        await agent.WaitForExitAsync(Token);
+
+        Assert.Matches("RI7025 .* have evicted", pod.Log);
+        await servers.SendAsync(0, "CONFIG SET maxmemory 0");
+        pod.Settings = pod.Settings with { Restore = null, Patience = TimeSpan.Zero };
+        await pod.FailsAsync(RunCommand, "RI7001 .* a restore hasn't finished");
+        pod.RestoreInto(servers);
+        await pod.SucceedsAsync(RestoreCommand);
+        Assert.Equal(200000, (await servers.InfoAsync(0)).KeyCount);
+    }
+}

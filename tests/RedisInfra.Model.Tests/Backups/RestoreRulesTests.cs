@@ -1,0 +1,65 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Tests.Backups;
+
+public sealed class RestoreRulesTests
+{
+    private static readonly StoredBackup s_old = Backup(1, keys: 1000), s_new = Backup(2, keys: 900);
+
+    [Fact]
+    public void Latest_IsTheNewestWithAManifest() =>
+        Assert.Same(s_new, Rules().Choose([s_new, s_old, Backup(3, 1) with { Manifest = null }]));
+
+    [Fact]
+    public void Latest_NeverPassesOverADoubtfulBackup_ButAnIdDoes()
+    {
+        (StoredBackup Newest, string Why)[] cases =
+        [
+            (s_new with { Manifest = null, IsUnreadable = true }, "can't be read"),
+            (s_new with { Test = new(default, false, "torn") }, "has failed"),
+            (s_new with { Manifest = s_new.Manifest! with { Deployment = "test/orders" } }, "test/orders (newest"),
+        ];
+        foreach (var (newest, why) in cases)
+        {
+            var refusal = Assert.Throws<DiagnosticException>(() => Rules().Choose([s_old, newest])).Diagnostics[0];
+            Assert.Contains(why, refusal.Why);
+            Assert.Contains(s_old.Id, refusal.Fix);
+            Assert.Same(s_old, Rules(s_old.Id).Choose([s_old, newest]));
+        }
+    }
+
+    [Fact]
+    public void Latest_TakenAfterFlushAll_WarnsOfTheOlderOneWithKeys()
+    {
+        var empty = Backup(3, keys: 2);
+
+        Assert.Empty(Rules().Plan(s_new, [s_old, s_new], []).Warnings);
+        Assert.Equal(
+            [$"Backup {s_new.Id} is older, but has 900 keys."],
+            Rules().Plan(empty, [s_old, s_new, empty], []).Warnings);
+    }
+
+    [Fact]
+    public void Check_ReportsAllThatDoesNotFit()
+    {
+        BackupFile[] files = [new("a", 1, "", 1) { Databases = [0, 1], ExpiringHashes = 1, DataMemory = 1001 }];
+
+        Assert.Equal(["RI7018", "RI7019", "RI7020"], Rules().Check(files, false).Select(fault => fault.Code));
+        Assert.Empty(Rules().Check([files[0] with { Databases = [0], DataMemory = 1000 }], true));
+    }
+
+    private static RestoreRules Rules(string backup = RestoreRequest.Latest) => new(
+        new("new/orders", BackupTopology.Standalone, [new("a", "a", 1)], "redis:7.0", "folder", new(Last: 1))
+        {
+            Restore = new() { Backup = backup, MaxMemory = 1000 },
+        });
+
+    private static StoredBackup Backup(int day, long keys)
+    {
+        var time = DateTimeOffset.UnixEpoch.AddDays(day);
+        return new(
+            StoredBackup.NewId(time, Guid.Empty),
+            new(1, time, "shop/orders", BackupTopology.Standalone, "redis:8", false, [new("a", 1, "", keys)]));
+    }
+}
