@@ -73,6 +73,8 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new ZookeeperDrainResource(environment, log),
             new ZookeeperTopologyResource(environment, log),
             new BackupCheckResource(environment, log),
+            new RestoreCheckResource(environment, log),
+            new RestoreResource(environment, log),
             new DataCheckResource(environment, log),
             new RolloutResource(environment, log),
             new ServerClaimResource(environment, log),

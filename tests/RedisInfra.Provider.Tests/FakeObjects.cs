@@ -41,10 +41,15 @@ internal sealed class FakeObjects : IKubernetesObjects
             new(home, null, null, null, true) { Deployment = deployment });
     }
 
+    /// <summary>Its pods; null if nothing may ask for them.</summary>
+    public FakePods? Pods { get; init; }
+
     /// <summary>A provider for one run in this cluster.</summary>
     public RedisInfraProvider Provider(FakeEngine engine) => new(
         engine,
-        new ProviderEnvironment(TimeProvider.System, (_, _) => throw new NotSupportedException(), default)
+        new ProviderEnvironment(
+            TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(Pods ?? throw new NotSupportedException()),
+            default)
         {
             OpenObjects = (at, _) => Task.FromResult<IKubernetesObjects>(Others.GetValueOrDefault(at.Namespace, this)),
         },
@@ -108,11 +113,14 @@ internal sealed class FakeObjects : IKubernetesObjects
     /// <summary>How every Job fails; null when they succeed.</summary>
     public DiagnosticException? JobFailure { get; set; }
 
+    /// <summary>The last words of every Job that succeeds.</summary>
+    public string JobResult { get; set; } = "done";
+
     public Task<string> RunAsync(
         BackupJob job, string command, IProgress<string> progress, CancellationToken cancellationToken)
     {
         Jobs.Add((job, command));
-        return JobFailure is null ? Task.FromResult("done") : throw JobFailure;
+        return JobFailure is null ? Task.FromResult(JobResult) : throw JobFailure;
     }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;

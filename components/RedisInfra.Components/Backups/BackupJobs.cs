@@ -1,8 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Batch.V1;
-using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Model.Backups;
 
@@ -16,6 +14,8 @@ internal sealed class BackupJobs
 {
     private const int DigestLength = 8;
 
+    private readonly MonitoredScope _scope;
+    private readonly RedisBackupArgs _args;
     private readonly BackupPod _pod;
     private readonly IReadOnlyList<BackupSource> _sources;
     private readonly Resource _check;
@@ -25,15 +25,8 @@ internal sealed class BackupJobs
         MonitoredScope scope, ComponentArgs component, RedisAgentArgs agent, RedisBackupArgs args,
         params IReadOnlyList<BackupSource> sources)
     {
-        _pod = new(scope, component, agent, args, RcloneRemote.Of(args.To, nfs => DeclareExport(scope, nfs)));
-        _sources = sources;
-        var metadata = scope.Meta(_pod.Name, _pod.Labels);
-        metadata.Annotations = InputMap<string>.Merge(args.ServiceAccountAnnotations, metadata.Annotations);
-        _ = new ServiceAccount(
-            $"{_pod.Name}-account",
-            new ServiceAccountArgs { Metadata = metadata, AutomountServiceAccountToken = false }, scope.Child());
-        new NetworkPolicies(scope, component) { MayConnectAnywhere = _pod.Remote.Claim is null }.Declare(
-            $"{BackupLayout.Role}-policy", _pod.Name, _pod.Labels, _pod.Labels);
+        (_scope, _args, _sources) = (scope, args, sources);
+        _pod = new(scope, component, agent, args, args.To, BackupLayout.Role);
         _check = sources.Select(DeclareCheck).ToList()[^1];
     }
 
@@ -41,7 +34,7 @@ internal sealed class BackupJobs
     public T After<T>(T scope) where T : MonitoredScope => scope with
     {
         First = _check,
-        OfBackups = BackupAlerts.Of(scope.Name, [.. _sources.Select(NameOf)], _pod.Args),
+        OfBackups = BackupAlerts.Of(scope.Name, [.. _sources.Select(NameOf)], _args),
     };
 
     /// <summary>The name of the CronJob that takes the backups of a component, or of one of its pools.</summary>
@@ -51,53 +44,50 @@ internal sealed class BackupJobs
     /// <summary>Declares the second part.</summary>
     public void Schedule()
     {
-        Resource[] servers = [.. _pod.Scope.Children];
+        Resource[] servers = [.. _scope.Children];
         foreach (var source in _sources)
         {
             var name = NameOf(source);
-            Declare(name, _pod.Args.Schedule, _pod.JobOf(source, BackupLayout.RunCommand), servers);
-            Declare(
-                BackupLayout.TestOf(name), _pod.Args.TestSchedule, _pod.JobOf(source, BackupLayout.TestCommand),
-                servers);
+            Declare(name, _args.Schedule, JobOf(source, BackupLayout.RunCommand), servers);
+            Declare(BackupLayout.TestOf(name), _args.TestSchedule, JobOf(source, BackupLayout.TestCommand), servers);
         }
     }
 
-    /// <summary>A volume can't get another server or path, so each export has a volume with its own name.</summary>
-    private static string DeclareExport(ComponentScope scope, RedisBackupTarget.Nfs nfs)
+    private JobSpecArgs JobOf(BackupSource source, string command)
     {
-        var role = $"{BackupLayout.Role}-{Naming.Digest($"{nfs.Server}:{nfs.Path}", DigestLength)}";
-        NfsExport.Of(
-            scope, new RedisStorage.Nfs { Server = nfs.Server, Path = nfs.Path },
-            NfsPair.Shared($"{role}-", scope.ChildName(role), Labels.OfBackups(scope.Name)));
-        return scope.ChildName(role);
+        var (keep, folder) = (_args.Keep, (_args.To.Folder ?? _scope.Name).Apply(path => path + source.Suffix));
+        return _pod.JobOf(source, command, Output.Tuple(_pod.SettingsOf(source, folder), source.Consent).Apply(
+            pair => pair.Item1 with
+            {
+                Keep = new(keep.Last, keep.Daily, keep.Weekly, keep.Monthly),
+                Ring = source.Pool?.Ring ?? "",
+                Consent = pair.Item2,
+            }));
     }
 
-    private string NameOf(BackupSource source) => NameOf(_pod.Scope.Name, source.Pool?.Name);
+    private string NameOf(BackupSource source) => NameOf(_scope.Name, source.Pool?.Name);
 
     /// <summary>It waits for the checks of other pools, too.</summary>
     private BackupCheck DeclareCheck(BackupSource source)
     {
-        var (scope, args) = (_pod.Scope, _pod.Args);
+        var (scope, args) = (_scope, _args);
         var check = new BackupCheck.Args
         {
             Name = NameOf(source),
             Kubernetes = scope.Kubernetes,
             Pods = source.Pods,
-            Job = _pod.JobOf(source, BackupLayout.RunCommand),
-            Needs = _pod.Remote.Needs.ToArray(),
+            Job = JobOf(source, BackupLayout.RunCommand),
+            // The claim of an export comes with this update, so a preview must not miss it.
+            Needs = (args.To is RedisBackupTarget.Nfs ? _pod.Secrets : _pod.Needs).ToArray(),
             Identity = Inputs.Text(args.ServiceAccountAnnotations).Apply(text => Naming.Digest(text, DigestLength)),
             BeforeChanges = args.BeforeChanges,
         };
-        if (args.EncryptionSecret is { } secret)
-            check.Needs.Add(Output.Format($"Secret/{secret}/{BackupPod.KeyEntry}"));
-        if (args.To is RedisBackupTarget.Claim claim)
-            check.Needs.Add(Output.Format($"PersistentVolumeClaim/{claim.Name}"));
         return new($"{NameOf(source)}-check", check, scope.Child([.. scope.Children]));
     }
 
     private void Declare(string name, string schedule, JobSpecArgs job, Resource[] dependsOn)
     {
-        var metadata = _pod.Scope.Meta(name, _pod.Labels);
+        var metadata = _scope.Meta(name, _pod.Labels);
         metadata.Annotations.Add(BackupLayout.OverdueAfter, $"{CronSchedule.OverdueSeconds(schedule)}");
         _ = new CronJob(
             name,
@@ -118,6 +108,6 @@ internal sealed class BackupJobs
                     },
                 },
             },
-            _pod.Scope.Child(dependsOn));
+            _scope.Child(dependsOn));
     }
 }

@@ -1,4 +1,5 @@
 using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Agents;
@@ -6,45 +7,96 @@ using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
-/// <summary>The pods of backups and test restores: the agent, with rclone and a temporary server as sidecars.</summary>
-internal sealed record BackupPod(
-    MonitoredScope Scope, ComponentArgs Component, RedisAgentArgs Agent, RedisBackupArgs Args, RcloneRemote Remote)
+/// <summary>The pods of backups and restores: the agent, with rclone and a temporary server as sidecars.</summary>
+internal sealed class BackupPod
 {
-    /// <summary>The entry of the Secret with the encryption key.</summary>
-    public const string KeyEntry = "key";
+    private const string KeyEntry = "key", Run = "run", Scratch = "scratch", Target = "target";
+    private const int GraceSeconds = 5, DigestLength = 8;
 
-    private const int GraceSeconds = 5;
-    private const string Run = "run", Scratch = "scratch", Target = "target";
+    private readonly MonitoredScope _scope;
+    private readonly ComponentArgs _component;
+    private readonly RedisAgentArgs _agent;
+    private readonly RedisJobArgs _args;
+
+    /// <summary>Declares what the pods need: a ServiceAccount, a NetworkPolicy, and the claim of an export.</summary>
+    public BackupPod(
+        MonitoredScope scope, ComponentArgs component, RedisAgentArgs agent, RedisJobArgs args,
+        RedisBackupTarget target, string role)
+    {
+        (_scope, _component, _agent, _args) = (scope, component, agent, args);
+        (Name, Labels) = (scope.ChildName(role), Components.Labels.OfJobs(scope.Name, role));
+        Remote = RcloneRemote.Of(target, nfs => DeclareExport(role, nfs));
+        var metadata = scope.Meta(Name, Labels);
+        metadata.Annotations = InputMap<string>.Merge(args.ServiceAccountAnnotations, metadata.Annotations);
+        _ = new ServiceAccount(
+            $"{Name}-account", new ServiceAccountArgs { Metadata = metadata, AutomountServiceAccountToken = false },
+            scope.Child());
+        new NetworkPolicies(scope, component) { MayConnectAnywhere = Remote.Claim is null }.Declare(
+            $"{role}-policy", Name, Labels, Labels);
+    }
 
     /// <summary>The name of the ServiceAccount and the NetworkPolicy.</summary>
-    public string Name => Scope.ChildName(BackupLayout.Role);
+    public string Name { get; }
 
-    public Dictionary<string, string> Labels => Components.Labels.OfBackups(Scope.Name);
+    public Dictionary<string, string> Labels { get; }
 
-    public JobSpecArgs JobOf(BackupSource source, string command)
+    /// <summary>What must exist before a pod can start: "Secret/name/key", or "PersistentVolumeClaim/name".</summary>
+    public IEnumerable<Output<string>> Needs =>
+        Remote.Claim is { } claim ? Secrets.Append(Output.Format($"PersistentVolumeClaim/{claim}")) : Secrets;
+
+    /// <summary>The Secrets among these.</summary>
+    public IEnumerable<Output<string>> Secrets => _args.EncryptionSecret is { } secret
+        ? Remote.Needs.Append(Output.Format($"Secret/{secret}/{KeyEntry}")) : Remote.Needs;
+
+    private RcloneRemote Remote { get; }
+
+    /// <summary>The settings that all commands have, for a folder of the target.</summary>
+    public Output<BackupSettings> SettingsOf(BackupSource source, Input<string> folder) => Output.Tuple(
+        _scope.Namespace, source.Servers, source.Image.ToOutput(), Output.Format($"{Remote.Root}/{folder}"),
+        Output.Format($"{Remote.Place}/{folder}")).Apply(values => new BackupSettings(
+            $"{values.Item1}/{_scope.Name}{source.Suffix}", source.Topology, values.Item2, values.Item3, values.Item4,
+            new(Last: 1))
+        {
+            Place = values.Item5,
+            IsEncrypted = _args.EncryptionSecret is not null,
+        });
+
+    public JobSpecArgs JobOf(
+        BackupSource source, string command, Output<BackupSettings> settings, HostAliasArgs? alias = null)
     {
-        var pod = PodParts.Spec(Name, GraceSeconds, Component);
+        var pod = PodParts.Spec(Name, GraceSeconds, _component);
         pod.RestartPolicy = "Never";
-        pod.Volumes = Volumes();
+        pod.Volumes = Volumes(command);
         pod.InitContainers.Add(Rclone());
-        pod.Containers.Add(AgentOf(source, command));
-        if (command == BackupLayout.TestCommand)
+        pod.Containers.Add(AgentOf(command, settings));
+        if (alias is not null)
+            pod.HostAliases = alias;
+        if (command != BackupLayout.RunCommand)
         {
             // The agent finds the modules in the server's image.
             pod.ShareProcessNamespace = true;
-            var server = Sidecar("server", "redis-server", source.Image, source.Resources);
+            var resources = command == BackupLayout.PlanCommand ? _args.Resources : source.Resources;
+            var server = Sidecar(BackupLayout.Server, "redis-server", source.Image, resources);
             server.Args = source.Arguments.Apply(own => BackupLayout.ServerArguments.Concat(own).ToArray());
             pod.InitContainers.Add(server);
         }
 
         return new JobSpecArgs
         {
-            ActiveDeadlineSeconds = (int)Args.Timeout.TotalSeconds,
+            ActiveDeadlineSeconds = (int)_args.Timeout.TotalSeconds,
             // For a pod that is evicted. The agent repeats all else by itself.
             BackoffLimit = 1,
-            Template = PodParts.Template(Component.Pod, new(Labels.Concat(Remote.Labels)), [], pod),
+            Template = PodParts.Template(_component.Pod, new(Labels.Concat(Remote.Labels)), [], pod),
         };
     }
+
+    /// <summary>The user with which a command logs in at the servers; null if it connects to none.</summary>
+    private static OwnUser? UserOf(string command) => command switch
+    {
+        BackupLayout.RunCommand => OwnUser.Backup,
+        BackupLayout.RestoreCommand => OwnUser.Restore,
+        _ => null,
+    };
 
     private static InputList<VolumeMountArgs> Mounts() =>
     [
@@ -52,41 +104,33 @@ internal sealed record BackupPod(
         new VolumeMountArgs { Name = Scratch, MountPath = BackupLayout.Scratch },
     ];
 
-    private Output<string> SettingsOf(BackupSource source)
+    /// <summary>A volume can't get another server or path, so each export has a volume with its own name.</summary>
+    private string DeclareExport(string prefix, RedisBackupTarget.Nfs nfs)
     {
-        var (keep, pool) = (Args.Keep, source.Pool is var (name, _) ? $"/{name}" : "");
-        var folder = (Args.To.Folder ?? Scope.Name).Apply(path => path + pool);
-        return Output.Tuple(
-            Scope.Namespace, source.Servers, source.Image.ToOutput(), Output.Format($"{Remote.Root}/{folder}"),
-            Output.Format($"{Remote.Place}/{folder}"), source.Consent).Apply(values => BackupJson.Line(
-            new BackupSettings(
-                $"{values.Item1}/{Scope.Name}{pool}", source.Topology, values.Item2, values.Item3, values.Item4,
-                new(keep.Last, keep.Daily, keep.Weekly, keep.Monthly))
-            {
-                Place = values.Item5,
-                IsEncrypted = Args.EncryptionSecret is not null,
-                Ring = source.Pool?.Ring ?? "",
-                Consent = values.Item6,
-            }));
+        var role = $"{prefix}-{Naming.Digest($"{nfs.Server}:{nfs.Path}", DigestLength)}";
+        NfsExport.Of(
+            _scope, new RedisStorage.Nfs { Server = nfs.Server, Path = nfs.Path },
+            NfsPair.Shared($"{role}-", _scope.ChildName(role), Labels));
+        return _scope.ChildName(role);
     }
 
-    private ContainerArgs AgentOf(BackupSource source, string command)
+    private ContainerArgs AgentOf(string command, Output<BackupSettings> settings)
     {
         var mounts = Mounts();
-        if (command == BackupLayout.RunCommand)
+        if (UserOf(command) is not null)
             mounts.Add(Logins.Mount());
-        if (Args.EncryptionSecret is not null)
+        if (_args.EncryptionSecret is not null)
             mounts.Add(new VolumeMountArgs { Name = KeyEntry, MountPath = BackupLayout.KeyFolder, ReadOnly = true });
-        var own = new RedisAgentArgs { Image = Agent.Image, Resources = Args.Resources };
-        var agent = new AgentPod(Scope, Component, own, Args.Resources).Container(PodLayout.Agent, mounts, command);
-        agent.Env.Add(new EnvVarArgs { Name = BackupLayout.Settings, Value = SettingsOf(source) });
+        var own = new RedisAgentArgs { Image = _agent.Image, Resources = _args.Resources };
+        var agent = new AgentPod(_scope, _component, own, _args.Resources).Container(PodLayout.Agent, mounts, command);
+        agent.Env.Add(new EnvVarArgs { Name = BackupLayout.Settings, Value = settings.Apply(BackupJson.Line) });
         return agent;
     }
 
     /// <summary>Only this container has the credentials of the target, and it has none of the servers.</summary>
     private ContainerArgs Rclone()
     {
-        var rclone = Sidecar("rclone", "rclone", Args.Image, Args.Resources);
+        var rclone = Sidecar("rclone", "rclone", _args.Image, _args.Resources);
         rclone.Args = BackupLayout.RcloneArguments.ToArray();
         rclone.Env = Remote.Variables.Append(new() { Name = "TMPDIR", Value = BackupLayout.Scratch }).ToArray();
         if (Remote.Claim is not null)
@@ -99,7 +143,7 @@ internal sealed record BackupPod(
         {
             Name = name,
             Image = image,
-            ImagePullPolicy = Component.ImagePullPolicy,
+            ImagePullPolicy = _component.ImagePullPolicy,
             Command = program,
             RestartPolicy = "Always",
             Resources = ContainerParts.Resources(resources),
@@ -107,26 +151,30 @@ internal sealed record BackupPod(
             SecurityContext = ContainerParts.Restricted(),
         };
 
-    private InputList<VolumeArgs> Volumes()
+    private InputList<VolumeArgs> Volumes(string command)
     {
         InputList<VolumeArgs> volumes =
         [
-            PodParts.RunVolume(), AgentFiles.Volume(Scope), Scope.Logins.OfBackups(),
-            Args.ScratchSize is null ? VolumeParts.Folder(Scratch, new()) : new VolumeArgs
+            PodParts.RunVolume(), AgentFiles.Volume(_scope),
+            // A plan downloads no snapshots.
+            _args.ScratchSize is null || command == BackupLayout.PlanCommand
+                ? VolumeParts.Folder(Scratch, new()) : new VolumeArgs
             {
                 Name = Scratch,
                 Ephemeral = new EphemeralVolumeSourceArgs
                 {
                     VolumeClaimTemplate = new PersistentVolumeClaimTemplateArgs
                     {
-                        Spec = VolumeParts.ClaimSpec("ReadWriteOnce", Args.ScratchSize, Args.ScratchStorageClass),
+                        Spec = VolumeParts.ClaimSpec("ReadWriteOnce", _args.ScratchSize, _args.ScratchStorageClass),
                     },
                 },
             },
         ];
+        if (UserOf(command) is { } user)
+            volumes.Add(_scope.Logins.OfJobs(user));
         if (Remote.Claim is { } claim)
             volumes.Add(VolumeParts.Claimed(Target, claim));
-        if (Args.EncryptionSecret is { } secret)
+        if (_args.EncryptionSecret is { } secret)
         {
             volumes.Add(new VolumeArgs
             {

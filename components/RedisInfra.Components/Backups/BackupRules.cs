@@ -24,10 +24,15 @@ internal static partial class BackupRules
             return;
         Schedule(nameof(args.Schedule), args.Schedule, found);
         Schedule(nameof(args.TestSchedule), args.TestSchedule, found);
-        Limits(args, found);
-        Target(args.To, found);
-        ValueRules.Image("Backups.Image", args.Image, found);
-        ValueRules.Memory("Backups.Resources.Memory", "rclone", MinMebibytes, args.Resources.Memory, found);
+        if (args.Keep is { Last: < 1 } or { Daily: < 0 } or { Weekly: < 0 } or { Monthly: < 0 })
+        {
+            found.Add(
+                "RI2702", "Backups.Keep has a number that is too small", "the newest backup is always kept",
+                "Set Backups.Keep.Last to 1 or more, and the others to 0 or more");
+        }
+
+        Jobs("Backups", args, found);
+        Target("Backups.To", args.To, found);
         foreach (var (pool, config) in sources)
         {
             if (BackupLayout.TestOf(BackupJobs.NameOf(name, pool)) is { Length: > LongestCronJob } longest)
@@ -56,12 +61,18 @@ internal static partial class BackupRules
     {
         if (args is null)
             return;
-        needs.Images.Add(PreflightParts.Image("Backups.Image", args.Image));
         needs.Rules.Add(PreflightParts.Made("batch", "cronjobs"));
+        AddNeeds(needs, "Backups", args, args.To);
+    }
+
+    /// <summary>Adds what the Jobs of the argument <paramref name="field"/> need.</summary>
+    public static void AddNeeds(PreflightArgs needs, string field, RedisJobArgs args, RedisBackupTarget target)
+    {
+        needs.Images.Add(PreflightParts.Image($"{field}.Image", args.Image));
         needs.Rules.Add(PreflightParts.Awaited("batch", "jobs"));
         needs.Rules.Add(PreflightParts.Rule("batch", ["jobs"], ["delete"]));
         needs.Rules.Add(PreflightParts.Rule("", ["pods/log", "persistentvolumeclaims"], ["get"]));
-        if (args.To is RedisBackupTarget.Nfs)
+        if (target is RedisBackupTarget.Nfs)
             PreflightParts.AddVolumes(needs);
     }
 
@@ -75,31 +86,28 @@ internal static partial class BackupRules
         }
     }
 
-    private static void Limits(RedisBackupArgs args, Violations found)
+    /// <summary>Checks the Jobs of the argument <paramref name="field"/>.</summary>
+    public static void Jobs(string field, RedisJobArgs args, Violations found)
     {
-        if (args.Keep is { Last: < 1 } or { Daily: < 0 } or { Weekly: < 0 } or { Monthly: < 0 })
-        {
-            found.Add(
-                "RI2702", "Backups.Keep has a number that is too small", "the newest backup is always kept",
-                "Set Backups.Keep.Last to 1 or more, and the others to 0 or more");
-        }
-
+        ValueRules.Image($"{field}.Image", args.Image, found);
+        ValueRules.Memory($"{field}.Resources.Memory", "rclone", MinMebibytes, args.Resources.Memory, found);
         if (args.Timeout < TimeSpan.FromMinutes(1) || args.Timeout > Retention.LongestRun / 2)
         {
             found.Add(
-                "RI2703", FormattableString.Invariant($"Backups.Timeout = {args.Timeout.TotalSeconds:0.###} s"),
+                "RI2703", FormattableString.Invariant($"{field}.Timeout = {args.Timeout.TotalSeconds:0.###} s"),
                 "a Job needs time to start, and one that takes a day counts as abandoned", "Set it to 1 min to 12 h");
         }
 
         if (args is { ScratchSize: null, ScratchStorageClass: not null })
         {
             found.Add(
-                "RI2707", "Backups.ScratchStorageClass is set", "without a size, Jobs get no claim",
-                "Set Backups.ScratchSize, too");
+                "RI2707", $"{field}.ScratchStorageClass is set", "without a size, Jobs get no claim",
+                $"Set {field}.ScratchSize, too");
         }
     }
 
-    private static void Target(RedisBackupTarget target, Violations found)
+    /// <summary>Checks the target in the argument <paramref name="argument"/>.</summary>
+    public static void Target(string argument, RedisBackupTarget target, Violations found)
     {
         Check(
             nameof(target.Folder), target.Folder, RelativePath(),
@@ -126,7 +134,7 @@ internal static partial class BackupRules
         void Check(string field, Input<string>? input, Regex valid, string form) => found.Check(input, value =>
         {
             if (!valid.IsMatch(value))
-                found.Add("RI2704", $"Backups.To.{field} = \"{value}\"", "that isn't valid", $"Write {form}");
+                found.Add("RI2704", $"{argument}.{field} = \"{value}\"", "that isn't valid", $"Write {form}");
         });
     }
 

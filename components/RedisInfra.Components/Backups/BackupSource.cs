@@ -18,4 +18,7 @@ internal sealed record BackupSource(
 {
     /// <summary>The name of the pool, and what decides which of its shards has a key; null for others.</summary>
     public (string Name, string Ring)? Pool { get; init; }
+
+    /// <summary>What follows the name of the deployment in paths: "/pool", or nothing.</summary>
+    public string Suffix => Pool is var (name, _) ? $"/{name}" : "";
 }

@@ -28,7 +28,7 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Place)
     /// <summary>More labels of the pods.</summary>
     public Dictionary<string, string> Labels { get; private init; } = [];
 
-    /// <summary>What the user must create, as in <see cref="BackupCheck.Args.Needs"/>.</summary>
+    /// <summary>What the user must create, as in <see cref="BackupPod.Needs"/>.</summary>
     public IEnumerable<Output<string>> Needs => Secret is null ? []
         : Entries.Select(entry => Output.Format($"Secret/{Secret}/{entry.Key}"));
 

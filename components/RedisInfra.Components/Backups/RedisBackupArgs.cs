@@ -1,9 +1,7 @@
-using Pulumi;
-
 namespace RedisInfra.Components;
 
 /// <summary>Backups on a schedule and before risky changes, and test restores of them.</summary>
-public sealed class RedisBackupArgs : ResourceArgs
+public sealed class RedisBackupArgs : RedisJobArgs
 {
     /// <summary>Where the backups are stored. They stay there when the deployment is destroyed.</summary>
     /// <value>A bucket, a claim or an NFS export.</value>
@@ -32,42 +30,4 @@ public sealed class RedisBackupArgs : ResourceArgs
     /// <value>true unless set.</value>
     [OnChange(ChangeKind.Nothing)]
     public bool BeforeChanges { get; set; } = true;
-
-    /// <summary>
-    /// The name of a Secret whose entry <c>key</c> encrypts the backups. Keep a copy of the key somewhere else: nobody
-    /// can read them without it.
-    /// </summary>
-    /// <value>None unless set: RedisInfra doesn't encrypt them.</value>
-    [OnChange(ChangeKind.Live)]
-    public Input<string>? EncryptionSecret { get; set; }
-
-    /// <summary>Annotations of the Jobs' ServiceAccount, which give it an identity in a cloud.</summary>
-    /// <value>None unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public InputMap<string> ServiceAccountAnnotations { get; set; } = new();
-
-    /// <summary>The time after which a backup or a test is ended, and has failed.</summary>
-    /// <value>1 min to 12 h; 2 h unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public TimeSpan Timeout { get; set; } = TimeSpan.FromHours(2);
-
-    /// <summary>The size of a claim for each Job. It must hold the snapshots of all shards.</summary>
-    /// <value>Bytes; none unless set: Jobs use the disk of their node.</value>
-    [OnChange(ChangeKind.Live)]
-    public Input<Quantity>? ScratchSize { get; set; }
-
-    /// <summary>The storage class of that claim.</summary>
-    /// <value>The Kubernetes cluster's default class unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public Input<string>? ScratchStorageClass { get; set; }
-
-    /// <summary>The image of rclone, which moves the files.</summary>
-    /// <value>repository:tag, never latest; <see cref="Images.Rclone"/> unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public Input<string> Image { get; set; } = Images.Rclone;
-
-    /// <summary>Memory and CPU of rclone, and the same again for the agent. They don't depend on the data.</summary>
-    /// <value>256Mi and 100m unless set.</value>
-    public RedisResourcesArgs Resources { get; set; } =
-        new() { Memory = Quantity.Mebibytes(256), Cpu = Quantity.Millicores(100) };
 }

@@ -40,6 +40,6 @@ internal static class ClusterServices
             network.Clients(
                 [scope.Args.Service.Type, scope.Args.External?.ServiceType ?? RedisServiceType.ClusterIP],
                 ServerDefaults.Ports),
-            scope.FromExporter(ServerDefaults.Ports), scope.FromBackups());
+            scope.FromExporter(ServerDefaults.Ports), scope.FromJobs());
     }
 }

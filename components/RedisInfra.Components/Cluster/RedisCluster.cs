@@ -29,12 +29,12 @@ public sealed class RedisCluster : ComponentResource
         scope = scope with { First = ClusterPreflight.Of(scope, options) };
         var users = ServerUsers.Of(scope, args, scope.Layout.AuthSecretName);
         scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
+        scope = scope with { Restores = args.Restore is null ? [] : [RestoreJob.RoleOf(pool: null)] };
         var external = ClusterExternal.Of(scope);
         scope = scope with { Logins = LoginsOf(scope, users, external) };
         ClusterServices.Protect(scope);
         var agent = AgentFiles.Of(scope);
-        var backups = ServerBackups.Of(scope, args, BackupTopology.Cluster, scope.Hosts);
-        scope = backups?.After(scope) ?? scope;
+        (scope, var restore, var backups) = ServerBackups.Of(scope, args, BackupTopology.Cluster, scope.Hosts);
         var config = RedisClusterConfig.Of(scope);
         var headless = ClusterServices.Headless(scope);
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
@@ -46,9 +46,7 @@ public sealed class RedisCluster : ComponentResource
             "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(
             scope, sets, drain, [check, headless, ClusterSet.Of(scope, drain), .. files]);
-        var service = ClusterServices.Client(scope, workloads);
-        var rollout = Rollout.Of(scope, "rollout", sets, workloads);
-        var topology = ClusterActions.Topology(scope, sets, drain, headless, service, rollout);
+        var (topology, last) = Serve(scope, sets, drain, headless, [.. workloads], restore);
         backups?.Schedule();
         MonitoringWatch.OfServers(
             scope, args,
@@ -57,15 +55,15 @@ public sealed class RedisCluster : ComponentResource
             RedisExporter.Route(scope, scope.Layout.Members.Select(member => member.Pod), scope.Domain),
             [.. workloads]);
 
-        // The outputs depend on the topology's URN: resources that use them wait for the cluster, and previews can show
-        // them.
-        var namespaceName = Output.Tuple(topology.Urn, scope.Namespace).Apply(pair => pair.Item2);
+        // The outputs depend on the URN of the last step: resources that use them wait for the cluster, and previews
+        // can show them.
+        var namespaceName = Output.Tuple(last.Urn, scope.Namespace).Apply(pair => pair.Item2);
         Namespace = namespaceName;
         Endpoint = namespaceName.Apply(ns => $"{scope.Layout.ServiceName}.{ns}.svc:{scope.Logins.Port}");
-        Members = Output.Tuple(topology.Urn, scope.Domain).Apply(pair => scope.Layout.Members
+        Members = Output.Tuple(last.Urn, scope.Domain).Apply(pair => scope.Layout.Members
             .Select(member => $"{member.Pod}.{pair.Item2}:{scope.Logins.Port}").ToImmutableArray());
         ConnectionString = scope.Logins.ConnectionString(users.Auth, Endpoint);
-        ExternalMembers = Output.Tuple(topology.Urn, external.Endpoints).Apply(pair => pair.Item2);
+        ExternalMembers = Output.Tuple(last.Urn, external.Endpoints).Apply(pair => pair.Item2);
         ExternalConnectionString = args.External is null ? Output.Create("")
             : scope.Logins.ConnectionString(users.Auth, ExternalMembers.Apply(members => string.Join(',', members)));
         AuthSecretName = namespaceName.Apply(_ => scope.Layout.AuthSecretName);
@@ -78,6 +76,17 @@ public sealed class RedisCluster : ComponentResource
         SlotsAssigned = topology.SlotsAssigned;
         ClusterChecks.Last(scope);
         RegisterOutputs();
+    }
+
+    /// <summary>Forms the cluster, and declares its Service. With a restore, that comes last.</summary>
+    private static (ClusterTopology Topology, Resource Last) Serve(
+        ClusterScope scope, IReadOnlyList<ServerSet> sets, ClusterDrain drain, Resource headless, Resource[] workloads,
+        RestoreJob? restore)
+    {
+        Resource[] early = restore is null ? [ClusterServices.Client(scope, workloads)] : [];
+        var rollout = Rollout.Of(scope, "rollout", sets, workloads);
+        var topology = ClusterActions.Topology(scope, sets, drain, [headless, rollout, .. early]);
+        return (topology, restore is null ? topology : ClusterServices.Client(scope, [restore.Run(topology)]));
     }
 
     private static Logins LoginsOf(ClusterScope scope, ServerUsers users, ClusterExternal external) => Logins.Of(

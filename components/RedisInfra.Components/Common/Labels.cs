@@ -128,14 +128,14 @@ public static class Labels
     };
 
     /// <summary>
-    /// The labels and the selector of all that takes or tests the backups of <paramref name="instance"/>. Like an
-    /// exporter, it is an instance of its own.
+    /// The labels and the selector of the Jobs of <paramref name="instance"/> with a role: "backup", "restore" or
+    /// "POOL-restore". Like an exporter, they are an instance of their own.
     /// </summary>
-    internal static Dictionary<string, string> OfBackups(string instance) => new(StringComparer.Ordinal)
+    internal static Dictionary<string, string> OfJobs(string instance, string role) => new(StringComparer.Ordinal)
     {
         [Name] = "backup",
-        [Instance] = $"{instance}-backup",
-        [Component] = "backup",
+        [Instance] = $"{instance}-{role}",
+        [Component] = role.Split('-')[^1],
         [ManagedBy] = "redisinfra",
     };
 

@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Networking.V1;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
@@ -17,6 +18,9 @@ internal abstract record MonitoredScope(
 
     public bool HasBackups { get; init; }
 
+    /// <summary>The <see cref="RestoreJob.RoleOf"/> each declared restore.</summary>
+    public IReadOnlyList<string> Restores { get; init; } = [];
+
     /// <summary>The alerts and panels of its backups; null if there are none.</summary>
     public Watched? OfBackups { get; init; }
 
@@ -27,11 +31,15 @@ internal abstract record MonitoredScope(
     public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports) =>
         Monitoring is null ? null : NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(Exporter.Role))], ports);
 
-    /// <summary>Connections from backups to the servers; null without backups.</summary>
-    public NetworkPolicyIngressRuleArgs? FromBackups() =>
-        HasBackups ? NetworkPolicies.Pods([Labels.OfBackups(Name)], ServerDefaults.Ports) : null;
+    /// <summary>Connections from backups and restores to the servers; null without any.</summary>
+    public NetworkPolicyIngressRuleArgs? FromJobs() =>
+        (HasBackups ? [BackupLayout.Role, .. Restores] : Restores) is [_, ..] roles
+            ? NetworkPolicies.Pods(roles.Select(role => Labels.OfJobs(Name, role)), ServerDefaults.Ports) : null;
 
-    /// <summary>The users of exporters and of backups, if there are any.</summary>
-    public IEnumerable<OwnUser> OptionalUsers =>
-        new[] { Monitoring is null ? null : OwnUser.Exporter, HasBackups ? OwnUser.Backup : null }.OfType<OwnUser>();
+    /// <summary>The users of exporters, backups and restores, if there are any.</summary>
+    public IEnumerable<OwnUser> OptionalUsers => new[]
+    {
+        Monitoring is null ? null : OwnUser.Exporter, HasBackups ? OwnUser.Backup : null,
+        Restores is [] ? null : OwnUser.Restore,
+    }.OfType<OwnUser>();
 }

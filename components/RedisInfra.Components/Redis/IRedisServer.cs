@@ -14,4 +14,5 @@ internal interface IRedisServer
 
     InputMap<string> Config { get; }
     IReadOnlyList<RedisModule> Modules { get; }
+    RedisRestoreArgs? Restore { get; }
 }

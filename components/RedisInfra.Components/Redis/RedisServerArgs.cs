@@ -116,4 +116,9 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisBackupArgs? Backups { get; set; }
+
+    /// <summary>Fills the deployment from a backup, once, before clients are let in. It must be new or empty.</summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public RedisRestoreArgs? Restore { get; set; }
 }

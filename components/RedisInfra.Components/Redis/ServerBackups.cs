@@ -5,18 +5,24 @@ using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Components;
 
-/// <summary>Describes Redis servers of any topology for their backups.</summary>
+/// <summary>Describes Redis servers of any topology for their backups and restores.</summary>
 internal static class ServerBackups
 {
     private const int DigestLength = 12;
 
-    /// <summary>Declares the first part of the backups of servers that all have the same settings.</summary>
-    /// <returns>Null if no backups are declared.</returns>
-    public static BackupJobs? Of(
-        MonitoredScope scope, RedisServerArgs args, BackupTopology topology,
-        Output<IEnumerable<(string Shard, string Host)>> hosts) => args.Backups is null ? null : new(
-        scope, args, args.Agent, args.Backups,
-        SourceOf(scope, args, args.Image, topology, Labels.Text(Labels.Selector(scope.Name)), hosts));
+    /// <summary>Declares the first parts of the restore and the backups of servers that all have the same settings.
+    /// </summary>
+    /// <returns>The scope for the servers, and what is declared of both.</returns>
+    public static (T Scope, RestoreJob? Restore, BackupJobs? Backups) Of<T>(
+        T scope, RedisServerArgs args, BackupTopology topology, Output<IEnumerable<(string Shard, string Host)>> hosts)
+        where T : MonitoredScope
+    {
+        var source = SourceOf(scope, args, args.Image, topology, Labels.Text(Labels.Selector(scope.Name)), hosts);
+        var restore = args.Restore is null ? null : new RestoreJob(scope, args, args.Agent, args, source);
+        scope = restore?.After(scope) ?? scope;
+        var backups = args.Backups is null ? null : new BackupJobs(scope, args, args.Agent, args.Backups, source);
+        return (backups?.After(scope) ?? scope, restore, backups);
+    }
 
     public static BackupSource SourceOf(
         MonitoredScope scope, IRedisServer server, Input<string> image, BackupTopology topology, string pods,

@@ -16,6 +16,7 @@ internal static class ServerRules
         Check("", args, managed, found);
         MonitoringRules.Check(args.Monitoring, found);
         BackupRules.Check(args.Backups, name, found, (null, args.Config));
+        RestoreRules.Check(args.Restore, name, pool: null, found);
     }
 
     /// <param name="prefix">The text before the arguments' names: <c>Pools["alpha"].</c>, or nothing.</param>

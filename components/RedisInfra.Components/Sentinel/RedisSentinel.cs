@@ -35,22 +35,23 @@ public sealed class RedisSentinel : ComponentResource
             ? scope with { First = RedisSentinelPreflight.Of(scope, options) }
             : scope with { First = args.First, Declared = options!.Parent! };
         scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
+        scope = scope with { Restores = args.Restore is null ? [] : [RestoreJob.RoleOf(pool: null)] };
         var external = SentinelExternal.Of(scope);
         var users = SentinelUsers.Of(scope, external);
         scope = scope with { Logins = users.Logins };
         var account = PodParts.Account(scope, Labels.Of(name, "account"));
         SentinelServices.Protect(scope);
         var agent = AgentFiles.Of(scope, Labels.SentinelComponent);
-        var backups = ServerBackups.Of(
+        (scope, var restore, var backups) = ServerBackups.Of(
             scope, args, BackupTopology.Sentinel,
             scope.Domain.Apply(domain => scope.Layout.MemberPods.Select(pod => (name, $"{pod}.{domain}"))));
-        scope = backups?.After(scope) ?? scope;
         var topology = Servers(scope, account, agent);
-        var ways = new List<Service> { SentinelServices.Sentinels(scope, topology) };
+        var filled = restore?.Run(topology) ?? topology;
+        var ways = new List<Service> { SentinelServices.Sentinels(scope, filled) };
         if (args.Proxy is { } proxy)
         {
             // The proxies depend on everything else, because they are only ready when they find a working member.
-            var proxies = SentinelProxies.Workload(scope, proxy, account, topology);
+            var proxies = SentinelProxies.Workload(scope, proxy, account, filled);
             ways.Add(SentinelServices.Write(scope, proxy.WriteService, proxies));
             ways.Add(SentinelServices.Read(scope, proxy.ReadService, proxies));
         }

@@ -48,6 +48,7 @@ internal static class RedisSentinelPreflight
         if (spec.Storage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
         BackupRules.AddNeeds(needs, args.Backups);
+        RestoreRules.AddNeeds(needs, "", args.Restore);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
 

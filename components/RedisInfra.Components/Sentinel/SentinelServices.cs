@@ -65,7 +65,7 @@ internal static class SentinelServices
             NetworkPolicies.Pods([members, sentinels, proxies], ServerDefaults.Ports),
             NetworkPolicies.Pods([members, sentinels], PodLayout.PeerPort),
             NetworkPolicies.Pods([proxies], PodLayout.ProbePort),
-            network.Clients([], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports), scope.FromBackups());
+            network.Clients([], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports), scope.FromJobs());
         network.Declare(
             "sentinel-policy", layout.SentinelName, Labels.OfSentinel(name), sentinels,
             NetworkPolicies.Pods([members, sentinels], [.. SentinelDefaults.Ports, PodLayout.PeerPort]),

@@ -32,6 +32,7 @@ public sealed class RedisStandalone : ComponentResource
         scope = scope with { First = RedisStandalonePreflight.Of(scope, options) };
         var users = ServerUsers.Of(scope, args, spec.AuthSecretName);
         scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
+        scope = scope with { Restores = args.Restore is null ? [] : [RestoreJob.RoleOf(pool: null)] };
         scope = scope with
         {
             Logins = Logins.Of(
@@ -43,13 +44,12 @@ public sealed class RedisStandalone : ComponentResource
         network.Declare(
             "policy", name, Labels.Of(name, "policy"), Labels.Selector(name),
             network.Clients([args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
-            scope.FromBackups());
+            scope.FromJobs());
         var agent = AgentFiles.Of(scope);
         // The pod of a Deployment has no DNS name, so backups and the exporter use the Service.
         var host = scope.Namespace.Apply(ns => HostOf(spec, args, ns));
-        var backups = ServerBackups.Of(
+        (scope, var restore, var backups) = ServerBackups.Of(
             scope, args, BackupTopology.Standalone, host.Apply(own => Enumerable.Repeat((name, own), 1)));
-        scope = backups?.After(scope) ?? scope;
         var config = VersionedConfig.Of(
             scope, "config", name, Labels.Of(name, "config"), "redis.conf",
             ServerConfig.Render(scope.Namespace, args),
@@ -57,7 +57,7 @@ public sealed class RedisStandalone : ComponentResource
         var server = RedisStandaloneWorkloads.Of(
             scope, config,
             [agent, PodParts.Account(scope, Labels.Of(name, "account")), .. RedisStandaloneVolumes.Of(scope)]);
-        var service = ServiceOf(scope, server);
+        var service = ServiceOf(scope, restore is null ? server : Fill(scope, restore, server, host));
         backups?.Schedule();
         MonitoringWatch.OfServers(
             scope, args, new Monitored(1, IsCluster: false, HasReplicas: false, !spec.Persistence.IsNone),
@@ -88,6 +88,21 @@ public sealed class RedisStandalone : ComponentResource
             // There is no other server, so clients don't depend on the agent. A Deployment may have two pods.
             isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
         return new Service(scope.ChildName("service"), args, scope.Child(server));
+    }
+
+    /// <summary>
+    /// Declares the restore. The Service for clients comes later, so the Job has its own. It calls that by the name of
+    /// the other one, which the certificate has.
+    /// </summary>
+    private static Resource Fill(RedisStandaloneScope scope, RestoreJob restore, Resource server, Output<string> host)
+    {
+        var name = scope.ChildName(RestoreJob.RoleOf(pool: null));
+        var args = ServiceParts.Client(
+            new() { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy },
+            scope.Meta(name, Labels.Of(scope.Name, "restore")), scope.Spec.Selector, scope.Logins.Ports.OfService());
+        var own = new Service($"{name}-service", args, scope.Child(server));
+        // Mocks of users' tests may return no spec.
+        return restore.Run(own, new() { Ip = own.Spec.Apply(spec => spec?.ClusterIP ?? ""), Hostnames = host });
     }
 
     /// <summary>

@@ -29,6 +29,7 @@ internal static class RedisStandalonePreflight
         if (scope.Spec.Storage is RedisStorage.Nfs)
             PreflightParts.AddVolumes(needs);
         BackupRules.AddNeeds(needs, args.Backups);
+        RestoreRules.AddNeeds(needs, "", args.Restore);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
     }

@@ -54,7 +54,7 @@ internal static class ProxyServices
         network.Declare(
             "shards-policy", layout.ShardsName, Labels.Of(name, "policy"), shards,
             NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
-            scope.FromBackups());
+            scope.FromJobs());
         int[] ofAgent = scope.Monitoring is null ? [] : [PodLayout.ProbePort];
         network.Declare(
             "proxy-policy", layout.ProxyName, Labels.OfProxy(name), proxies,

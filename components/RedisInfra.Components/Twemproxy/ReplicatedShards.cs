@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
@@ -63,7 +64,8 @@ internal static class ReplicatedShards
             args.Clients =
             [
                 .. ring.Shards.Select(shard => Labels.Selector(shard.Pod)).Prepend(Labels.ProxySelector(scope.Name))
-                    .Append(Labels.OfBackups(scope.Name))
+                    .Append(Labels.OfJobs(scope.Name, BackupLayout.Role))
+                    .Concat(ours.Restore is null ? [] : [Labels.OfJobs(scope.Name, RestoreJob.RoleOf(ours.Name))])
                     .Select(pods => new RedisClientArgs { PodLabels = Inputs.Map(pods) }),
             ];
         }

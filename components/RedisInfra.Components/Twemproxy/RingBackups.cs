@@ -1,13 +1,35 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Ring;
 
 namespace RedisInfra.Components;
 
-/// <summary>Describes each pool for its backups.</summary>
+/// <summary>Describes each pool for its backups and its restore.</summary>
 internal static class RingBackups
 {
     /// <summary>Declares the first part of the backups; null if there are none.</summary>
     public static BackupJobs? Of(TwemproxyScope scope) => scope.Args.Backups is not { } args ? null
         : new(scope, scope.Args, scope.Args.Agent, args, [.. scope.Layout.Rings.Select(ring => SourceOf(scope, ring))]);
+
+    public static IReadOnlyList<string> RolesOfRestores(TwemproxyPoolArgs args) =>
+        [.. args.Pools.Where(pool => pool.Restore is not null).Select(pool => RestoreJob.RoleOf(pool.Name))];
+
+    /// <summary>Declares the first part of each restore. They are returned by pool, in this order.</summary>
+    public static OrderedDictionary<string, RestoreJob> Restores(TwemproxyScope scope) => new(
+        from ring in scope.Layout.Rings
+        where scope.ArgsOf(ring).Restore is not null
+        select KeyValuePair.Create(ring.Spec.Name, new RestoreJob(
+            scope, scope.Args, scope.Args.Agent, scope.ArgsOf(ring), SourceOf(scope, ring), LinesOf(ring))));
+
+    /// <summary>The places of keys only depend on the names of the shards, not on their addresses.</summary>
+    private static string LinesOf(RingLayout ring) => RingFenceText.Lines(new(
+        ring.Spec.Name,
+        [.. ring.Shards.Select(shard => new RingServer(shard.Pod, shard.Pod, ServerDefaults.Port, shard.Weight))])
+    {
+        Hash = RingWords.Hashes.First(hash => hash.Name == NutcrackerWords.Of(ring.Spec.Hash)).Hash,
+        HashTag = ring.Spec.HashTag ?? "",
+        Distribution = RingWords.Distributions
+            .First(one => one.Name == NutcrackerWords.Of(ring.Spec.Distribution)).Distribution,
+    });
 
     private static BackupSource SourceOf(TwemproxyScope scope, RingLayout ring)
     {

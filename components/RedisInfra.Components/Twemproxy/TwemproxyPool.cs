@@ -27,15 +27,22 @@ public sealed class TwemproxyPool : ComponentResource
         var scope = new TwemproxyScope(this, args, spec, TwemproxyLayout.Of(spec), accepted, access);
         scope = scope with { First = TwemproxyPreflight.Of(scope, options) };
         scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
+        scope = scope with { Restores = RingBackups.RolesOfRestores(args) };
         var auth = RedisAuth.Of(scope, args.Password, scope.Layout.AuthSecretName, Labels.Of(name, "auth"));
         scope = scope with { Logins = TwemproxyUsers.Of(scope, auth) };
         var account = PodParts.Account(scope, Labels.Of(name, "account"));
         var names = ProxyServices.Shards(scope);
         Resource[] ofPods = [account, AgentFiles.Of(scope, Labels.ProxyComponent)];
         ProxyServices.Protect(scope);
+        var restores = RingBackups.Restores(scope);
+        scope = restores.Values.LastOrDefault()?.After(scope) ?? scope;
         var backups = RingBackups.Of(scope);
         scope = backups?.After(scope) ?? scope;
-        var shards = scope.Layout.Rings.Select(ring => Ring(scope, ring, auth, [names, .. ofPods])).ToList();
+        var shards = scope.Layout.Rings.Select(ring =>
+        {
+            var topology = Ring(scope, ring, auth, [names, .. ofPods]);
+            return restores.GetValueOrDefault(ring.Spec.Name)?.Run(topology) ?? topology;
+        }).ToList();
         var config = TwemproxyConfiguration.OfProxies(scope);
         // The proxies depend on the rings, because the shards tell a proxy which ring to use, and it is only ready when
         // it reaches one of them.

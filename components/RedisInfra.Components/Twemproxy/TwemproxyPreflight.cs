@@ -30,6 +30,8 @@ internal static class TwemproxyPreflight
         PreflightParts.AddAgent(needs, args.Agent);
         AddRules(needs, scope.Spec);
         BackupRules.AddNeeds(needs, args.Backups);
+        foreach (var pool in args.Pools)
+            RestoreRules.AddNeeds(needs, RingValidation.Prefix(pool.Name), pool.Restore);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
 

@@ -140,4 +140,9 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// <value>None unless set, except the modules in the official images of Redis 8.</value>
     [OnChange(ChangeKind.Restart)]
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
+
+    /// <summary>Fills the pool from a backup, once, before clients are let in. It must be new or empty.</summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public RedisRestoreArgs? Restore { get; set; }
 }

@@ -42,6 +42,8 @@ internal static class TwemproxyValidation
 
         MonitoringRules.Check(args.Monitoring, found);
         BackupRules.Check(args.Backups, name, found, args.Pools.Select(pool => ((string?)pool.Name, pool.Config)));
+        foreach (var pool in args.Pools)
+            RestoreRules.Check(pool.Restore, name, pool.Name, found);
         return found;
     }
 

@@ -34,11 +34,12 @@ internal static partial class PreviewEffects
     [GeneratedRegex(@"\d+")]
     private static partial Regex Number();
 
-    /// <summary>What the provider reports. A new deployment has no data that could move.</summary>
+    /// <summary>What the provider reports. A new deployment has no data that could move, but may get some.</summary>
     private static IEnumerable<PreviewEffect> ReportedIn(PreviewDocument preview) =>
         from message in preview.Messages
         let effect = Effect.In(message.Text)
-        where effect is not null && (effect.Kind != EffectKind.Data || preview.StepOf(message.Urn)?.Op != "create")
+        where effect is not null && (effect.Kind != EffectKind.Data
+            || preview.StepOf(message.Urn) is not { Op: "create", Type: not "redisinfra:index:RestoreCheck" })
         select new PreviewEffect(effect.Kind, preview.DeploymentOf(message), effect.Text);
 
     /// <summary>Pods restart when the template of their workload changes.</summary>

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
@@ -6,10 +8,10 @@ using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Kubernetes.Backups;
 
-/// <summary>A Job like those of a CronJob for backups, which runs now.</summary>
-/// <param name="Namespace">The namespace of the CronJob.</param>
-/// <param name="Name">The name of the CronJob.</param>
-/// <param name="Spec">The spec of its Jobs.</param>
+/// <summary>A Job for backups or for a restore, which runs now.</summary>
+/// <param name="Namespace">Its namespace.</param>
+/// <param name="Name">The name of the CronJob, or of the restore.</param>
+/// <param name="Spec">Its spec.</param>
 public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 {
     /// <summary>The version of Jobs and CronJobs.</summary>
@@ -18,10 +20,24 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The time after which Kubernetes deletes a Job of a process that was killed.</summary>
     private const int KeptSeconds = 600;
 
+    private const string Hasnt = "it hasn't: ";
+
+    /// <summary>The annotation of a lasting Job with a digest of its spec.</summary>
+    private const string SpecDigest = "redisinfra.io/spec";
+
     private static readonly TimeSpan s_readAgain = TimeSpan.FromSeconds(1);
 
     /// <summary>The uid of the CronJob, if a result should count as one of its own; otherwise null.</summary>
     public string? Owner { get; init; }
+
+    /// <summary>
+    /// Whether it has exactly its <see cref="Name"/>, and stays until somebody deletes it. A later run then waits for
+    /// the same Job, unless that has failed, or still works with another spec.
+    /// </summary>
+    public bool IsLasting { get; init; }
+
+    /// <summary>The agent's files for a ConfigMap that is deleted with the Job; null: those of the spec.</summary>
+    public JsonObject? AgentFiles { get; init; }
 
     /// <summary>Gets a tunnel to the agent when that listens. It may fail with an <see cref="IOException"/>.</summary>
     public Func<Stream, CancellationToken, Task>? Receive { get; init; }
@@ -36,29 +52,51 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     public static BackupJob Of(JsonObject cronJob) =>
         new(cronJob.Namespace()!, cronJob.Name(), cronJob.At("spec", "jobTemplate", "spec")!) { Owner = cronJob.Uid() };
 
+    /// <summary>Whether a Job in the cluster has succeeded.</summary>
+    public static bool HasSucceeded(JsonObject job) => job.IsTrue("Complete") || job.IsTrue("SuccessCriteriaMet");
+
+    /// <summary>The code with which the agent has ended a Job that failed; null if it didn't get that far.</summary>
+    public static string? CodeOfAgent(Diagnostic failure) =>
+        failure.Why.StartsWith($"{Hasnt}RI", StringComparison.Ordinal) ? failure.Why[Hasnt.Length..].Split(' ')[0]
+            : null;
+
     /// <summary>The same Job with other settings.</summary>
-    public BackupJob With(BackupSettings settings)
+    public BackupJob With(BackupSettings settings) =>
+        Changed(spec => VariableIn(spec)!["value"] = BackupJson.Line(settings));
+
+    /// <summary>The same Job with the default ServiceAccount of the namespace.</summary>
+    public BackupJob WithoutAccount() =>
+        Changed(spec => spec.At("template", "spec")!.AsObject().Remove("serviceAccountName"));
+
+    /// <summary>The same Job with another temporary server.</summary>
+    /// <param name="image">Its image; null to keep it.</param>
+    /// <param name="memory">Its memory, as a quantity of Kubernetes.</param>
+    public BackupJob WithServer(string? image, string memory) => Changed(spec =>
     {
-        var spec = Spec.DeepClone();
-        VariableIn(spec)!["value"] = BackupJson.Line(settings);
-        return this with { Spec = spec };
-    }
+        var server = Named(spec, "initContainers", BackupLayout.Server);
+        server["image"] = image ?? server["image"].Text();
+        (server.At("resources", "requests")!["memory"], server.At("resources", "limits")!["memory"]) = (memory, memory);
+    });
 
     /// <summary>Runs a command of the agent, and waits for its end.</summary>
     /// <param name="client">The cluster.</param>
     /// <param name="command">Its words.</param>
     /// <param name="progress">Gets what the pod waits for, and then what the agent does.</param>
-    /// <param name="cancellationToken">Ends the Job.</param>
+    /// <param name="cancellationToken">Ends the Job, unless it is lasting.</param>
     /// <returns>The agent's last words.</returns>
     /// <exception cref="DiagnosticException">It has failed.</exception>
     public async Task<string> RunAsync(
         KubeClient client, IReadOnlyList<string> command, IProgress<string> progress,
         CancellationToken cancellationToken)
     {
-        var job = await client.ApplyAsync(Manifest(command), null, cancellationToken);
+        var manifest = Manifest(command);
+        var job = (IsLasting ? await EarlierAsync(client, manifest, cancellationToken) : null)
+            ?? await client.ApplyAsync(manifest, null, cancellationToken);
         var (last, receive, broken) = ((LogLine?)null, Receive, (string?)null);
         try
         {
+            if (AgentFiles is not null)
+                await client.ApplyAsync(FilesOf(job), null, cancellationToken);
             var limit = TimeSpan.FromSeconds(job.At("spec", "activeDeadlineSeconds").Number() + 60);
             var waiting = new ReadinessWaiter(client, new() { Timeout = limit }).WaitAsync(
                 job, new Progress<string>(text => progress.Report(last?.Reason ?? text)), cancellationToken);
@@ -75,6 +113,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
             await waiting;
             return last is { IsLast: true } && broken is null ? last.Reason
+                : IsLasting ? $"Job {Name} has succeeded, but its log is gone"
                 : throw Failure(job, broken ?? "its log can't be read");
         }
         catch (ReadinessException exception)
@@ -85,7 +124,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         finally
         {
             // The CronJob keeps its last results, and alerts need them.
-            if (Owner is null || last is not { IsLast: true })
+            if (!IsLasting && (Owner is null || last is not { IsLast: true }))
             {
                 await client.DeleteAsync(
                     ApiVersion, "Job", Namespace, job.Name(), new() { PropagationPolicy = "Background" },
@@ -96,11 +135,23 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     private static JsonObject AgentIn(JsonNode spec) => spec.At("template", "spec", "containers").Items().First();
 
+    private static JsonObject Named(JsonNode spec, string list, string name) =>
+        spec.At("template", "spec", list).Items().First(item => item["name"].Text() == name);
+
+    private static JsonArray OwnedBy(string kind, string name, string uid) => new(new JsonObject
+    {
+        ["apiVersion"] = ApiVersion,
+        ["kind"] = kind,
+        ["name"] = name,
+        ["uid"] = uid,
+        ["controller"] = true,
+    });
+
     private static JsonObject? VariableIn(JsonNode spec) =>
         AgentIn(spec)["env"].Items().FirstOrDefault(variable => variable["name"].Text() == BackupLayout.Settings);
 
     private static DiagnosticException Failure(JsonObject job, string why) => new(new Diagnostic(
-        "RI7006", $"Job {job.Namespace()}/{job.Name()}", "it should succeed", $"it hasn't: {why.TrimEnd('.')}",
+        "RI7006", $"Job {job.Namespace()}/{job.Name()}", "it should succeed", Hasnt + why.TrimEnd('.'),
         "Run the command again when that is solved"));
 
     private static async Task<string?> PodAsync(KubeClient client, JsonObject job, CancellationToken token) =>
@@ -129,7 +180,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         try
         {
             var log = await PodAsync(client, job, token) is not { } pod ? ""
-                : await client.LogsAsync(pod, PodLayout.Agent, null, false, job.Namespace(), token);
+                : await client.LogsAsync(pod, PodLayout.Agent, 1, false, job.Namespace(), token);
             return BackupJson.Read<LogLine>(log.TrimEnd().Split('\n')[^1]);
         }
         catch (KubeException)
@@ -138,30 +189,66 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         }
     }
 
-    private JsonObject Manifest(IReadOnlyList<string> command)
+    /// <summary>The lasting Job of an earlier run; null if there is none, or it had to be deleted.</summary>
+    private async Task<JsonObject?> EarlierAsync(KubeClient client, JsonObject manifest, CancellationToken token)
+    {
+        while (await client.GetAsync(ApiVersion, "Job", Namespace, Name, token) is { } found)
+        {
+            var isUseless = found.IsTrue("Failed") || found.IsTrue("FailureTarget")
+                || found.At("metadata", "deletionTimestamp") is not null || DigestOf(found) != DigestOf(manifest);
+            if (HasSucceeded(found) || !isUseless)
+                return found;
+            // It only disappears after its pod, so two never write at once.
+            await client.DeleteAsync(
+                ApiVersion, "Job", Namespace, Name, new() { PropagationPolicy = "Foreground" }, token);
+            await Task.Delay(s_readAgain, token);
+        }
+
+        return null;
+
+        static string DigestOf(JsonObject job) => job.At("metadata", "annotations", SpecDigest).Text();
+    }
+
+    private BackupJob Changed(Action<JsonNode> change)
     {
         var spec = Spec.DeepClone();
-        (AgentIn(spec)["args"], spec["backoffLimit"]) = (new JsonArray([.. command.Select(word => (JsonNode)word)]), 0);
-        var metadata = new JsonObject
+        change(spec);
+        return this with { Spec = spec };
+    }
+
+    private JsonObject FilesOf(JsonObject job) => new()
+    {
+        ["apiVersion"] = "v1",
+        ["kind"] = "ConfigMap",
+        ["metadata"] = new JsonObject
         {
-            ["name"] = $"{Name}-{$"{Guid.NewGuid():N}"[..8]}",
+            ["name"] = job.Name(),
             ["namespace"] = Namespace,
             ["labels"] = Labels.DeepClone(),
-        };
-        if (Owner is null)
+            ["ownerReferences"] = OwnedBy("Job", job.Name(), job.Uid()),
+        },
+        ["binaryData"] = AgentFiles!.DeepClone(),
+    };
+
+    private JsonObject Manifest(IReadOnlyList<string> command)
+    {
+        var (spec, name) = (Spec.DeepClone(), IsLasting ? Name : $"{Name}-{$"{Guid.NewGuid():N}"[..8]}");
+        (AgentIn(spec)["args"], spec["backoffLimit"]) = (new JsonArray([.. command.Select(word => (JsonNode)word)]), 0);
+        if (AgentFiles is not null)
+            Named(spec, "volumes", PodLayout.Agent)["configMap"]!["name"] = name;
+        var metadata = new JsonObject { ["name"] = name, ["namespace"] = Namespace, ["labels"] = Labels.DeepClone() };
+        if (IsLasting)
+        {
+            var digest = SHA256.HashData(Encoding.UTF8.GetBytes(spec.ToJsonString()));
+            metadata["annotations"] = new JsonObject { [SpecDigest] = Convert.ToHexStringLower(digest) };
+        }
+        else if (Owner is null)
         {
             spec["ttlSecondsAfterFinished"] = KeptSeconds;
         }
         else
         {
-            metadata["ownerReferences"] = new JsonArray(new JsonObject
-            {
-                ["apiVersion"] = ApiVersion,
-                ["kind"] = "CronJob",
-                ["name"] = Name,
-                ["uid"] = Owner,
-                ["controller"] = true,
-            });
+            metadata["ownerReferences"] = OwnedBy("CronJob", Name, Owner);
         }
 
         return new() { ["apiVersion"] = ApiVersion, ["kind"] = "Job", ["metadata"] = metadata, ["spec"] = spec };

@@ -39,6 +39,9 @@ public static class BackupLayout
     /// <summary>The last part of the names of objects for backups.</summary>
     public const string Role = "backup";
 
+    /// <summary>The container of the temporary server.</summary>
+    public const string Server = "server";
+
     /// <summary>The annotation of a CronJob with <see cref="JobHistory.OverdueAfter"/> in seconds.</summary>
     public const string OverdueAfter = "redisinfra.io/overdue-after";
 

@@ -9,7 +9,7 @@ public enum EffectKind
     /// <summary>Something couldn't be checked, so any other effect may be missing.</summary>
     Unknown,
 
-    /// <summary>Data moves, or stays behind on volumes that are kept.</summary>
+    /// <summary>Data moves, is restored, or stays behind on volumes that are kept.</summary>
     Data,
 
     /// <summary>Pods restart.</summary>

@@ -27,7 +27,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             {
                 await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, token);
                 // This update may create them.
-                foreach (var missing in await MissingAsync(objects, change.Inputs, token))
+                foreach (var missing in await objects.MissingAsync(change.Inputs.Job, change.Inputs.Needs, token))
                     await log.WarnAsync(change.Urn, $"{missing with { Severity = Severity.Warning }}");
                 if (await PlanAsync(objects, change, token) is var (_, why))
                     await log.InfoAsync(change.Urn, EffectKind.Backup, $"a backup is taken first, because {why}");
@@ -44,7 +44,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
         if (change.Old is null || !inputs.HasTargetOf(change.Old))
         {
-            if (await MissingAsync(objects, inputs, token) is [_, ..] missing)
+            if (await objects.MissingAsync(inputs.Job, inputs.Needs, token) is [_, ..] missing)
                 throw new DiagnosticException(missing);
             await RunAsync(inputs.Job, BackupLayout.CheckCommand, $"{Untouched}. Run up again");
         }
@@ -91,23 +91,6 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
         return change.IsNew && await objects.ListAsync("v1", "Pod", inputs.Pods, token) is [_, ..]
             ? (declared, "the servers already run, and have none yet") : null;
-    }
-
-    private static async Task<List<Diagnostic>> MissingAsync(
-        IKubernetesObjects objects, BackupCheckInputs inputs, CancellationToken token)
-    {
-        List<Diagnostic> missing = [];
-        foreach (var need in inputs.Needs.Select(text => text.Split('/')))
-        {
-            var place = new ObjectText("v1", need[0], inputs.Kubernetes.Namespace, need[1], "");
-            var why = await objects.GetAsync(place, token) is not { } found ? "it doesn't exist"
-                : need is [_, _, var key] && found.SecretTexts().All(entry => entry.Key != key || entry.Value == "")
-                    ? $"it has no entry \"{key}\"" : null;
-            if (why is not null)
-                missing.Add(new("RI7007", place.Words, "backups need it", why, "Create it, or correct its name"));
-        }
-
-        return [.. missing.Distinct()];
     }
 
     /// <summary>Kubernetes doesn't delete the claim of an old target while a pod names it, even one that has ended.

@@ -169,9 +169,11 @@ internal sealed class InputReader
         Find(name), (value, key) => value is not null && value.TryGetMap(out var map) ? map.Find(key) : null)
         is { } found && !PropertyValues.HasUnknown(found) ? ToJson(found) : null;
 
+    /// <summary>Keys are sorted, so that the same value has the same text in every process.</summary>
     private static JsonNode? ToJson(PropertyValue value) =>
         value.TryGetMap(out var map)
-            ? new JsonObject(map.Select(one => KeyValuePair.Create(one.Key, ToJson(one.Value))))
+            ? new JsonObject(map.OrderBy(one => one.Key, StringComparer.Ordinal)
+                .Select(one => KeyValuePair.Create(one.Key, ToJson(one.Value))))
         : value.TryGetArray(out var items) ? new JsonArray([.. items.Select(ToJson)])
         : value.TryGetNumber(out var number) ? number
         : value.TryGetBool(out var flag) ? flag

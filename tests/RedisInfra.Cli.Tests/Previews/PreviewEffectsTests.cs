@@ -22,6 +22,14 @@ public sealed class PreviewEffectsTests
     }
 
     [Fact]
+    public void In_RestoreIntoANewDeployment_IsShown()
+    {
+        Say(Add("create", "redisinfra:index:RestoreCheck", "orders-restore-check", null, "{}"), "restores a backup");
+
+        Assert.EndsWith("restores a backup", Assert.Single(Lines()));
+    }
+
+    [Fact]
     public void In_OtherImageAndMoreShards_SaysWhichPodsRestartAndWhatMoves()
     {
         Add("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));

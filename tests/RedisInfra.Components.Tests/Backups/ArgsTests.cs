@@ -14,16 +14,9 @@ public sealed class ArgsTests
     private static readonly RedisBackupTarget.Claim s_claim = new() { Name = "backups" };
     private static readonly RedisBackupTarget.Nfs s_nfs = new() { Server = "nfs.example", Path = "/a" };
 
-    internal static Dictionary<string, Action<RedisBackupArgs>> Changes { get; } = new()
+    /// <summary>Those that a restore has, too.</summary>
+    private static Dictionary<string, Action<RedisJobArgs>> OfJobs { get; } = new()
     {
-        ["To"] = args => args.To = s_claim,
-        ["Schedule"] = args => args.Schedule = "@daily",
-        ["TestSchedule"] = args => args.TestSchedule = "0 4 * * sun",
-        ["Keep.Last"] = args => args.Keep.Last = 1,
-        ["Keep.Daily"] = args => args.Keep.Daily = 1,
-        ["Keep.Weekly"] = args => args.Keep.Weekly = 1,
-        ["Keep.Monthly"] = args => args.Keep.Monthly = 1,
-        ["BeforeChanges"] = args => args.BeforeChanges = false,
         ["EncryptionSecret"] = args => args.EncryptionSecret = "backup-key",
         ["ServiceAccountAnnotations"] = args => args.ServiceAccountAnnotations = new() { ["a"] = "b" },
         ["Timeout"] = args => args.Timeout = TimeSpan.FromHours(1),
@@ -33,9 +26,24 @@ public sealed class ArgsTests
         ["Image"] = args => args.Image = "mirror.example/rclone:1.73.3",
     };
 
+    internal static Dictionary<string, Action<RedisBackupArgs>> Changes { get; } = new(Common<RedisBackupArgs>())
+    {
+        ["To"] = args => args.To = s_claim,
+        ["Schedule"] = args => args.Schedule = "@daily",
+        ["TestSchedule"] = args => args.TestSchedule = "0 4 * * sun",
+        ["Keep.Last"] = args => args.Keep.Last = 1,
+        ["Keep.Daily"] = args => args.Keep.Daily = 1,
+        ["Keep.Weekly"] = args => args.Keep.Weekly = 1,
+        ["Keep.Monthly"] = args => args.Keep.Monthly = 1,
+        ["BeforeChanges"] = args => args.BeforeChanges = false,
+    };
+
     public static TheoryData<string> Names => [.. Changes.Keys];
 
     internal static RedisBackupArgs Usual() => new() { To = s_s3 };
+
+    internal static Dictionary<string, Action<T>> Common<T>() where T : RedisJobArgs =>
+        OfJobs.ToDictionary(change => change.Key, change => new Action<T>(change.Value));
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(

@@ -35,6 +35,8 @@ public sealed class OnChangeTests
         ["External.Type"] = args => args.External =
             new RedisExternalArgs { Type = RedisExternalType.NodePort, Host = "nodes.example", FirstNodePort = 30400 },
         ["Backups.ScratchSize"] = args => args.Backups.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
+        ["Restore.ScratchSize"] = args => args.Restore.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
+        ["Restore.Files"] = args => args.Restore.Files = (string[])["other.rdb"],
         ["External.Host"] = args => args.External.Host = (Input<string>)"other.example",
         ["External.FirstNodePort"] = args => args.External.FirstNodePort = 30600,
     };
@@ -104,6 +106,11 @@ public sealed class OnChangeTests
             Backups.ArgsTests.Changes.ToDictionary(
                 change => $"Backups.{change.Key}",
                 change => new Action<RedisStandaloneArgs>(args => change.Value(args.Backups!)))),
+        .. Of(
+            () => new RedisStandaloneArgs { Restore = Backups.RestoreTests.Usual() },
+            Backups.RestoreTests.Changes.ToDictionary(
+                change => $"Restore.{change.Key}",
+                change => new Action<RedisStandaloneArgs>(args => change.Value(args.Restore!)))),
     ];
 
     private static TwemproxyPoolArgs Pool(Action<TwemproxyRingArgs> change)

@@ -78,6 +78,7 @@ internal static class ArgsChanges
         ["Modules"] = args => args.Modules = [new RedisModule("/modules/a.so")],
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),
+        ["Restore"] = args => args.Restore = Backups.RestoreTests.Usual(),
         ["Access.Context"] = args => (args.Monitoring, args.Access.Context) = (new MonitoringArgs(), "lab"),
         ["Access.Kubeconfig"] = args =>
             (args.Monitoring, args.Access.Kubeconfig) = (new MonitoringArgs(), "/etc/kubeconfig"),
@@ -124,7 +125,8 @@ internal static class ArgsChanges
         .Where(property => property.DeclaringType!.IsSubclassOf(typeof(ResourceArgs)))
         .SelectMany(property => property.PropertyType.IsSubclassOf(typeof(ResourceArgs))
             // These have tests of their own.
-            && property.PropertyType != typeof(MonitoringArgs) && property.PropertyType != typeof(RedisBackupArgs)
+            && property.PropertyType != typeof(MonitoringArgs)
+            && !property.PropertyType.IsSubclassOf(typeof(RedisJobArgs))
             ? Paths(property.PropertyType, $"{prefix}{property.Name}.")
             : [prefix + property.Name]);
 

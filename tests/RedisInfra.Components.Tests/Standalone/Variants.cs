@@ -9,6 +9,7 @@ internal static class Variants
     {
         ["default"] = () => new RedisStandaloneArgs(),
         ["scenario"] = Scenario,
+        ["restore"] = () => new RedisStandaloneArgs { Restore = Backups.RestoreTests.Usual() },
         ["everything"] = Everything,
         ["monitored"] = Monitored,
     };

@@ -36,6 +36,7 @@ public sealed class ArgsTests
         ["Pool.MaxMemoryPercent"] = args => args.Pools[0].MaxMemoryPercent = 50,
         ["Pool.AllowDataLoss"] = args => args.Pools[0].AllowDataLoss = "always",
         ["Pool.MaxMemoryPolicy"] = args => args.Pools[0].MaxMemoryPolicy = "allkeys-lru",
+        ["Pool.Restore"] = args => args.Pools[0].Restore = Backups.RestoreTests.Usual(),
         ["Pool.Modules"] = args => args.Pools[0].Modules = [new RedisModule("/modules/a.so")],
         ["Pool.Config"] = args => args.Pools[0].Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
         ["Proxy.Replicas"] = args => args.Proxy.Replicas = 3,

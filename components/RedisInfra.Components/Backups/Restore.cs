@@ -1,0 +1,42 @@
+using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// A step of a restore: RestoreCheck before the servers, or Restore after them. The provider
+/// <c>pulumi-resource-redisinfra</c> implements both.
+/// </summary>
+internal sealed class Restore(string type, string name, Restore.Args args, CustomResourceOptions options)
+    : CustomResource($"redisinfra:index:{type}", name, args, options)
+{
+    internal sealed class Args : ResourceArgs
+    {
+        /// <summary>The name of the Job and of its record.</summary>
+        [Input("name", required: true)]
+        public Input<string> Name { get; set; } = null!;
+
+        [Input("kubernetes", required: true)]
+        public Input<KubernetesTargetArgs> Kubernetes { get; set; } = null!;
+
+        /// <summary>The Job of this step.</summary>
+        [Input("job", required: true)]
+        public Input<JobSpecArgs> Job { get; set; } = null!;
+
+        /// <summary>For the check: the label selector of the servers' pods.</summary>
+        [Input("pods")]
+        public Input<string>? Pods { get; set; }
+
+        /// <summary>For the check: as <see cref="BackupPod.Needs"/>.</summary>
+        [Input("needs")]
+        public InputList<string>? Needs { get; set; }
+
+        /// <summary>For the restore: the image of the temporary server, instead of the planned one.</summary>
+        [Input("serverImage")]
+        public Input<string>? ServerImage { get; set; }
+
+        /// <summary>For the restore: its memory, instead of the planned one.</summary>
+        [Input("serverMemory")]
+        public Input<string>? ServerMemory { get; set; }
+    }
+}

@@ -1,0 +1,175 @@
+using Pulumi;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Observation;
+using RedisInfra.Provider.Agents;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Backups;
+
+/// <summary>
+/// redisinfra:index:RestoreCheck: comes before the servers, and refuses a restore that can't be done. It asks a Job,
+/// also in a preview, because only pods can reach the target.
+/// </summary>
+internal sealed class RestoreCheckResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<RestoreInputs>(RestoreInputs.CheckSchema)
+{
+    private const string HasKeys = "RI7030";
+    private const int MostNamed = 6;
+
+    /// <summary>A node may have to pull three images.</summary>
+    private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(3);
+
+    protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
+        inputs.WatchAsync(environment, cancellationToken);
+
+    protected override Task PreviewUnknownAsync(Urn urn) => UncheckedAsync(urn, "some arguments aren't known yet");
+
+    protected override Task PreviewAsync(Change<RestoreInputs> change, CancellationToken cancellationToken) =>
+        environment.TryAsync(
+            s_previewWithin,
+            async token =>
+            {
+                await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, token);
+                try
+                {
+                    var old = await change.Inputs.RecordAsync(objects, token);
+                    await ReportAsync(change.Urn, await PlanAsync(objects, change, old, token));
+                }
+                catch (DiagnosticException failure) when (IsRefusal(failure.Diagnostics[0]))
+                {
+                    // A DiagnosticException would count as a cluster that can't be reached.
+                    throw new InvalidOperationException(failure.Message);
+                }
+            },
+            why => UncheckedAsync(change.Urn, why), cancellationToken);
+
+    protected override async Task RunAsync(Change<RestoreInputs> change, CancellationToken cancellationToken)
+    {
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        var (inputs, token) = (change.Inputs, either.Token);
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
+        var record = await PlanAsync(objects, change, await inputs.RecordAsync(objects, token), token);
+        if (!record.HasBegun)
+        {
+            // The success of another restore's Job must never count for this one.
+            await objects.DeleteAsync(inputs.JobPlace, token);
+            await inputs.WriteAsync(objects, record, token);
+        }
+        else if (change.Old is { } old && BackupJson.Line(old.Settings) != BackupJson.Line(inputs.Settings)
+            && await objects.GetAsync(inputs.JobPlace, token) is { } job && !BackupJob.HasSucceeded(job))
+        {
+            // It must not write while its servers change.
+            await objects.DeleteAsync(inputs.JobPlace, token);
+        }
+
+        await ReportAsync(change.Urn, record);
+    }
+
+    protected override Task RemoveAsync(Urn urn, RestoreInputs inputs, CancellationToken cancellationToken) =>
+        environment.CleanUpAsync(
+            inputs.Kubernetes,
+            async objects =>
+            {
+                if (await inputs.RecordAsync(objects, cancellationToken) is { HasBegun: true, IsFinished: false } record
+                    && !(await objects.GetAsync(inputs.JobPlace, cancellationToken) is { } job
+                        && BackupJob.HasSucceeded(job)))
+                {
+                    await log.WarnAsync(urn, new Diagnostic(
+                        "RI7032", inputs.Id, $"the restore of {record.Plan.Summary} is removed", "it hasn't finished",
+                        "The servers may have only some of its keys. To get all, empty them, and declare it again",
+                        Severity.Warning).ToString());
+                }
+
+                await objects.DeleteAsync(inputs.JobPlace, cancellationToken);
+                await objects.DeleteAsync(inputs.RecordPlace, cancellationToken);
+            },
+            why => log.UncheckedAsync(urn, new Unchecked("what is left of the restore", why)), cancellationToken);
+
+    /// <summary>
+    /// Whether the update would fail, too. rclone may only fail in a preview, which can lack the Job's identity.
+    /// </summary>
+    private static bool IsRefusal(Diagnostic failure) =>
+        failure.Code == HasKeys || BackupJob.CodeOfAgent(failure) is not (null or "RI7002");
+
+    /// <summary>The record that the declared restore should have. One that has begun isn't questioned again.</summary>
+    private async Task<RestoreRecord> PlanAsync(
+        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old, CancellationToken token)
+    {
+        var inputs = change.Inputs;
+        var same = old?.Request == inputs.Request ? old : null;
+        if (same is { HasBegun: true })
+            return same;
+        await RefuseKeysAsync(change, old, token);
+        if (await objects.MissingAsync(inputs.Job, inputs.Needs, token) is [_, ..] missing)
+            throw new DiagnosticException(missing);
+
+        // A preview comes before the ServiceAccount and the agent's ConfigMap.
+        var job = (same is null ? inputs.Job : inputs.JobFor(same.Plan)) with { AgentFiles = AgentFilesInputs.Data };
+        if (await objects.GetAsync(inputs.RecordPlace with { Kind = "ServiceAccount" }, token) is null)
+            job = job.WithoutAccount();
+        try
+        {
+            var progress = new Progress<string>(text => log.Progress(change.Urn, text));
+            var plan = await objects.RunAsync(job, BackupLayout.PlanCommand, progress, token);
+            return new(
+                inputs.Request,
+                BackupJson.Read<RestorePlan>(plan) ?? throw new IOException($"its Job printed no plan: {plan}"));
+        }
+        catch (DiagnosticException failure)
+        {
+            throw new DiagnosticException(failure.Diagnostics[0] with { Fix = "No key was written" });
+        }
+    }
+
+    /// <summary>A server that doesn't answer stops nothing here: the Job asks all again before it writes.</summary>
+    private async Task RefuseKeysAsync(Change<RestoreInputs> change, RestoreRecord? old, CancellationToken token)
+    {
+        await using var pods = await environment.OpenKubernetes(change.Inputs.Kubernetes, token);
+        var (full, silent) = (new List<string>(), new List<(string, string)>());
+        foreach (var pod in (await pods.PodsAsync(change.Inputs.Pods, token)).Where(pod => !pod.IsOver))
+        {
+            var keys = await environment.AskAsync(
+                Timeouts.Read,
+                async limit =>
+                {
+                    var reply = await pods.CallAsync(pod.Agent, new AgentCall.Describe(), limit);
+                    return InfoText.Parse(reply.Server?.Info ?? throw new IOException(reply.Message)).KeyCount;
+                },
+                why =>
+                {
+                    silent.Add((pod.Name, why));
+                    return Task.CompletedTask;
+                },
+                token);
+            if (keys > 0)
+                full.Add($"{pod.Name} has {Amounts.Count(keys, "key")}");
+        }
+
+        if (full.Count > 0)
+        {
+            var from = old is { HasBegun: true, IsFinished: false } ? $", perhaps from {old.Request}" : "";
+            throw new DiagnosticException(new Diagnostic(
+                HasKeys, change.Inputs.Id, "a restore needs servers without keys", Amounts.List(full, MostNamed) + from,
+                "No key was written. Restore into a new deployment, or remove restore"));
+        }
+
+        await log.UncheckedAsync(change.Urn, Unchecked.Of("the keys", silent));
+    }
+
+    private async Task ReportAsync(Urn urn, RestoreRecord record)
+    {
+        if (record.IsFinished)
+            return;
+        await log.InfoAsync(urn, EffectKind.Data, record.HasBegun ? $"the restore of {record.Plan.Summary} continues"
+            : $"restores {record.Plan.Summary}, in about {Amounts.About(record.Plan.Time)}");
+        foreach (var warning in record.Plan.Warnings)
+            await log.WarnAsync(urn, EffectKind.Data, warning.TrimEnd('.'));
+    }
+
+    private Task UncheckedAsync(Urn urn, string why) => log.UncheckedAsync(
+        urn, new Unchecked("the restore", why) { Fix = "up checks it again before it creates or restarts a server" });
+}

@@ -1,0 +1,61 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Backups;
+
+/// <summary>
+/// redisinfra:index:Restore: runs the Job that copies the keys. It outlives an update that is killed, and the next one
+/// waits for it. The RestoreCheck deletes what is left, because a restore that has failed isn't in the state.
+/// </summary>
+internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<RestoreInputs>(RestoreInputs.Schema)
+{
+    private const long Mebibyte = 1 << 20;
+
+    protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
+        inputs.WatchAsync(environment, cancellationToken);
+
+    protected override async Task RunAsync(Change<RestoreInputs> change, CancellationToken cancellationToken)
+    {
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        var (inputs, token) = (change.Inputs, either.Token);
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
+        if (await inputs.RecordAsync(objects, token) is not { } record || record.Request != inputs.Request)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI7031", inputs.RecordPlace.Words, $"it should have the plan for {inputs.Request}", "it hasn't",
+                "Run up again, for the whole deployment"));
+        }
+
+        if (!record.IsFinished)
+        {
+            await inputs.WriteAsync(objects, record with { HasBegun = true }, token);
+            var result = await CopyAsync(objects, change, record.Plan, token);
+            await inputs.WriteAsync(objects, record with { HasBegun = true, IsFinished = true }, token);
+            await log.InfoAsync(change.Urn, result);
+        }
+
+        await objects.DeleteAsync(inputs.JobPlace, token);
+    }
+
+    private async Task<string> CopyAsync(
+        IKubernetesObjects objects, Change<RestoreInputs> change, RestorePlan plan, CancellationToken token)
+    {
+        var inputs = change.Inputs;
+        var job = inputs.JobFor(plan).WithServer(
+            inputs.ServerImage ?? plan.Image,
+            inputs.ServerMemory ?? $"{(plan.ServerMemory + Mebibyte - 1) / Mebibyte}Mi");
+        try
+        {
+            return await objects.RunAsync(
+                job with { IsLasting = true }, BackupLayout.RestoreCommand,
+                new Progress<string>(text => log.Progress(change.Urn, text)), token);
+        }
+        catch (DiagnosticException failure)
+        {
+            throw new DiagnosticException(
+                failure.Diagnostics[0] with { Fix = "The Job stays until the next up, which continues the restore" });
+        }
+    }
+}

@@ -1,0 +1,216 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+using static RedisInfra.Provider.Tests.Bags;
+
+namespace RedisInfra.Provider.Tests.Backups;
+
+/// <summary>A restore is checked first, continues after a failure, and never runs twice.</summary>
+public sealed class RestoreTests
+{
+    private const string Job = "Job prod/cache-restore";
+
+    private static readonly Urn s_check = new("urn:pulumi:dev::redis::redisinfra:index:RestoreCheck::check");
+    private static readonly Urn s_restore = new("urn:pulumi:dev::redis::redisinfra:index:Restore::restore");
+
+    private static readonly RestorePlan s_plan =
+        new("backup one: 5 keys in 1 KiB", TimeSpan.FromSeconds(9), (100 << 20) + 1) { Id = "one", Image = "redis:7" };
+
+    private static readonly BackupSettings s_latest = new(
+        "prod/cache", BackupTopology.Standalone, [new("0", "a", 6379)], "redis:8", "target:b/cache", new(Last: 1))
+    { Restore = new() { Backup = "latest" } };
+
+    private static readonly BackupSettings s_other = s_latest with { Restore = new() { Backup = "two" } };
+
+    private readonly FakeEngine _engine = new();
+    private readonly FakeObjects _cluster = new()
+    {
+        Served = { "v1/ConfigMap", "batch/v1/Job" },
+        Pods = new(),
+        JobResult = BackupJson.Line(s_plan),
+    };
+
+    private string Jobs =>
+        string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.Settings!.Restore!.Backup}"));
+
+    private string Said => string.Join('\n', _engine.Lines.Select(line => line.Message));
+
+    [Fact]
+    public async Task Preview_NothingExistsYet_ShowsThePlanAndWritesNothing()
+    {
+        await CheckAsync(s_latest, preview: true);
+
+        Assert.Equal("restores backup one: 5 keys in 1 KiB, in about 9 s [effect: data]", Said);
+        var job = Assert.Single(_cluster.Jobs).Job;
+        Assert.NotNull(job.AgentFiles);
+        Assert.DoesNotContain("serviceAccountName", $"{job.Spec}");
+        Assert.Empty(_cluster.Standing);
+    }
+
+    [Theory]
+    [InlineData("RI7016 there is no backup", true)]
+    [InlineData("RI7002 rclone can't reach it", false)]
+    [InlineData("Job prod/x can't become ready", false)]
+    public async Task Plan_Fails_APreviewOnlyFailsIfUpWould(string why, bool isRefused)
+    {
+        Fail(why);
+
+        var failure = await Record.ExceptionAsync(() => CheckAsync(s_latest, preview: true));
+
+        Assert.Contains(why, isRefused ? failure.Message : Assert.Single(_engine.Unchecked));
+        await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(s_latest));
+        Assert.Empty(_cluster.Standing);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Check_ServersHaveKeys_IsRefused(bool preview)
+    {
+        AddKeys();
+
+        var failure = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview));
+
+        Assert.Matches("RI7030 .* cache-0 has 3 keys", failure.Message);
+        Assert.Equal(("", 0), (Jobs, _cluster.Standing.Count));
+    }
+
+    [Fact]
+    public async Task Check_AServerDoesNotAnswer_SaysSo()
+    {
+        AddKeys();
+        _cluster.Pods!.Agent = null;
+
+        await CheckAsync(s_latest, preview: true);
+
+        Assert.Contains("the keys of cache-0", Assert.Single(_engine.Unchecked));
+    }
+
+    [Fact]
+    public async Task Restore_FailsOnce_ContinuesWithTheSameBackup_AndNeverRunsAgain()
+    {
+        await CheckAsync(s_latest);
+        await FailToRestoreAsync();
+        Assert.True(await HasWorkAsync());
+
+        foreach (var settings in new[] { s_latest, s_latest with { Image = "valkey:9" } })
+        {
+            await CheckAsync(settings);
+            await RestoreAsync(settings);
+        }
+
+        Assert.Equal("plan-restore latest, restore one, restore one", Jobs);
+        Assert.False(await HasWorkAsync());
+    }
+
+    [Theory]
+    [InlineData(false, "redis:7", "101Mi")]
+    [InlineData(true, "mirror/redis:7", "1Gi")]
+    public async Task Restore_TemporaryServer_IsAsPlannedUnlessDeclared(bool isDeclared, string image, string memory)
+    {
+        await CheckAsync(s_latest);
+        var inputs = !isDeclared ? Inputs(s_latest)
+            : Inputs(s_latest).Add("serverImage", new(image)).Add("serverMemory", new(memory));
+
+        await _cluster.Provider(_engine).Create(new(s_restore, inputs, default, false), default);
+
+        var server = _cluster.Jobs[^1].Job.Spec["template"]!["spec"]!["initContainers"]![0]!;
+        Assert.Equal((image, memory), ($"{server["image"]}", $"{server["resources"]!["limits"]!["memory"]}"));
+    }
+
+    [Fact]
+    public async Task Check_AnotherRequestAfterAFailure_NeedsEmptyServers_AndDeletesTheOldJob()
+    {
+        await CheckAsync(s_latest);
+        await FailToRestoreAsync();
+
+        var failure = await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(s_other));
+        Assert.Contains("perhaps from latest in target:b/cache", failure.Message);
+        Assert.StartsWith("RI7031", (await Record.ExceptionAsync(() => RestoreAsync(s_other))).Message);
+        _cluster.Pods!.Running.Clear();
+        await CheckAsync(s_other);
+
+        Assert.EndsWith("plan-restore two", Jobs);
+        Assert.DoesNotContain(Job, _cluster.Standing.Keys);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Check_ServersChangeUnderAJob_StopsItUnlessItHasSucceeded(bool hasSucceeded)
+    {
+        await CheckAsync(s_latest);
+        await FailToRestoreAsync();
+        _cluster.Standing[Job]["status"] =
+            JsonNode.Parse($$"""{ "conditions": [{ "type": "Complete", "status": "{{hasSucceeded}}" }] }""");
+        var (old, more) = (CheckInputs(s_latest), CheckInputs(s_latest with { Servers = [new("1", "b", 6379)] }));
+
+        await _cluster.Provider(_engine).Update(new(s_check, "id", old, more, default, [], false, old), default);
+
+        Assert.Equal(hasSucceeded, _cluster.Standing.ContainsKey(Job));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Delete_LeavesNothing_AndWarnsOfAnUnfinishedRestore(bool isFinished)
+    {
+        await CheckAsync(s_latest);
+        await (isFinished ? RestoreAsync(s_latest) : FailToRestoreAsync());
+        var inputs = CheckInputs(s_latest);
+
+        await _cluster.Provider(_engine).Delete(new(s_check, "id", inputs, default, inputs), default);
+
+        Assert.Empty(_cluster.Standing);
+        Assert.Equal(!isFinished, Said.Contains("RI7032"));
+    }
+
+    private static ImmutableDictionary<string, PropertyValue> Inputs(BackupSettings settings)
+    {
+        var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(BackupJson.Line(settings))));
+        var server = Map(("name", new("server")), ("resources", Map(("requests", Map()), ("limits", Map()))));
+        var pod = Map(
+            ("serviceAccountName", new("cache-restore")), ("initContainers", List(server)),
+            ("containers", List(Map(("env", List(variable))))));
+        var template = Map(("metadata", Map(("labels", Map(("a", new("b")))))), ("spec", pod));
+        return Of(("name", new("cache-restore")), ("kubernetes", Deployment()), ("job", Map(("template", template))));
+    }
+
+    private static ImmutableDictionary<string, PropertyValue> CheckInputs(BackupSettings settings) =>
+        Inputs(settings).Add("pods", new("a=b"));
+
+    private void Fail(string why) =>
+        _cluster.JobFailure = new(new Diagnostic("RI7006", "Job", "it should succeed", $"it hasn't: {why}", "Again"));
+
+    private void AddKeys()
+    {
+        _cluster.Pods!.Running.Add(new("cache-0", true, false) { AgentSecret = "cache-access" });
+        _cluster.Pods.Agent = (_, _) => AgentReply.Done with { Server = new("db0:keys=3", "", true, 16) };
+    }
+
+    /// <summary>It leaves its Job, and some keys.</summary>
+    private async Task FailToRestoreAsync()
+    {
+        Fail("its node is gone");
+        await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
+        _cluster.JobFailure = null;
+        _cluster.Add("Job", "cache-restore");
+        AddKeys();
+    }
+
+    private async Task<bool?> HasWorkAsync()
+    {
+        var inputs = CheckInputs(s_latest);
+        return (await _cluster.Provider(_engine).Diff(new(s_check, "id", inputs, inputs, [], inputs), default)).Changes;
+    }
+
+    private Task CheckAsync(BackupSettings settings, bool preview = false) =>
+        _cluster.Provider(_engine).Create(new(s_check, CheckInputs(settings), default, preview), default);
+
+    private Task RestoreAsync(BackupSettings settings) =>
+        _cluster.Provider(_engine).Create(new(s_restore, Inputs(settings), default, false), default);
+}
