@@ -80,13 +80,16 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     /// <summary>Writes a stack file with one deployment of any kind.</summary>
     /// <param name="name">The deployment's.</param>
     /// <param name="lines">What stands below its name.</param>
-    public void WriteDeployment(string name, string lines) => Save($"""
+    public void WriteDeployment(string name, string lines) =>
+        WriteDeployments($"{name}:\n  {lines.Replace("\n", "\n  ")}");
+
+    /// <summary>Writes a stack file with these lines below <c>redis-infra:redis</c>.</summary>
+    public void WriteDeployments(string lines) => Save($"""
         config:
           kubernetes:context: {LabCluster.Context}
           kubernetes:namespace: {Namespace}
           redis-infra:redis:
-            {name}:
-        {string.Join('\n', lines.Split('\n').Select(line => "      " + line))}
+            {lines.Replace("\n", "\n    ")}
         """ + "\n");
 
     /// <summary>Writes a scenario's stack file as it is, but small, and changed as a test wants.</summary>
