@@ -73,8 +73,9 @@ public sealed class InfoText
     private long InAllDatabases(string name) =>
         _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, name));
 
+    /// <summary>Redis 8 also has fields such as <c>db0_distrib_strings_sizes</c>.</summary>
     private static bool IsNumbered(string name, string what) => name.Length > what.Length
-        && name.StartsWith(what, StringComparison.Ordinal) && char.IsAsciiDigit(name[what.Length]);
+        && name.StartsWith(what, StringComparison.Ordinal) && name[what.Length..].All(char.IsAsciiDigit);
 
     private static long Part(string value, string name)
     {
