@@ -35,6 +35,8 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
                 Keys = info.KeyCount,
                 Databases = [.. info.Databases],
                 ExpiringHashes = info.ExpiringHashCount,
+                // The manifest's figure would only repeat what is measured for each shard.
+                DataMemory = 0,
             });
             await ReadLibrariesAsync();
             await MeasureAsync(file, info);

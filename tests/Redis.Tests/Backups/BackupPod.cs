@@ -122,7 +122,7 @@ internal sealed class BackupPod : IAsyncDisposable
         Array.ForEach([_pod.PathOf("/log"), .. Directory.GetFiles(_pod.PathOf(PodLayout.RunFolder))], File.Delete);
         Environment[BackupLayout.Settings] = BackupJson.Line(Settings);
         Launch(await Rclone.FindAsync(_token), BackupLayout.RcloneArguments);
-        if (command.Split(' ')[0] is BackupLayout.TestCommand or BackupLayout.PlanCommand or BackupLayout.RestoreCommand)
+        if (command.Contains("restore", StringComparison.Ordinal))
             Launch(_pod.ServerProgram, [.. BackupLayout.ServerArguments, "--logfile", "/dev/null"]);
         _containers.Add(_pod.LaunchAgent(command));
         return _containers[^1];

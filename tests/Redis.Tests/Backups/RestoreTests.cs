@@ -81,7 +81,7 @@ public sealed class RestoreTests : IDisposable
         Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(young));
     }
 
-    [NewerServersTheory("8.6")]
+    [NewerServersTheory(Valkey)]
     [InlineData("8.6")]
     public async Task WhatDoesNotFit_IsRefusedAllAtOnce_AndNothingIsWritten(string version)
     {
@@ -107,7 +107,7 @@ public sealed class RestoreTests : IDisposable
         Assert.Matches(@"^0 mine string -1 \w+,\[\]$", string.Join(',', await SampleData.DigestAsync(young)));
     }
 
-    [NewerServersTheory("8.6")]
+    [NewerServersTheory(Valkey)]
     [InlineData("8.6", "8.0")]
     [InlineData("8.6", Valkey)]
     [InlineData(Valkey, Valkey)]
