@@ -35,7 +35,7 @@ public sealed class RestoreTests(LabCluster lab) : BackupLab(lab)
             await Poll.UntilAsync(
                 async () => run.HasExited || await JobAsync() != "", CliProject.Limit, () => $"the Job:\n{run.Text}");
             await run.KillAsync();
-            Assert.Matches(@"data +orders.* restores backup \S+ of .*3 keys in .*, in about", run.Text);
+            Assert.Matches(@"data: orders: restores backup \S+ of .*3 keys in .*, in about", run.Text);
         }
 
         Assert.DoesNotContain("service/orders-sentinel\n", await Project.KubectlAsync("get", "svc", "-o", "name"));
