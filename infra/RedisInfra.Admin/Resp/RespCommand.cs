@@ -1,4 +1,4 @@
-using System.Globalization;
+using System.Buffers.Text;
 using System.Text;
 
 namespace RedisInfra.Admin.Resp;
@@ -8,12 +8,24 @@ namespace RedisInfra.Admin.Resp;
 /// </summary>
 public sealed class RespCommand
 {
+    private const int NameBytes = 96;
+
     private static readonly string[] s_containers = ["CLUSTER", "CONFIG", "FUNCTION", "CLIENT", "ACL", "MEMORY"];
 
-    private RespCommand(string name, byte[] encoded) => (Name, Encoded) = (name, encoded);
+    private RespCommand(byte[] encoded) => Encoded = encoded;
 
     /// <summary>Its word, or two for commands that have subcommands: <c>CLUSTER NODES</c>.</summary>
-    public string Name { get; }
+    /// <remarks>It is read from the bytes, because few of the commands that copy keys are ever named.</remarks>
+    public string Name
+    {
+        get
+        {
+            var lines = Encoding.UTF8.GetString(Encoded, 0, Math.Min(Encoded.Length, NameBytes)).ToUpperInvariant()
+                .Split("\r\n");
+            return lines is [_, _, var first, _, var second, ..] && s_containers.Contains(first)
+                ? $"{first} {second}" : lines[2];
+        }
+    }
 
     /// <summary>The bytes as they are sent.</summary>
     internal byte[] Encoded { get; }
@@ -58,19 +70,34 @@ public sealed class RespCommand
     {
         if (arguments.Length == 0)
             throw new ArgumentException("a command has at least one word", nameof(arguments));
-        using var buffer = new MemoryStream();
-        Write(buffer, $"*{arguments.Length.ToString(CultureInfo.InvariantCulture)}\r\n");
+        var size = HeadBytes(arguments.Length);
+        foreach (var argument in arguments)
+            size += HeadBytes(argument.Length) + argument.Length + 2;
+        var encoded = new byte[size];
+        var rest = Head(encoded, '*', arguments.Length);
         foreach (var argument in arguments)
         {
-            Write(buffer, $"${argument.Length.ToString(CultureInfo.InvariantCulture)}\r\n");
-            buffer.Write(argument.Span);
-            Write(buffer, "\r\n");
+            rest = Head(rest, '$', argument.Length);
+            argument.Span.CopyTo(rest);
+            rest = EndLine(rest[argument.Length..]);
         }
-        var name = Encoding.UTF8.GetString(arguments[0].Span).ToUpperInvariant();
-        if (arguments.Length > 1 && s_containers.Contains(name))
-            name = $"{name} {Encoding.UTF8.GetString(arguments[1].Span).ToUpperInvariant()}";
-        return new RespCommand(name, buffer.ToArray());
+
+        return new RespCommand(encoded);
+
+        static int HeadBytes(int number) => number < 10 ? 4 : 1 + HeadBytes(number / 10);
     }
 
-    private static void Write(MemoryStream buffer, string text) => buffer.Write(Encoding.ASCII.GetBytes(text));
+    /// <returns>The room after it.</returns>
+    private static Span<byte> Head(Span<byte> room, char type, int number)
+    {
+        room[0] = (byte)type;
+        Utf8Formatter.TryFormat(number, room[1..], out var digits);
+        return EndLine(room[(1 + digits)..]);
+    }
+
+    private static Span<byte> EndLine(Span<byte> room)
+    {
+        "\r\n"u8.CopyTo(room);
+        return room[2..];
+    }
 }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 
 namespace RedisInfra.Model.Servers;
@@ -9,11 +10,11 @@ public static class SnapshotFormat
     private const int ChecksumBytes = 8;
     private const byte End = 0xFF;
 
-    /// <summary>The table of CRC-64/Jones, reflected.</summary>
+    /// <summary>CRC-64/Jones, reflected: for each byte, followed by 0 to 7 zeros.</summary>
     private static readonly ulong[] s_table =
     [
-        .. Enumerable.Range(0, 256).Select(value => Enumerable.Range(0, 8).Aggregate(
-            (ulong)value, (crc, _) => (crc >> 1) ^ ((crc & 1) * 0x95AC9329AC4BC9B5))),
+        .. Enumerable.Range(0, 8 * 256).Select(entry => Enumerable.Range(0, 8 * ((entry >> 8) + 1)).Aggregate(
+            (ulong)(byte)entry, (crc, _) => (crc >> 1) ^ ((crc & 1) * 0x95AC9329AC4BC9B5))),
     ];
 
     /// <summary>Whether the file begins like a snapshot of Redis or Valkey.</summary>
@@ -52,10 +53,20 @@ public static class SnapshotFormat
     }
 
     /// <summary>The checksum of these bytes, after others whose checksum is <paramref name="crc"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static ulong Checksum(ReadOnlySpan<byte> bytes, ulong crc = 0)
     {
+        var table = s_table;
+        for (; bytes.Length >= 8; bytes = bytes[8..])
+        {
+            var word = crc ^ BinaryPrimitives.ReadUInt64LittleEndian(bytes);
+            crc = table[0x700 + (byte)word] ^ table[0x600 + (byte)(word >> 8)] ^ table[0x500 + (byte)(word >> 16)]
+                ^ table[0x400 + (byte)(word >> 24)] ^ table[0x300 + (byte)(word >> 32)]
+                ^ table[0x200 + (byte)(word >> 40)] ^ table[0x100 + (byte)(word >> 48)] ^ table[(byte)(word >> 56)];
+        }
+
         foreach (var value in bytes)
-            crc = s_table[(byte)crc ^ value] ^ (crc >> 8);
+            crc = table[(byte)crc ^ value] ^ (crc >> 8);
         return crc;
     }
 }
