@@ -122,7 +122,8 @@ internal sealed class BackupPod
         if (_args.EncryptionSecret is not null)
             mounts.Add(new VolumeMountArgs { Name = KeyEntry, MountPath = BackupLayout.KeyFolder, ReadOnly = true });
         var own = new RedisAgentArgs { Image = _agent.Image, Resources = _args.Resources };
-        var agent = new AgentPod(_scope, _component, own, _args.Resources).Container(PodLayout.Agent, mounts, command);
+        var agent = new AgentPod(_scope, _component, own, _args.Resources) { Variables = BackupLayout.Runtime }
+            .Container(PodLayout.Agent, mounts, command);
         agent.Env.Add(new EnvVarArgs { Name = BackupLayout.Settings, Value = settings.Apply(BackupJson.Line) });
         return agent;
     }

@@ -66,6 +66,13 @@ public static class BackupLayout
     /// <summary>The Unix socket at which rclone takes orders.</summary>
     public const string RcloneSocket = $"{PodLayout.RunFolder}/rclone.sock";
 
+    /// <summary>The settings of the agent's runtime. Those beside a server save memory, but are slow.</summary>
+    public static IReadOnlyList<(string Name, string Value)> Runtime { get; } =
+    [
+        ("DOTNET_EnableDiagnostics", "0"), ("DOTNET_GCgen0size", "1000000"), ("DOTNET_GCConserveMemory", "0"),
+        ("DOTNET_TC_CallCountThreshold", "1e"), ("MALLOC_ARENA_MAX", "1"),
+    ];
+
     /// <summary>The arguments of rclone. It saves no configuration, and doesn't limit the time of an upload.</summary>
     public static IReadOnlyList<string> RcloneArguments { get; } =
     [
