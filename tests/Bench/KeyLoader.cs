@@ -12,6 +12,9 @@ internal sealed class KeyLoader(INodes nodes, int keys, int valueBytes)
     private const int AtOnce = 2000;
     private const int Samples = 10_000;
 
+    /// <summary>Whether values are random text, which a snapshot can't compress.</summary>
+    public bool IsRandom { get; init; }
+
     public static string Key(int number) => string.Create(CultureInfo.InvariantCulture, $"key:{number:D9}");
 
     /// <summary>Sets key:000000000 and so on; each value begins with its key.</summary>
@@ -51,5 +54,11 @@ internal sealed class KeyLoader(INodes nodes, int keys, int valueBytes)
         }
     }
 
-    private string Value(int number) => Key(number).PadRight(valueBytes, 'x')[..valueBytes];
+    private string Value(int number)
+    {
+        var rest = new byte[IsRandom ? valueBytes : 0];
+        if (IsRandom)
+            new Random(number).NextBytes(rest);
+        return (Key(number) + Convert.ToBase64String(rest)).PadRight(valueBytes, 'x')[..valueBytes];
+    }
 }

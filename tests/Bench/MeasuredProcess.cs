@@ -39,6 +39,14 @@ internal sealed record MeasuredProcess(int ExitCode, string Output, TimeSpan Ela
         }
     }
 
+    /// <summary>Runs a program that must succeed.</summary>
+    public static async Task<MeasuredProcess> SucceedAsync(ProcessStartInfo start, CancellationToken cancellationToken)
+    {
+        var ran = await RunAsync(start, cancellationToken);
+        return ran.ExitCode == 0 ? ran : throw new InvalidOperationException(
+            $"{start.FileName} has failed: {ran.Output[Math.Max(0, ran.Output.Length - 1000)..]}");
+    }
+
     /// <summary>The system forgets a process' peak with the process.</summary>
     private static async Task<long> PeakAsync(Process process, CancellationToken ended)
     {

@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
 
-/// <summary><c>redisinfra bench create | rebalance | ring | idle | plan</c>.</summary>
+/// <summary><c>redisinfra bench create | rebalance | ring | backup | idle | plan</c>.</summary>
 internal static class BenchCommand
 {
     private const int DefaultRounds = 3;
@@ -16,6 +16,7 @@ internal static class BenchCommand
         bench.Add(Formation(console));
         bench.Add(RebalanceBenchCommand.Create(console));
         bench.Add(RingBenchCommand.Create(console));
+        bench.Add(BackupBenchCommand.Create(console));
         bench.Add(IdleBenchCommand.Create(console));
         bench.Add(Planning(console));
         return bench;

@@ -22,6 +22,8 @@ internal sealed class BackupPod : IAsyncDisposable
         {
             Patience = TimeSpan.FromSeconds(30),
         };
+        foreach (var (name, value) in BackupLayout.Runtime)
+            Environment[name] = value;
         _pod.MountAgent();
         foreach (var folder in new[] { PodLayout.RunFolder, BackupLayout.Scratch })
             Directory.CreateDirectory(_pod.PathOf(folder));
@@ -62,6 +64,13 @@ internal sealed class BackupPod : IAsyncDisposable
         Directory.CreateDirectory(Path.GetDirectoryName(_pod.PathOf(BackupLayout.Key))!);
         File.WriteAllText(_pod.PathOf(BackupLayout.Key), key);
         Settings = Settings with { IsEncrypted = true };
+    }
+
+    /// <summary>Serves its folder as a bucket, which becomes its target.</summary>
+    public Task<S3Server> UseS3Async()
+    {
+        Settings = Settings with { Target = S3Server.Target };
+        return S3Server.StartAsync(Folder, FreePorts.Next(), Environment, _token);
     }
 
     /// <summary>From now on it restores into these servers. Its temporary server keeps its version.</summary>

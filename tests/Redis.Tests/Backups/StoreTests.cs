@@ -129,7 +129,7 @@ public sealed class StoreTests : IDisposable
     {
         await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
-        await using var s3 = isInS3 ? await S3Server.StartAsync(pod, Token) : null;
+        await using var s3 = isInS3 ? await pod.UseS3Async() : null;
         var own = pod.Settings with { Keep = new(Last: 1) };
         pod.Settings = own with { Deployment = "shop/other" };
         var others = await pod.BackUpAsync();
@@ -163,7 +163,7 @@ public sealed class StoreTests : IDisposable
     {
         await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
-        await using var s3 = await S3Server.StartAsync(pod, Token);
+        await using var s3 = await pod.UseS3Async();
         if (variable == "")
             pod.Settings = pod.Settings with { Target = value };
         else

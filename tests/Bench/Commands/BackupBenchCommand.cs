@@ -1,0 +1,72 @@
+using System.CommandLine;
+using RedisInfra.Bench.Backups;
+using RedisInfra.Cli.Clusters.Arguments;
+using RedisInfra.Cli.Clusters.Commands;
+using RedisInfra.Cli.Common;
+using Spectre.Console;
+
+namespace RedisInfra.Bench.Commands;
+
+/// <summary><c>redisinfra bench backup</c>.</summary>
+internal static class BackupBenchCommand
+{
+    private static readonly (string Name, Func<BackupBenchRow, double> Of)[] s_figures =
+    [
+        ("backup, s", row => row.Backup),
+        ("redis-cli --rdb and upload, s", row => row.RdbAndUpload),
+        ("  ratio (goal: at most 1.5)", row => row.Backup / row.RdbAndUpload),
+        ("longest wait of a writer, s (goal: at most 1)", row => row.LongestWait),
+        ("restore into 5 shards, s", row => row.Restore),
+        ("redis-cli --cluster import, s", row => row.Import),
+        ("  ratio (goal: at most 1)", row => row.Restore / row.Import),
+        ("loading the files directly, s", row => row.Load),
+        ("  ratio", row => row.Restore / row.Load),
+        ("agent in a backup, MiB", row => row.BackupAgent),
+        ("agent in a restore, MiB", row => row.RestoreAgent),
+        ("rclone, MiB", row => row.Rclone),
+    ];
+
+    public static Command Create(IAnsiConsole console)
+    {
+        var keys = NumberOption.Of("--keys", "How many keys. Default: 1000000.", 1000, 100_000_000);
+        var bytes = NumberOption.Of("--value-bytes", "The size of a value. Default: 100.", 32, 1_000_000);
+        var rounds = NumberOption.Of("--rounds", "How often. Default: 3.", 1, 100);
+        var shared = new ServerBenchOptions("The servers");
+        var command = new Command("backup", "A backup of 3 shards and its restore into 5, beside redis-cli.")
+        {
+            keys.Option, bytes.Option, rounds.Option, shared.Server, shared.Json,
+        };
+        command.SetAction((parsed, token) =>
+        {
+            var findings = new Findings();
+            var (count, size, times) = (
+                keys.ReadWhole(parsed, findings) ?? 1_000_000, bytes.ReadWhole(parsed, findings) ?? 100,
+                rounds.ReadWhole(parsed, findings) ?? 3);
+            findings.ThrowIfAny();
+            return CommandRun.RunAsync(
+                console, parsed, parsed.GetValue(shared.Json), null,
+                (output, stop) => RunAsync(new(shared.Build(parsed), count, size, stop), times, output), token);
+        });
+        return command;
+    }
+
+    private static async Task<int> RunAsync(BackupBench bench, int rounds, CommandOutput output)
+    {
+        List<BackupBenchRow> rows = [];
+        while (rows.Count < rounds)
+        {
+            output.Say($"round {rows.Count + 1} of {rounds}");
+            rows.Add(await bench.RunAsync());
+        }
+
+        foreach (var (name, of) in s_figures)
+        {
+            var sorted = rows.Select(of).Order().ToList();
+            output.Say(FormattableString.Invariant(
+                $"{name,-46} {sorted[sorted.Count / 2],7:0.00} ({sorted[0]:0.00} to {sorted[^1]:0.00})"));
+        }
+
+        output.Write(new { Rows = rows });
+        return ExitCodes.Done;
+    }
+}
