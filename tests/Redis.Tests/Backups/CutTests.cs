@@ -36,22 +36,7 @@ public sealed class CutTests : IDisposable
                 await pod.BackUpAsync();
         });
 
-        await using var reader = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
-        List<long> firsts = [];
-        foreach (var id in pod.Ids)
-        {
-            var counts = new long[3];
-            foreach (var shard in Enumerable.Range(0, 3))
-            {
-                await reader.LoadAsync(pod.PathOf(id, $"shard-{shard}.rdb"));
-                counts[shard] = (await reader.SendAsync(0, $"GET {s_counters[shard]}")).Integer;
-            }
-
-            Assert.True(counts[0] >= counts[1] && counts[1] >= counts[2] && counts[2] >= counts[0] - 1, id);
-            firsts.Add(counts[0]);
-        }
-
-        Assert.Equal(backups, firsts.Distinct().Count());
+        Assert.Equal(backups, (await AssertOrderAsync(pod)).Distinct().Count());
         foreach (var master in Enumerable.Range(0, 3 * replicas))
             Assert.Equal(1, (await servers.InfoAsync(master)).Number("total_forks"));
     }
@@ -148,6 +133,47 @@ public sealed class CutTests : IDisposable
         await pod.PassesAsync(await pod.BackUpAsync());
     }
 
+    [Fact]
+    public async Task Backup_DuringFailovers_KeepsTheOrderOfWrites_OrFails()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Cluster, shards: 3, replicas: 1, Token);
+        await using var pod = new BackupPod(servers, Token);
+        var masters = new[] { 0, 1, 2 };
+
+        var backups = BackUpAsync();
+        var failovers = FailOverAsync();
+        for (var shard = 0; !backups.IsCompleted;)
+        {
+            var reply = await servers.SendAsync(masters[shard], [RespCommand.Of("INCR", s_counters[shard])]);
+            if (reply[0].ErrorCode == "MOVED")
+                masters[shard] = Enumerable.Range(0, 6).Single(i => reply[0].Text.EndsWith($":{servers[i].Port}"));
+            shard = (shard + (reply[0].IsError ? 0 : 1)) % 3;
+        }
+
+        await backups;
+        Assert.InRange(await failovers, 2, int.MaxValue);
+        Assert.NotEmpty(await AssertOrderAsync(pod));
+
+        async Task BackUpAsync()
+        {
+            for (var i = 0; i < 8; i++)
+                Assert.True(await pod.RunAsync(BackupLayout.RunCommand) == 0 || pod.Log.Contains("RI7001"), pod.Log);
+        }
+
+        async Task<int> FailOverAsync()
+        {
+            var count = 0;
+            for (var server = 3; !backups.IsCompleted; server = (server + 1) % 6)
+            {
+                var port = $"{servers[server].Port}";
+                count += await RedisCli.RunAsync(Token, "-p", port, "CLUSTER", "FAILOVER") is ['O', 'K', ..] ? 1 : 0;
+                await Task.WhenAny(backups, Task.Delay(Random.Shared.Next(1500), Token));
+            }
+
+            return count;
+        }
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
@@ -216,6 +242,28 @@ public sealed class CutTests : IDisposable
         await pod.FailsAsync(BackupLayout.RunCommand, $"RI7001 shop/orders: .* but {reason}");
         Assert.Empty(Directory.GetFileSystemEntries(pod.Folder));
         pod.Settings = patient;
+    }
+
+    /// <returns>The first counter in each backup.</returns>
+    private async Task<List<long>> AssertOrderAsync(BackupPod pod)
+    {
+        await using var reader = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        List<long> firsts = [];
+        foreach (var id in pod.Ids)
+        {
+            var counts = new long[3];
+            foreach (var file in pod.ManifestOf(id).Files)
+            {
+                await reader.LoadAsync(pod.PathOf(id, file.Name));
+                foreach (var (shard, key) in s_counters.Index())
+                    counts[shard] += (await reader.SendAsync(0, $"INCRBY {key} 0")).Integer;
+            }
+
+            Assert.True(counts[0] >= counts[1] && counts[1] >= counts[2] && counts[2] >= counts[0] - 1, id);
+            firsts.Add(counts[0]);
+        }
+
+        return firsts;
     }
 
     /// <summary>A client increments the counter of one shard after another.</summary>
