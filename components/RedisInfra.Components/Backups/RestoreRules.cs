@@ -1,9 +1,9 @@
-using System.Text.RegularExpressions;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
 /// <summary>The rules for <see cref="RedisRestoreArgs"/>, and what they need of the Kubernetes cluster.</summary>
-internal static partial class RestoreRules
+internal static class RestoreRules
 {
     /// <summary>A label has 63 characters, and the name of a plan's Job has 9 more than this one.</summary>
     private const int LongestJob = 54;
@@ -52,7 +52,7 @@ internal static partial class RestoreRules
                 "it needs one of them", $"Set {field}.Backup to an id or to latest, or set {field}.Files");
         }
 
-        if (args.Backup is { } id && !Backup().IsMatch(id))
+        if (args.Backup is not (null or RestoreRequest.Latest) and var id && StoredBackup.TimeOf(id) is null)
         {
             found.Add(
                 "RI2710", $"{field}.Backup = \"{id}\"", "that is no id of a backup",
@@ -69,7 +69,4 @@ internal static partial class RestoreRules
 
         static bool IsInside(string path) => path.Split('/').All(part => part is not ("" or "." or ".."));
     }
-
-    [GeneratedRegex(@"^(latest|\d{8}T\d{6}Z-\w+)\z")]
-    private static partial Regex Backup();
 }
