@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Ring;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Servers;
 
@@ -79,7 +80,10 @@ internal abstract class RedisSupervisor : Supervisor
         {
             Server = new(
                 info.Text, nodes, settings.GetValueOrDefault("save", "") != "",
-                int.Parse(settings.GetValueOrDefault("databases", "0"), CultureInfo.InvariantCulture)),
+                int.Parse(settings.GetValueOrDefault("databases", "0"), CultureInfo.InvariantCulture))
+            {
+                Restore = ServerNote.TextOf((await Server.SendManyAsync([ServerNote.Restore.Read]))[0]),
+            },
         };
     }
 }

@@ -39,6 +39,9 @@ internal static class BackupRun
                 var (plan, folder) = (await cut.PlanAsync(), BackupCommand.Scratch("snapshots"));
                 if (plan.Obstacles is [])
                 {
+                    // Half of the keys would become the newest backup, and retention could delete the whole one.
+                    if (plan.Shards.FirstOrDefault(shard => shard.Master.Restore != "")?.Master is { } master)
+                        throw new DiagnosticException(RestorePlanner.Unfinished($"{master.Server}", master.Restore));
                     var sources = plan.Shards.Select(shard => shard.Source.Server);
                     Log.Write("cut", $"writes pause for {pauses.Peek().TotalMilliseconds} ms, and snapshots come from "
                         + string.Join(", ", sources));

@@ -14,7 +14,7 @@ internal sealed record RestoreFiles(
     public static async Task<RestoreFiles> FindAsync(BackupSettings settings, BackupStore store)
     {
         var stored = settings.Restore!.Backup is null ? [] : await store.ListAsync();
-        var backup = settings.Restore.Backup is null ? null : new RestoreRules(settings).Choose(stored);
+        var backup = settings.Restore.Backup is null ? null : new RestorePlanner(settings).Choose(stored);
         if (backup?.Manifest!.IsEncrypted == true)
             await store.TryKeyAsync(backup);
         var (found, faults) = (new List<BackupFile>(), new List<Diagnostic>());

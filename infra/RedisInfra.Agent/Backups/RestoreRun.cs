@@ -25,13 +25,14 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     /// <summary>Finds what can be found without the files' contents, and without the servers.</summary>
     public static async Task PlanAsync(BackupSettings settings, BackupStore store)
     {
-        var (files, rules) = (await RestoreFiles.FindAsync(settings, store), new RestoreRules(settings));
+        var (files, planner) = (await RestoreFiles.FindAsync(settings, store), new RestorePlanner(settings));
         await using var server = await TemporaryServer.ConnectAsync();
-        if (rules.Check(files.All, await RestoreTarget.ExpiresFieldsAsync(server.Keys)).ToList() is [_, ..] faults)
+        var lacks = planner.Check(files.All, await RestoreTarget.ExpiresFieldsAsync(server.Keys));
+        if (lacks.Append(planner.CheckRoom(files.All)).OfType<Diagnostic>().ToList() is [_, ..] faults)
             throw new DiagnosticException(faults);
         var modules = (await server.ModulesAsync()).Select(module => module.Field("name").Text);
         Log.Write(LogLine.Done, BackupJson.Line(files.Backup is { } backup
-            ? rules.Plan(backup, files.Stored, modules) : rules.Plan([.. files.All.Select(file => file.Bytes)])));
+            ? planner.Plan(backup, files.Stored, modules) : planner.Plan([.. files.All.Select(file => file.Bytes)])));
     }
 
     public static async Task RunAsync(BackupSettings settings, BackupStore store)
@@ -102,6 +103,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             _survey = survey;
         }
 
+        // First, because they may fill the memory.
+        await target.DeleteUnfinishedAsync();
         await target.ExecuteAsync(ServerNote.Restore.Write(_note));
         foreach (var (name, code) in _survey.Libraries)
         {
@@ -124,10 +127,9 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         {
             await source.LoadAsync(index);
             var copier = source.CopierOf(file, target);
-            foreach (var database in file.Databases)
+            foreach (var select in file.Databases.Select(database => RespCommand.OfWords("SELECT", database)))
             {
-                await source.Server.ExecuteAsync(RespCommand.OfWords("SELECT", database), default);
-                await target.SelectAsync(database);
+                await Task.WhenAll(source.Server.ExecuteAsync(select, default), target.ExecuteAsync(select));
                 await copier.EachPartAsync(
                     async (part, token) =>
                     {
@@ -157,10 +159,12 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         }
 
         var (added, existing) = (writers.Sum(writer => writer.Added), writers.Sum(writer => writer.Existing));
-        var left = survey.Files.Sum(file => file.Keys) - added - existing;
+        var expired = survey.Files.Sum(file => file.Keys) - survey.Strays - added - existing;
         return $"restored {Amounts.Count(added + existing, "key")} from {_note}"
             + (existing > 0 ? $"; the servers already had {Amounts.Count(existing)} of them, which were kept" : "")
-            + (left > 0 ? $"; {Amounts.Count(left)} more had expired, or were at a shard that didn't serve them" : "");
+            + (expired > 0 ? $"; {Amounts.Count(expired)} more had expired" : "")
+            + (survey.Strays > 0
+                ? $"; {Amounts.Count(survey.Strays)} more were left out: their shard didn't serve them" : "");
 
         static long Evicted(ServerReading master) => master.Info.Number("evicted_keys");
     }

@@ -48,13 +48,21 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
         }
     }
 
-    public KeyCopier CopierOf(BackupFile file, RestoreTarget target)
+    /// <param name="file">The loaded file.</param>
+    /// <param name="target">The masters that get its keys.</param>
+    /// <param name="stray">Called for each key that is left out, because it belongs to another shard.</param>
+    public KeyCopier CopierOf(BackupFile file, RestoreTarget target, Action? stray = null)
     {
         var own = KeyRouters.Of(file, files.Backup?.Manifest!.Ring);
-        return new(Server, key => own(key) < 0 ? -1 : target.Route(key), Math.Min(PartBytes, target.Largest))
+        return new(Server, Route, Math.Min(PartBytes, target.Largest)) { IsPrivate = true };
+
+        int Route(ReadOnlySpan<byte> key)
         {
-            IsPrivate = true,
-        };
+            if (own(key) >= 0)
+                return target.Route(key);
+            stray?.Invoke();
+            return -1;
+        }
     }
 
     private DiagnosticException Failure(int index, string why) => new(new Diagnostic(

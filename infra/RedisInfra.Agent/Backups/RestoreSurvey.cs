@@ -23,6 +23,9 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     /// <summary>The keys that will be copied.</summary>
     public long Keys { get; private set; }
 
+    /// <summary>The keys that are left out, because their shard didn't serve them.</summary>
+    public long Strays { get; private set; }
+
     /// <exception cref="DiagnosticException">All reasons why the restore can't be done.</exception>
     public async Task RunAsync()
     {
@@ -35,17 +38,16 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
                 Keys = info.KeyCount,
                 Databases = [.. info.Databases],
                 ExpiringHashes = info.ExpiringHashCount,
-                // The manifest's figure would only repeat what is measured for each shard.
-                DataMemory = 0,
             });
             await ReadLibrariesAsync();
             await MeasureAsync(file, info);
         }
 
         var expiresFields = await RestoreTarget.ExpiresFieldsAsync(target.Masters[0].Server);
-        _faults.AddRange(new RestoreRules(settings).Check(Files, expiresFields));
-        _faults.AddRange(target.Masters.Select((master, i) => RestoreRules.CheckRoom(master.Reading, (long)_memory[i]))
-            .OfType<Diagnostic>());
+        _faults.AddRange(new RestorePlanner(settings).Check(Files, expiresFields));
+        _faults.AddRange(
+            target.Masters.Zip(_memory, (master, own) => RestorePlanner.CheckRoom(master.Reading, (long)own))
+                .OfType<Diagnostic>());
         if (_faults is not [])
             throw new DiagnosticException([.. _faults.Distinct()]);
     }
@@ -53,7 +55,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     /// <summary>The memory that the file takes is divided by the sizes of its keys.</summary>
     private async Task MeasureAsync(BackupFile file, InfoText info)
     {
-        var (bytes, copier) = (new long[_memory.Length], source.CopierOf(file, target));
+        var (bytes, copier) = (new long[_memory.Length], source.CopierOf(file, target, () => Strays++));
         foreach (var database in info.Databases)
         {
             await source.Server.ExecuteAsync(RespCommand.OfWords("SELECT", database), default);

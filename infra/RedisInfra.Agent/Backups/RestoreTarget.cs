@@ -50,16 +50,19 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     public Task<RespValue[]> ExecuteAsync(RespCommand command) =>
         Task.WhenAll(Masters.Select(master => master.Server.ExecuteAsync(command, default)));
 
-    /// <summary>Selects a database, and deletes the keys there that an earlier attempt has left unfinished.</summary>
-    public async Task SelectAsync(int database)
+    /// <summary>Deletes the keys that an earlier attempt has left unfinished.</summary>
+    public async Task DeleteUnfinishedAsync()
     {
-        await ExecuteAsync(RespCommand.OfWords("SELECT", database));
-        foreach (var (_, server, _) in Masters.Where(master => master.Reading.Info.Databases.Contains(database)))
+        foreach (var (reading, server, _) in Masters)
         {
-            List<RespCommand> left = [];
-            await new KeyScan(server, $"{KeyRebuilder.Unfinished}*").EachAsync(
-                keys => left.AddRange(keys.Select(key => RespCommand.OfWords("UNLINK", key))), default);
-            await server.ExecuteAsync(left, default);
+            foreach (var database in reading.Info.Databases)
+            {
+                List<RespCommand> left = [];
+                await server.ExecuteAsync(RespCommand.OfWords("SELECT", database), default);
+                await new KeyScan(server, $"{KeyRebuilder.Unfinished}*").EachAsync(
+                    keys => left.AddRange(keys.Select(key => RespCommand.OfWords("UNLINK", key))), default);
+                await server.ExecuteAsync(left, default);
+            }
         }
     }
 

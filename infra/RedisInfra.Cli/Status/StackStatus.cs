@@ -35,7 +35,7 @@ internal sealed record StackStatus(
         var ensembles = Task.WhenAll(records.Ensembles.Select(
             one => EnsembleStatusReader.ReadAsync(one, cancellationToken)));
         var backups = await Task.WhenAll(records.Backups.Select(one => BackupStatus.ReadAsync(one, cancellationToken)));
-        var found = (await FullServers.FindAsync(records, cancellationToken))
+        var found = (await ServerFindings.FindAsync(records, cancellationToken))
             .Concat(backups.SelectMany(one => one.Findings))
             .ToLookup(finding => finding.Severity, finding => $"{finding}");
         return new StackStatus(

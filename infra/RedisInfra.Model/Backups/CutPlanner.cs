@@ -44,20 +44,9 @@ public static class CutPlanner
             [
                 .. Gaps(settings, [.. shards.Select(shard => shard.Master)]),
                 .. astray.Select(one => $"{one.Server} follows a master that wasn't found"),
-                .. settings.Restore is null ? shards.SelectMany(Busy).Distinct() : [],
+                .. shards.Where(shard => settings.Restore is null && shard.Source.IsSaving)
+                    .Select(shard => $"{shard.Source.Server} is saving"),
             ]);
-
-        static IEnumerable<string> Busy(CutShard shard)
-        {
-            if (shard.Source.IsSaving)
-                yield return $"{shard.Source.Server} is saving";
-            // Half of the keys would become the newest backup, and retention could delete the one with all of them.
-            if (shard.Master.Restore != "")
-            {
-                yield return "a restore hasn't finished (if it was given up, send FUNCTION DELETE redisinfra_restore "
-                    + "to each master)";
-            }
-        }
     }
 
     /// <summary>Why two readings of all paused masters don't prove a cut; empty if they do.</summary>

@@ -15,7 +15,8 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     public const string Nobody = "127.0.0.1 1";
 
     private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser";
-    private const string ServerRules = $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict";
+    private const string ServerRules =
+        $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict +function|list";
 
     /// <summary>The folder that the pod's paths are in. Only tests have one.</summary>
     public string Root { get; init; } = "";

@@ -80,7 +80,9 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
                 {
                     await log.WarnAsync(urn, new Diagnostic(
                         "RI7032", inputs.Id, $"the restore of {record.Plan.Summary} is removed", "it hasn't finished",
-                        "The servers may have only some of its keys. To get all, empty them, and declare it again",
+                        "The servers may have only some of its keys, and no backup is taken of them. To get all, "
+                        + "empty them, and declare it again. To keep what is there, send FUNCTION DELETE "
+                        + "redisinfra_restore to each master",
                         Severity.Warning).ToString());
                 }
 
@@ -154,7 +156,7 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
             var from = old is { HasBegun: true, IsFinished: false } ? $", perhaps from {old.Request}" : "";
             throw new DiagnosticException(new Diagnostic(
                 HasKeys, change.Inputs.Id, "a restore needs servers without keys", Amounts.List(full, MostNamed) + from,
-                "No key was written. Restore into a new deployment, or remove restore"));
+                "No key was written. Restore into a new deployment, or empty the servers if you don't need the keys"));
         }
 
         await log.UncheckedAsync(change.Urn, Unchecked.Of("the keys", silent));

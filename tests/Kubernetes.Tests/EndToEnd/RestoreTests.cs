@@ -68,6 +68,10 @@ public sealed class RestoreTests(LabCluster lab) : BackupLab(lab)
         (await Project.RunAsync("up", "--yes")).Succeeded().Says($"restores backup {id}");
         Assert.Equal("100", await Project.RedisAsync("orders-0", "DBSIZE"));
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        const string Note = "#!lua name=redisinfra_restore\\n-- half\\nredis.register_function('f', function() end)";
+        await Project.RedisAsync("orders-0", $"FUNCTION LOAD \"$(printf \"{Note}\")\"");
+        (await Project.RunAsync("status")).Failed("RI7033 orders-0", "FUNCTION DELETE redisinfra_restore");
+        await Project.RedisAsync("orders-0", "FUNCTION DELETE redisinfra_restore");
 
         Project.WriteDeployments($$"""
             {{server}} }
@@ -90,7 +94,7 @@ public sealed class RestoreTests(LabCluster lab) : BackupLab(lab)
         await Project.RedisAsync("old-0", Fill);
         (await Project.RunAsync("backup", "run")).Succeeded();
         var file = Directory.GetFiles(Export, "*.rdb", SearchOption.AllDirectories).Single();
-        File.Copy(file, Path.Combine(Export, "old", "dump.rdb"));
+        await File.WriteAllBytesAsync(Path.Combine(Export, "old", "dump.rdb"), File.ReadAllBytes(file)[..^1]);
 
         Project.WriteDeployment("cache", $$"""
             topology: twemproxy
@@ -100,6 +104,8 @@ public sealed class RestoreTests(LabCluster lab) : BackupLab(lab)
                 restore: { from: {{Nfs(", folder: old")}}, files: [dump.rdb] } }
             backups: { to: {{Nfs()}}, {{Never}} }
             """);
+        (await Project.UpAsync()).Failed("RI7017", "The Job stays until the next up");
+        File.Copy(file, Path.Combine(Export, "old", "dump.rdb"), overwrite: true);
         (await Project.UpAsync()).Succeeded();
 
         foreach (var port in new[] { 22121, 22122 })

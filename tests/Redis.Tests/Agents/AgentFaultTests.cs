@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using Redis.Tests.Servers;
+using RedisInfra.Admin.Ring;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
 using RedisInfra.Provider.Agents;
@@ -73,6 +74,16 @@ public sealed class AgentFaultTests : AgentTest
         await process.WaitForExitAsync(Deadline);
         Assert.Equal((code, code == 0), (process.ExitCode, Directory.Exists($"{Pod.Store}/{folder}")));
         Assert.Single(Directory.GetFiles(Pod.Store, "*", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public async Task Describe_NamesARestoreThatHasNotFinished()
+    {
+        await StartAsync();
+
+        await Pod.SendAsync(Deadline, ServerNote.Restore.Write("a backup"));
+
+        Assert.Equal("a backup", (await Pod.CallAsync(new AgentCall.Describe(), Deadline)).Server!.Restore);
     }
 
     [Fact]

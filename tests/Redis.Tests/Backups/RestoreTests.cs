@@ -131,6 +131,33 @@ public sealed class RestoreTests : IDisposable
     }
 
     [Fact]
+    public async Task FilesWithDifferentFunctions_OrOfANewerFormat_AreRefused()
+    {
+        await using var old = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var young = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(old, Token);
+        foreach (var shard in new[] { 0, 1 })
+        {
+            await old.SendAsync(shard, Library(shard));
+            await old.SendAsync(shard, "SAVE");
+            File.Copy($"{old[shard].Folder}/dump.rdb", $"{pod.Folder}/{shard}.rdb");
+        }
+
+        await File.WriteAllBytesAsync($"{pod.Folder}/newer.rdb", [.. "REDIS0099"u8, 0xFF, .. new byte[8]], Token);
+        pod.RestoreInto(young, new() { Files = ["newer.rdb"] });
+        await pod.FailsAsync(RestoreCommand, "RI7023 newer.rdb: .* restore.serverImage");
+        pod.RestoreInto(young, new() { Files = ["0.rdb", "1.rdb"] });
+        await pod.FailsAsync(RestoreCommand, "RI7022 .* the library mine");
+
+        await young.SendAsync(0, Library(7));
+        await pod.SucceedsAsync(RestoreCommand);
+        Assert.Equal(7, (await young.SendAsync(0, "FCALL which 0")).Integer);
+
+        static RespCommand Library(int version) => RespCommand.Of(
+            "FUNCTION", "LOAD", $"#!lua name=mine\nredis.register_function('which', function() return {version} end)");
+    }
+
+    [Fact]
     public async Task KeysThatAMoveHasLeftAtOtherShards_AndNotes_AreLeftOut()
     {
         await using var old = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
@@ -147,7 +174,7 @@ public sealed class RestoreTests : IDisposable
         await pod.BackUpAsync();
         pod.RestoreInto(young);
 
-        Assert.Contains("; 6 more had expired, or were at a shard", await pod.SucceedsAsync(RestoreCommand));
+        Assert.Contains("; 6 more were left out: their shard", await pod.SucceedsAsync(RestoreCommand));
         foreach (var key in keys)
             Assert.Equal(new KeyRing(ring).Of(key).Name, (await young.SendAsync(0, $"GET {key}")).Text);
         Assert.Empty((await young.SendAsync(0, "FUNCTION LIST")).Items);
@@ -208,8 +235,8 @@ public sealed class RestoreTests : IDisposable
 
         Assert.Matches("RI7025 .* have evicted", pod.Log);
         await servers.SendAsync(0, "CONFIG SET maxmemory 0");
-        pod.Settings = pod.Settings with { Restore = null, Patience = TimeSpan.Zero };
-        await pod.FailsAsync(RunCommand, "RI7001 .* a restore hasn't finished");
+        pod.Settings = pod.Settings with { Restore = null };
+        await pod.FailsAsync(RunCommand, "RI7033 .* that restore hasn't finished");
         pod.RestoreInto(servers);
         await pod.SucceedsAsync(RestoreCommand);
         Assert.Equal(200000, (await servers.InfoAsync(0)).KeyCount);

@@ -3,13 +3,13 @@ using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Backups;
 
-public sealed class RestoreRulesTests
+public sealed class RestorePlannerTests
 {
     private static readonly StoredBackup s_old = Backup(1, keys: 1000), s_new = Backup(2, keys: 900);
 
     [Fact]
     public void Latest_IsTheNewestWithAManifest() =>
-        Assert.Same(s_new, Rules().Choose([s_new, s_old, Backup(3, 1) with { Manifest = null }]));
+        Assert.Same(s_new, Planner().Choose([s_new, s_old, Backup(3, 1) with { Manifest = null }]));
 
     [Fact]
     public void Latest_NeverPassesOverADoubtfulBackup_ButAnIdDoes()
@@ -22,10 +22,10 @@ public sealed class RestoreRulesTests
         ];
         foreach (var (newest, why) in cases)
         {
-            var refusal = Assert.Throws<DiagnosticException>(() => Rules().Choose([s_old, newest])).Diagnostics[0];
+            var refusal = Assert.Throws<DiagnosticException>(() => Planner().Choose([s_old, newest])).Diagnostics[0];
             Assert.Contains(why, refusal.Why);
             Assert.Contains(s_old.Id, refusal.Fix);
-            Assert.Same(s_old, Rules(s_old.Id).Choose([s_old, newest]));
+            Assert.Same(s_old, Planner(s_old.Id).Choose([s_old, newest]));
         }
     }
 
@@ -34,10 +34,10 @@ public sealed class RestoreRulesTests
     {
         var empty = Backup(3, keys: 2);
 
-        Assert.Empty(Rules().Plan(s_new, [s_old, s_new], []).Warnings);
+        Assert.Empty(Planner().Plan(s_new, [s_old, s_new], []).Warnings);
         Assert.Equal(
             [$"Backup {s_new.Id} is older, but has 900 keys."],
-            Rules().Plan(empty, [s_old, s_new, empty], []).Warnings);
+            Planner().Plan(empty, [s_old, s_new, empty], []).Warnings);
     }
 
     [Fact]
@@ -45,11 +45,26 @@ public sealed class RestoreRulesTests
     {
         BackupFile[] files = [new("a", 1, "", 1) { Databases = [0, 1], ExpiringHashes = 1, DataMemory = 1001 }];
 
-        Assert.Equal(["RI7018", "RI7019", "RI7020"], Rules().Check(files, false).Select(fault => fault.Code));
-        Assert.Empty(Rules().Check([files[0] with { Databases = [0], DataMemory = 1000 }], true));
+        Assert.Equal(["RI7018", "RI7019"], Planner().Check(files, false).Select(fault => fault.Code));
+        Assert.Empty(Planner().Check([files[0] with { Databases = [0] }], true));
+        Assert.Equal("RI7020", Planner().CheckRoom(files)?.Code);
+        Assert.Null(Planner().CheckRoom([files[0] with { DataMemory = 1000 }]));
     }
 
-    private static RestoreRules Rules(string backup = RestoreRequest.Latest) => new(
+    [Theory]
+    [InlineData(600, "", null)]
+    [InlineData(601, "", "The empty server holds 300")]
+    [InlineData(900, "db0:keys=1", null)]
+    [InlineData(901, "", "Give the servers more memory")]
+    public void CheckRoom_CountsWhatAnEmptyServerHolds(long needed, string keys, string? fix)
+    {
+        var master = new ServerReading(
+            new("a", "a", 1), $"maxmemory:1000\nused_memory_startup:100\nused_memory:400\n{keys}");
+
+        Assert.Equal(fix, RestorePlanner.CheckRoom(master, needed)?.Fix[..(fix?.Length ?? 0)]);
+    }
+
+    private static RestorePlanner Planner(string backup = RestoreRequest.Latest) => new(
         new("new/orders", BackupTopology.Standalone, [new("a", "a", 1)], "redis:7.0", "folder", new(Last: 1))
         {
             Restore = new() { Backup = backup, MaxMemory = 1000 },

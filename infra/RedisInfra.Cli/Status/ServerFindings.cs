@@ -2,6 +2,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Observation;
@@ -9,8 +10,8 @@ using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Cli.Status;
 
-/// <summary>Finds masters of any topology whose memory is full, so that they refuse writes, or soon will.</summary>
-internal static class FullServers
+/// <summary>Finds masters of any topology whose memory is full, or that have only a part of a restore.</summary>
+internal static class ServerFindings
 {
     private const int AtOnce = 16;
 
@@ -27,17 +28,28 @@ internal static class FullServers
                 .Select(PodAgent.Of).Where(agent => agent.Container == ServerContainers.Redis);
             foreach (var some in servers.Chunk(AtOnce))
             {
-                found.AddRange(await Task.WhenAll(some.Select(async agent => Judge(
-                    agent.Pod, await place.CallAsync(client, agent, new AgentCall.Describe(), cancellationToken)))));
+                var findings = await Task.WhenAll(some.Select(async agent => Judge(
+                    agent.Pod, await place.CallAsync(client, agent, new AgentCall.Describe(), cancellationToken))));
+                found.AddRange(findings.SelectMany(own => own));
             }
         }
 
         return [.. found.OfType<Diagnostic>().Distinct()];
     }
 
-    private static Diagnostic? Judge(string pod, AgentReply reply) => reply.Server is { } report
-        ? FullMemory.Of(pod, InfoText.Parse(report.Info))
-        : new Diagnostic(
-            "RI6066", pod, "its memory should be checked", $"that wasn't possible: {reply.Message.TrimEnd('.')}",
-            "Make sure that the server answers and that you have the rights that docs/production.md lists");
+    private static IEnumerable<Diagnostic?> Judge(string pod, AgentReply reply)
+    {
+        if (reply.Server is not { } report)
+        {
+            yield return new(
+                "RI6066", pod, "its memory should be checked", $"that wasn't possible: {reply.Message.TrimEnd('.')}",
+                "Make sure that the server answers and that you have the rights that docs/production.md lists");
+            yield break;
+        }
+
+        var info = InfoText.Parse(report.Info);
+        yield return FullMemory.Of(pod, info);
+        if (report.Restore is [_, ..] && info.Text("role") == "master")
+            yield return RestorePlanner.Unfinished(pod, report.Restore);
+    }
 }

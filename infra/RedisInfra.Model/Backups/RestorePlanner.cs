@@ -1,14 +1,13 @@
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
 
 namespace RedisInfra.Model.Backups;
 
 /// <summary>What a restore takes, and what it refuses before it writes a key.</summary>
 /// <param name="settings">The deployment that gets the keys, and its request.</param>
-public sealed class RestoreRules(BackupSettings settings)
+public sealed class RestorePlanner(BackupSettings settings)
 {
-    /// <summary>A cautious guess, which includes a network and a bucket.</summary>
-    private const double KeysPerSecond = 30_000, BytesPerSecond = 20 << 20;
+    /// <summary>A little slower than in docs/benchmarks.md, where no network is in between.</summary>
+    private const double KeysPerSecond = 25_000, BytesPerSecond = 20 << 20;
 
     /// <summary>Files are compressed, and small keys have much overhead in memory.</summary>
     private const int MemoryPerFileByte = 8;
@@ -85,7 +84,7 @@ public sealed class RestoreRules(BackupSettings settings)
         Warnings = ["The keys in plain files are counted and checked when the restore begins, before it writes one."],
     };
 
-    /// <summary>What the deployment can't hold of these files.</summary>
+    /// <summary>What these files need, and the deployment lacks.</summary>
     /// <param name="files">The files, as their manifest or their loaded server describes them.</param>
     /// <param name="expiresFields">Whether the deployment's servers know HPEXPIREAT.</param>
     public IEnumerable<Diagnostic> Check(IReadOnlyList<BackupFile> files, bool expiresFields)
@@ -104,19 +103,38 @@ public sealed class RestoreRules(BackupSettings settings)
                 "RI7019", settings.Deployment, "the files have hashes with fields that expire",
                 $"{settings.Image} can't expire fields", "Restore into Redis 7.4, Valkey 9, or a newer version");
         }
-
-        if (files.Sum(file => file.DataMemory) is var needed && Room > 0 && needed > Room)
-            yield return TooLittleMemory(settings.Deployment, needed, Room);
     }
+
+    /// <summary>Why the declared servers can't hold what the manifest says; null if they can.</summary>
+    public Diagnostic? CheckRoom(IReadOnlyList<BackupFile> files) =>
+        files.Sum(file => file.DataMemory) is var needed && Room > 0 && needed > Room
+            ? TooLittleMemory(settings.Deployment, needed, Room) : null;
 
     /// <summary>Why a master can't get its keys; null if it can. A server that evicts would drop them silently.
     /// </summary>
-    public static Diagnostic? CheckRoom(ServerReading master, long needed) =>
-        master.Info.Number("maxmemory") > 0 && RoomOf(master.Info) is var room && needed > room
-            ? TooLittleMemory(master.Server.Shard, needed, room) : null;
+    public static Diagnostic? CheckRoom(ServerReading master, long needed)
+    {
+        var info = master.Info;
+        // FLUSHALL doesn't free what scripts have left behind.
+        var held = info.KeyCount == 0 ? info.DataMemory : 0;
+        var room = info.Number("maxmemory") - info.Number("used_memory_startup")
+            - (info.Number("repl_backlog_active") * info.Number("repl_backlog_size"));
+        if (info.Number("maxmemory") == 0 || needed <= room - held)
+            return null;
+        var fault = TooLittleMemory(master.Server.Shard, needed, Math.Max(0, room - held));
+        return needed > room ? fault : fault with
+        {
+            Fix = $"The empty server holds {Amounts.Bytes(held)}, and SCRIPT FLUSH may free them. {fault.Fix}",
+        };
+    }
 
-    private static long RoomOf(InfoText info) => info.Number("maxmemory") - info.Number("used_memory_startup")
-        - (info.Number("repl_backlog_active") * info.Number("repl_backlog_size"));
+    /// <summary>The finding for a master at which a restore has begun, and hasn't finished.</summary>
+    /// <param name="where">The master.</param>
+    /// <param name="restore">Its note of the restore.</param>
+    public static Diagnostic Unfinished(string where, string restore) => new(
+        "RI7033", where, $"it should have all keys of {restore}", "that restore hasn't finished, so no backup is taken",
+        "Run up with the same restore: it continues. To give it up, and to back up the keys that are there, send "
+        + "FUNCTION DELETE redisinfra_restore to each master");
 
     private static Diagnostic TooLittleMemory(string where, long needed, long room) => new(
         "RI7020", where, $"its keys need {Amounts.Bytes(needed)} of memory",
