@@ -1,5 +1,5 @@
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Tls;
 
 namespace RedisInfra.Agent;
 

@@ -1,7 +1,6 @@
 using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Observation;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
@@ -20,37 +19,37 @@ internal sealed class LocalServer(Pod pod)
         SocketErrorCode: SocketError.ConnectionRefused or SocketError.AddressNotAvailable,
     };
 
-    public async Task<ServerSighting> LookAsync()
+    public async Task<ServerObservation> LookAsync()
     {
         var wasConnected = _connection is { IsOpen: true };
         var since = _silentSince ?? TimeProvider.System.GetTimestamp();
         _silentSince = null;
         try
         {
-            return new ServerSighting.Answering(await InfoAsync("persistence"));
+            return new ServerObservation.Answering(await InfoAsync("persistence"));
         }
         catch (RedisErrorException refusal)
         {
-            return new ServerSighting.Refusing(refusal.Error);
+            return new ServerObservation.Refusing(refusal.Error);
         }
         catch (RedisConnectionException failure) when (IsClosed(failure))
         {
             // In this order, because a server that passes the gate meanwhile must not look absent.
             return Processes.FindWaiting(Pod.PathOf(PodLayout.Config)) is { } waiting
-                ? new ServerSighting.Waiting(waiting)
-                : Processes.Runs(pod.State.Process) ? new ServerSighting.Closed() : new ServerSighting.Absent();
+                ? new ServerObservation.Waiting(waiting)
+                : Processes.Runs(pod.State.Process) ? new ServerObservation.Closed() : new ServerObservation.Absent();
         }
         catch (RedisConnectionException failure) when (failure.Failure is not
             (ConnectionFailure.TimedOut or ConnectionFailure.Connect))
         {
             // A server with too many clients closes new connections, sometimes before its error can be read.
             return wasConnected ? await LookAsync() : Processes.Runs(pod.State.Process)
-                ? new ServerSighting.Refusing(ServerPlanner.TooManyClients) : new ServerSighting.Closed();
+                ? new ServerObservation.Refusing(ServerPlanner.TooManyClients) : new ServerObservation.Closed();
         }
         catch (RedisConnectionException)
         {
             _silentSince = since;
-            return new ServerSighting.Silent(
+            return new ServerObservation.Silent(
                 TimeProvider.System.GetElapsedTime(since),
                 IsSaving: Processes.HasOpen(pod.State.Process, ".rdb") ?? true,
                 HasLogOpen: Processes.HasOpen(pod.State.Process, ".aof") ?? false);

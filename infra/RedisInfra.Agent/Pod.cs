@@ -1,6 +1,7 @@
 using System.Net;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Tls;
 
 namespace RedisInfra.Agent;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Servers;
 

@@ -52,7 +52,7 @@ internal class ServerSupervisor : RedisSupervisor
     protected override async Task<TimeSpan> StepAsync()
     {
         var server = await Server.LookAsync();
-        if (server is ServerSighting.Answering { Persistence: var info })
+        if (server is ServerObservation.Answering { Persistence: var info })
         {
             if (ServerPlanner.HasEndedLog(Pod.State, info))
                 Pod.Data.NoteEndOfLog();
@@ -63,7 +63,7 @@ internal class ServerSupervisor : RedisSupervisor
         try
         {
             // Before the server counts as ready, because this may open its ports.
-            if (server is ServerSighting.Answering)
+            if (server is ServerObservation.Answering)
                 await ReloadAsync();
         }
         finally
@@ -83,7 +83,7 @@ internal class ServerSupervisor : RedisSupervisor
     }
 
     /// <summary>Lets a topology hold a server back.</summary>
-    protected virtual Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerSighting server) =>
+    protected virtual Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerObservation server) =>
         Task.FromResult(decision);
 
     /// <summary>Called before a server starts without any files.</summary>
@@ -91,7 +91,7 @@ internal class ServerSupervisor : RedisSupervisor
     {
     }
 
-    private async Task DoAsync(ServerStep step, ServerSighting server)
+    private async Task DoAsync(ServerStep step, ServerObservation server)
     {
         switch (step)
         {
@@ -106,7 +106,7 @@ internal class ServerSupervisor : RedisSupervisor
                 Repair(discard: true);
                 break;
             case ServerStep.Prepare:
-                Prepare(((ServerSighting.Waiting)server).Process);
+                Prepare(((ServerObservation.Waiting)server).Process);
                 break;
             case ServerStep.Start:
                 Linux.OpenPipe(Pod.PathOf(PodLayout.Gate))?.Dispose();

@@ -1,6 +1,6 @@
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.SentinelSets;
+using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Agent;
 

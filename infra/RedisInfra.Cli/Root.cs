@@ -1,12 +1,12 @@
 using System.CommandLine;
 using RedisInfra.Cli.Backups;
-using RedisInfra.Cli.Clusters;
+using RedisInfra.Cli.Cluster;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Repairs;
-using RedisInfra.Cli.Rings;
-using RedisInfra.Cli.Sentinels;
+using RedisInfra.Cli.Sentinel;
 using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Twemproxy;
 using Spectre.Console;
 
 namespace RedisInfra.Cli;

@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Provider.Addresses;
 using RedisInfra.Provider.Cluster;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Sentinel;
+using RedisInfra.Provider.Services;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Volumes;
+using RedisInfra.Provider.Storage;
 
 namespace RedisInfra.Provider;
 

@@ -1,9 +1,7 @@
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Provider.Addresses;
 using RedisInfra.Provider.Agents;
 using RedisInfra.Provider.Backups;
-using RedisInfra.Provider.Certificates;
 using RedisInfra.Provider.Changes;
 using RedisInfra.Provider.Cluster;
 using RedisInfra.Provider.Copies;
@@ -11,14 +9,16 @@ using RedisInfra.Provider.Files;
 using RedisInfra.Provider.Identity;
 using RedisInfra.Provider.Monitoring;
 using RedisInfra.Provider.Preflight;
-using RedisInfra.Provider.Ring;
 using RedisInfra.Provider.Rollout;
-using RedisInfra.Provider.Secrets;
 using RedisInfra.Provider.Sentinel;
+using RedisInfra.Provider.Services;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Volumes;
+using RedisInfra.Provider.Storage;
+using RedisInfra.Provider.Tls;
+using RedisInfra.Provider.Twemproxy;
+using RedisInfra.Provider.Users;
 using RedisInfra.Provider.Zookeeper;
-using static RedisInfra.Provider.Shared.SchemaParts;
+using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider;
 

@@ -34,7 +34,7 @@ internal static class RedisProgram
     }
 
     private static Dictionary<string, Output<string>> Declared(
-        IEnumerable<Way> ways, Func<Way, Output<string>?> output) =>
+        IEnumerable<StackEndpoint> ways, Func<StackEndpoint, Output<string>?> output) =>
         ways.Where(way => output(way) is not null).ToDictionary(way => way.Name, way => output(way)!);
 
     private static async Task<RawConfig> ReadConfigAsync()

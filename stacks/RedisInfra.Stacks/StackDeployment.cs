@@ -23,7 +23,7 @@ internal sealed record StackDeployment(
         args.GetType().GetProperty(argument)!.SetValue(args, value);
 
     /// <summary>Declares the component; returns its endpoints.</summary>
-    public IEnumerable<Way> Declare()
+    public IEnumerable<StackEndpoint> Declare()
     {
         if (Passwords.Of(this) is { } password)
             Set(Args, "Password", password);

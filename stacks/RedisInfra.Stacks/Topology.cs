@@ -10,7 +10,7 @@ namespace RedisInfra.Stacks;
 /// <param name="Declare">Declares the component; returns its endpoints.</param>
 internal sealed record Topology(
     string Word, Func<ResourceArgs> Args, Func<string, ResourceArgs, Violations> Check,
-    Func<string, ResourceArgs, ComponentResourceOptions, IEnumerable<Way>> Declare)
+    Func<string, ResourceArgs, ComponentResourceOptions, IEnumerable<StackEndpoint>> Declare)
 {
     /// <summary>All topologies; the first is the default.</summary>
     public static IReadOnlyList<Topology> All { get; } =
@@ -22,7 +22,8 @@ internal sealed record Topology(
                 var cluster = new RedisCluster(name, args, options);
                 return
                 [
-                    new Way(name, cluster.Endpoint, cluster.ConnectionString, Own(args.Tls, cluster.CaCertificate)),
+                    new StackEndpoint(
+                        name, cluster.Endpoint, cluster.ConnectionString, Own(args.Tls, cluster.CaCertificate)),
                     .. Outside(
                         name, args.External, cluster.ExternalMembers.Apply(members => string.Join(',', members)),
                         cluster.ExternalConnectionString),
@@ -33,7 +34,7 @@ internal sealed record Topology(
             (name, args, options) =>
             {
                 var proxies = new TwemproxyPool(name, args, options);
-                return args.Pools.Select(pool => new Way(
+                return args.Pools.Select(pool => new StackEndpoint(
                     $"{name}/{pool.Name}", proxies.Endpoints.Apply(all => all[pool.Name]),
                     proxies.ConnectionStrings.Apply(all => all[pool.Name]),
                     Own(args.Tls, proxies.CaCertificate)));
@@ -43,7 +44,8 @@ internal sealed record Topology(
             (name, args, options) =>
             {
                 var server = new RedisStandalone(name, args, options);
-                return [new Way(name, server.Endpoint, server.ConnectionString, Own(args.Tls, server.CaCertificate))];
+                return [new StackEndpoint(
+                    name, server.Endpoint, server.ConnectionString, Own(args.Tls, server.CaCertificate))];
             }),
         Of<RedisSentinelArgs>(
             "sentinel", RedisSentinelValidation.Check,
@@ -52,9 +54,9 @@ internal sealed record Topology(
                 var set = new RedisSentinel(name, args, options);
                 return
                 [
-                    new Way(name, set.Endpoint, set.ConnectionString, Own(args.Tls, set.CaCertificate)),
-                    new Way($"{name}/read", set.ReadEndpoint, null),
-                    new Way($"{name}/sentinel", set.SentinelEndpoint, set.SentinelConnectionString),
+                    new StackEndpoint(name, set.Endpoint, set.ConnectionString, Own(args.Tls, set.CaCertificate)),
+                    new StackEndpoint($"{name}/read", set.ReadEndpoint, null),
+                    new StackEndpoint($"{name}/sentinel", set.SentinelEndpoint, set.SentinelConnectionString),
                     .. Outside(name, args.External, set.ExternalEndpoint, set.ExternalConnectionString),
                 ];
             }),
@@ -65,22 +67,22 @@ internal sealed record Topology(
                 var ensemble = new ZookeeperEnsemble(name, args, options);
                 return
                 [
-                    new Way(
+                    new StackEndpoint(
                         name, ensemble.Endpoint, ensemble.ConnectionString, Own(args.Tls, ensemble.CaCertificate)),
                 ];
             }),
     ];
 
-    private static IEnumerable<Way> Outside(
+    private static IEnumerable<StackEndpoint> Outside(
         string name, RedisExternalArgs? external, Output<string> endpoint, Output<string> connectionString) =>
-        external is null ? [] : [new Way($"{name}/external", endpoint, connectionString)];
+        external is null ? [] : [new StackEndpoint($"{name}/external", endpoint, connectionString)];
 
     private static Output<string>? Own(RedisTlsArgs? tls, Output<string> caCertificate) =>
         tls is { Secret: null } ? caCertificate : null;
 
     private static Topology Of<T>(
         string word, Func<string, T, Violations> check,
-        Func<string, T, ComponentResourceOptions, IEnumerable<Way>> declare)
+        Func<string, T, ComponentResourceOptions, IEnumerable<StackEndpoint>> declare)
         where T : ResourceArgs, new() =>
         new(
             word, () => new T(), (name, args) => check(name, (T)args),
@@ -92,5 +94,5 @@ internal sealed record Topology(
 /// <param name="Endpoint">"host:port".</param>
 /// <param name="ConnectionString">The connection string for clients; null: the endpoint has none of its own.</param>
 /// <param name="CaCertificate">The deployment's own certificate authority; null if it has none.</param>
-internal sealed record Way(
+internal sealed record StackEndpoint(
     string Name, Output<string> Endpoint, Output<string>? ConnectionString, Output<string>? CaCertificate = null);

@@ -1,8 +1,8 @@
 using System.Diagnostics;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Health;
 
 namespace RedisInfra.Bench;
 
@@ -59,7 +59,7 @@ public static class ClusterCreateBench
 
     private static async Task OursAsync(LoopbackServers servers, CancellationToken cancellationToken)
     {
-        await using var connections = new ClusterConnections(new DirectReach(), new ClusterAccess());
+        await using var connections = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         await new ClusterFormer(connections, servers.Desired).FormAsync(cancellationToken);
     }
 
@@ -79,7 +79,7 @@ public static class ClusterCreateBench
     /// <summary>The same judge for both: every node's own view.</summary>
     private static async Task AgreeAsync(LoopbackServers servers, CancellationToken cancellationToken)
     {
-        await using var connections = new ClusterConnections(new DirectReach(), new ClusterAccess());
+        await using var connections = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         while (true)
         {
             var observed = await connections.ObserveAsync(servers.Desired, cancellationToken);

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Bench;
 

@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using System.Net;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Bench.Workload;
-using RedisInfra.Model.Health;
-using RedisInfra.Model.Slots;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Bench;
 
@@ -39,7 +39,7 @@ public static class RebalanceBench
             {
                 await using var servers = await LoopbackServers.StartAsync(
                     options.Build, Shards + 1, options.Replicas, cancellationToken);
-                await using var nodes = new ClusterConnections(new DirectReach(), new ClusterAccess());
+                await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
                 var run = new BenchRun(options, servers, nodes, writeLine);
                 await run.PrepareAsync(cancellationToken);
                 rows.AddRange(await run.MeasureAsync(mover, isLoaded, cancellationToken));
@@ -186,7 +186,7 @@ public static class RebalanceBench
 
         private async Task<long> CountAsync(Member member, CancellationToken cancellationToken) =>
             // A master that was emptied may follow another, and then holds that one's keys.
-            (await nodes.ObserveAsync(member, cancellationToken)) is Model.Observation.NodeView.Live view
+            (await nodes.ObserveAsync(member, cancellationToken)) is Model.Cluster.Observation.NodeView.Live view
                 && view.Self.IsMaster ? view.KeyCount : 0;
 
         private static string Tail(string output) => output.Length <= 500 ? output : $"…{output[^500..]}";

@@ -11,7 +11,7 @@ internal static class CommandLine
     public static string[] RedisInfra { get; } = [Path.Combine(Repository.Root, "redisinfra")];
 
     /// <summary>Runs a command in a folder. Variables may come before it, as NAME=VALUE.</summary>
-    public static async Task<(int Exit, string Said)> RunAsync(string folder, params string[] command)
+    public static async Task<(int Exit, string Output)> RunAsync(string folder, params string[] command)
     {
         using var deadline = new CancellationTokenSource(s_limit);
         var lines = new List<string>();

@@ -16,7 +16,7 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
     public List<PodState> Running { get; } = [];
 
     /// <summary>The exit code and output of a command in a pod.</summary>
-    public Func<string, IReadOnlyList<string>, (int Code, string Said)>? Exec { get; set; }
+    public Func<string, IReadOnlyList<string>, (int Code, string Output)>? Exec { get; set; }
 
     /// <summary>The reply of the agent in a pod that has one.</summary>
     public Func<string, AgentCall, AgentReply>? Agent { get; set; }
@@ -26,9 +26,9 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
         if (agent.Secret is not null)
             return Agent?.Invoke(agent.Pod, call) ?? throw new IOException($"pod {agent.Pod} isn't there");
         await Task.CompletedTask;
-        var (code, said) = Exec?.Invoke(agent.Pod, ScriptCalls.Command(call))
+        var (code, output) = Exec?.Invoke(agent.Pod, ScriptCalls.Command(call))
             ?? throw new IOException($"pod {agent.Pod} isn't there");
-        return ScriptCalls.Reply(call, code, said);
+        return ScriptCalls.Reply(call, code, output);
     }
 
     public Task<Stream> TunnelAsync(string pod, int port, CancellationToken cancellationToken) =>

@@ -141,5 +141,5 @@ public sealed class StackFileTests
     }
 
     private static Task<Quantity?> SizeAsync(RedisClusterArgs args) =>
-        Inputs.KnownAsync(VolumeParts.SizeOf(args.Storage));
+        Inputs.KnownAsync(VolumeBuilder.SizeOf(args.Storage));
 }

@@ -20,6 +20,6 @@ public class ClusterCommandTests
         from command in s_never
         where token.ValueText.Contains(command, StringComparison.Ordinal)
         // Only on behalf of a master whose agent keeps it from starting: docs/cluster.md.
-        where (file.Path, command) is not ("infra/RedisInfra.Agent/ClusterMembers/NodeMessage.cs", "TAKEOVER")
+        where (file.Path, command) is not ("infra/RedisInfra.Agent/Cluster/NodeMessage.cs", "TAKEOVER")
         select file.At(token.Parent!, command));
 }

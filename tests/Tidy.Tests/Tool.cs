@@ -15,8 +15,8 @@ internal static class Tool
         };
         using var process = Process.Start(start)!;
         var errors = process.StandardError.ReadToEndAsync();
-        var said = await process.StandardOutput.ReadToEndAsync() + await errors;
+        var output = await process.StandardOutput.ReadToEndAsync() + await errors;
         await process.WaitForExitAsync();
-        Assert.True(process.ExitCode == 0, said);
+        Assert.True(process.ExitCode == 0, output);
     }
 }

@@ -8,7 +8,7 @@ internal static class BackupAlerts
     /// <param name="component">The name of the component.</param>
     /// <param name="names">The CronJobs that take its backups.</param>
     /// <param name="args">Their schedules.</param>
-    public static Watched Of(string component, IReadOnlyList<string> names, RedisBackupArgs args) => new(
+    public static MonitoringSpec Of(string component, IReadOnlyList<string> names, RedisBackupArgs args) => new(
         "Redis", what => Labels.Of(component, what), [],
         ns => [.. names.SelectMany(name => Alerts(ns, name, args))],
         ns =>

@@ -64,7 +64,7 @@ internal sealed class BackupPod
     public JobSpecArgs JobOf(
         BackupSource source, string command, Output<BackupSettings> settings, HostAliasArgs? alias = null)
     {
-        var pod = PodParts.Spec(Name, GraceSeconds, _component);
+        var pod = PodBuilder.Spec(Name, GraceSeconds, _component);
         pod.RestartPolicy = "Never";
         pod.Volumes = Volumes(command);
         pod.InitContainers.Add(Rclone());
@@ -86,15 +86,15 @@ internal sealed class BackupPod
             ActiveDeadlineSeconds = (int)_args.Timeout.TotalSeconds,
             // For a pod that is evicted. The agent repeats all else by itself.
             BackoffLimit = 1,
-            Template = PodParts.Template(_component.Pod, new(Labels.Concat(Remote.Labels)), [], pod),
+            Template = PodBuilder.Template(_component.Pod, new(Labels.Concat(Remote.Labels)), [], pod),
         };
     }
 
     /// <summary>The user with which a command logs in at the servers; null if it connects to none.</summary>
-    private static OwnUser? UserOf(string command) => command switch
+    private static SystemUser? UserOf(string command) => command switch
     {
-        BackupLayout.RunCommand => OwnUser.Backup,
-        BackupLayout.RestoreCommand => OwnUser.Restore,
+        BackupLayout.RunCommand => SystemUser.Backup,
+        BackupLayout.RestoreCommand => SystemUser.Restore,
         _ => null,
     };
 
@@ -118,7 +118,7 @@ internal sealed class BackupPod
     {
         var mounts = Mounts();
         if (UserOf(command) is not null)
-            mounts.Add(Logins.Mount());
+            mounts.Add(PodCredentials.Mount());
         if (_args.EncryptionSecret is not null)
             mounts.Add(new VolumeMountArgs { Name = KeyEntry, MountPath = BackupLayout.KeyFolder, ReadOnly = true });
         var own = new RedisAgentArgs { Image = _agent.Image, Resources = _args.Resources };
@@ -147,40 +147,41 @@ internal sealed class BackupPod
             ImagePullPolicy = _component.ImagePullPolicy,
             Command = program,
             RestartPolicy = "Always",
-            Resources = ContainerParts.Resources(resources),
+            Resources = ContainerBuilder.Resources(resources),
             VolumeMounts = Mounts(),
-            SecurityContext = ContainerParts.Restricted(),
+            SecurityContext = ContainerBuilder.Restricted(),
         };
 
     private InputList<VolumeArgs> Volumes(string command)
     {
         InputList<VolumeArgs> volumes =
         [
-            PodParts.RunVolume(), AgentFiles.Volume(_scope),
+            PodBuilder.RunVolume(), AgentFiles.Volume(_scope),
             // A plan downloads no snapshots.
             _args.ScratchSize is null || command == BackupLayout.PlanCommand
-                ? VolumeParts.Folder(Scratch, new()) : new VolumeArgs
+                ? VolumeBuilder.Folder(Scratch, new()) : new VolumeArgs
             {
                 Name = Scratch,
                 Ephemeral = new EphemeralVolumeSourceArgs
                 {
                     VolumeClaimTemplate = new PersistentVolumeClaimTemplateArgs
                     {
-                        Spec = VolumeParts.ClaimSpec("ReadWriteOnce", _args.ScratchSize, _args.ScratchStorageClass),
+                        Spec = VolumeBuilder.ClaimSpec("ReadWriteOnce", _args.ScratchSize, _args.ScratchStorageClass),
                     },
                 },
             },
         ];
         if (UserOf(command) is { } user)
-            volumes.Add(_scope.Logins.OfJobs(user));
+            volumes.Add(_scope.Credentials.OfJobs(user));
         if (Remote.Claim is { } claim)
-            volumes.Add(VolumeParts.Claimed(Target, claim));
+            volumes.Add(VolumeBuilder.Claimed(Target, claim));
         if (_args.EncryptionSecret is { } secret)
         {
             volumes.Add(new VolumeArgs
             {
                 Name = KeyEntry,
-                Secret = new SecretVolumeSourceArgs { SecretName = secret, DefaultMode = Logins.ReadableByGroup },
+                Secret =
+                    new SecretVolumeSourceArgs { SecretName = secret, DefaultMode = PodCredentials.ReadableByGroup },
             });
         }
 

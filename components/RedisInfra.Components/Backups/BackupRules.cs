@@ -61,19 +61,19 @@ internal static partial class BackupRules
     {
         if (args is null)
             return;
-        needs.Rules.Add(PreflightParts.Made("batch", "cronjobs"));
+        needs.Rules.Add(PreflightBuilder.Made("batch", "cronjobs"));
         AddNeeds(needs, "Backups", args, args.To);
     }
 
     /// <summary>Adds what the Jobs of the argument <paramref name="field"/> need.</summary>
     public static void AddNeeds(PreflightArgs needs, string field, RedisJobArgs args, RedisBackupTarget target)
     {
-        needs.Images.Add(PreflightParts.Image($"{field}.Image", args.Image));
-        needs.Rules.Add(PreflightParts.Awaited("batch", "jobs"));
-        needs.Rules.Add(PreflightParts.Rule("batch", ["jobs"], ["delete"]));
-        needs.Rules.Add(PreflightParts.Rule("", ["pods/log", "persistentvolumeclaims"], ["get"]));
+        needs.Images.Add(PreflightBuilder.Image($"{field}.Image", args.Image));
+        needs.Rules.Add(PreflightBuilder.Awaited("batch", "jobs"));
+        needs.Rules.Add(PreflightBuilder.Rule("batch", ["jobs"], ["delete"]));
+        needs.Rules.Add(PreflightBuilder.Rule("", ["pods/log", "persistentvolumeclaims"], ["get"]));
         if (target is RedisBackupTarget.Nfs)
-            PreflightParts.AddVolumes(needs);
+            PreflightBuilder.AddVolumes(needs);
     }
 
     private static void Schedule(string field, string schedule, Violations found)

@@ -40,7 +40,7 @@ internal static class RestoreRules
             return;
         BackupRules.AddNeeds(needs, $"{prefix}Restore", args, args.From);
         if (args.ServerImage is { } image)
-            needs.Images.Add(PreflightParts.Image($"{prefix}Restore.ServerImage", image));
+            needs.Images.Add(PreflightBuilder.Image($"{prefix}Restore.ServerImage", image));
     }
 
     private static void Source(string field, RedisRestoreArgs args, Violations found)

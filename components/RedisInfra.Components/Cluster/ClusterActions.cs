@@ -11,8 +11,8 @@ internal static class ClusterActions
         var args = new ClusterDrainArgs
         {
             ClusterName = scope.Spec.Name,
-            Username = OwnUser.Provider.Name,
-            Password = scope.Logins.PasswordOf(OwnUser.Provider),
+            Username = SystemUser.Provider.Name,
+            Password = scope.Credentials.PasswordOf(SystemUser.Provider),
             Kubernetes = Reach(scope),
         };
         foreach (var member in Members(scope))
@@ -20,7 +20,7 @@ internal static class ClusterActions
         // The number in a pod's name doesn't show its shard if the number of replicas has changed.
         if (scope.Spec.Workload == RedisWorkload.Single)
             args.KeepsShards = true;
-        return new ClusterDrain(scope.ChildName("drain"), args, scope.Child([scope.Logins.Secret, .. dependsOn]));
+        return new ClusterDrain(scope.ChildName("drain"), args, scope.Child([scope.Credentials.Secret, .. dependsOn]));
     }
 
     public static ClusterTopology Topology(
@@ -29,8 +29,8 @@ internal static class ClusterActions
         var args = new ClusterTopologyArgs
         {
             ClusterName = scope.Spec.Name,
-            Username = OwnUser.Provider.Name,
-            Password = scope.Logins.PasswordOf(OwnUser.Provider),
+            Username = SystemUser.Provider.Name,
+            Password = scope.Credentials.PasswordOf(SystemUser.Provider),
             NodeTimeoutMs = scope.Args.NodeTimeout.Apply(timeout => (int)timeout.TotalMilliseconds),
             Kubernetes = Reach(scope),
         };
@@ -49,9 +49,9 @@ internal static class ClusterActions
         return new ClusterTopology(scope.ChildName("topology"), args, scope.Child(dependsOn));
     }
 
-    private static KubernetesTargetArgs Reach(ClusterScope scope) => VolumeParts.Access(
+    private static KubernetesTargetArgs Reach(ClusterScope scope) => VolumeBuilder.Access(
         scope, scope.Data.ClaimLabels, scope.Spec.Storage,
-        caSecret: scope.Logins.CaSecret);
+        caSecret: scope.Credentials.CaSecret);
 
     /// <summary>The members with their current shards. In unit tests of a program, the drain has no outputs.</summary>
     private static Output<ImmutableArray<ClusterMemberArgs>> Placed(ClusterScope scope, ClusterDrain drain) =>

@@ -91,13 +91,13 @@ internal sealed record ClusterExternal(
             scope, "inner", member, $"{member.Pod}-inner",
             new RedisServiceArgs { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy, IsEarly = true },
             ports.Concat(ClusterIps.BusPorts.Select(
-                port => ServiceParts.Port($"bus-{port}", port, RedisClusterDefaults.BusPort))));
+                port => ServiceBuilder.Port($"bus-{port}", port, RedisClusterDefaults.BusPort))));
 
     private static Service Declare(
         ClusterScope scope, string role, ClusterMember member, string name, RedisServiceArgs args,
         IEnumerable<ServicePortArgs> ports) => new(
         scope.ChildName($"{role}-{member.Pod[(scope.Name.Length + 1)..]}"),
-        ServiceParts.Client(
-            args, scope.Meta(name, role), ServiceParts.SelectPod(Labels.Selector(scope.Name), member.Pod), ports),
+        ServiceBuilder.Client(
+            args, scope.Meta(name, role), ServiceBuilder.SelectPod(Labels.Selector(scope.Name), member.Pod), ports),
         scope.Child());
 }

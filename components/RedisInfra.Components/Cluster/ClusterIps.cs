@@ -33,7 +33,7 @@ internal static class ClusterIps
             Labels = Inputs.Map(Labels.Of(scope.Name, Role)),
         };
         // The Secret refuses a deployment with the same name that belongs to another state.
-        return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Logins.Secret))];
+        return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Credentials.Secret))];
     }
 
     /// <summary>The ConfigMap with the IPs, for the agent.</summary>

@@ -13,8 +13,8 @@ internal static class ClusterPod
         var pod = new AgentPod(scope, args, args.Agent, args.Resources, ServerKind.Cluster)
         {
             Set = (scope.Layout.SetName, scope.Domain),
-            Env = [ContainerParts.FromField(PodLayout.PodIp, "status.podIP")],
-            Ports = [ContainerParts.Port("bus", RedisClusterDefaults.BusPort)],
+            Env = [ContainerBuilder.FromField(PodLayout.PodIp, "status.podIP")],
+            Ports = [ContainerBuilder.Port("bus", RedisClusterDefaults.BusPort)],
             Folders = ClusterIps.Folders(scope),
         };
         var spec = pod.Spec(
@@ -22,8 +22,8 @@ internal static class ClusterPod
             (data.Storage, data.Mount, data.Folder));
         if (data.PodVolume is { } volume)
             spec.Volumes.Add(volume);
-        spec.Volumes.Add(scope.Logins.OfMembers(OwnUser.Admin, OwnUser.Replica));
-        return PodParts.Template(
+        spec.Volumes.Add(scope.Credentials.OfMembers(SystemUser.Admin, SystemUser.Replica));
+        return PodBuilder.Template(
             args.Pod, Labels.Of(scope.Spec.Name, Labels.NodeComponent, shard), config.Annotations(), spec);
     }
 }

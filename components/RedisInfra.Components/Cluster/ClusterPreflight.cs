@@ -8,31 +8,31 @@ internal static class ClusterPreflight
     public static Resource Of(ClusterScope scope, ComponentResourceOptions? options)
     {
         var (spec, args) = (scope.Spec, scope.Args);
-        var needs = PreflightParts.Of(
+        var needs = PreflightBuilder.Of(
             scope, RedisClusterValidation.Where(spec.Name), args, args.Service,
             options);
         needs.ClusterDomain = args.ClusterDomain;
-        needs.Images.Add(PreflightParts.Image("Image", args.Image));
-        PreflightParts.AddAgent(needs, args.Agent);
-        PreflightParts.AddStorage(needs, "", spec.Storage);
+        needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
+        PreflightBuilder.AddAgent(needs, args.Agent);
+        PreflightBuilder.AddStorage(needs, "", spec.Storage);
         foreach (var set in scope.Layout.Workloads)
-            PreflightParts.AddSize(needs, set.Name, set.Replicas);
+            PreflightBuilder.AddSize(needs, set.Name, set.Replicas);
         var workload = scope.Layout.Workloads[0];
-        PreflightParts.AddPlaces(needs, "members", workload.Replicas, scope.PlacementOf(workload.Shard));
-        needs.Rules.Add(PreflightParts.Awaited("apps", "statefulsets"));
-        needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
+        PreflightBuilder.AddPlaces(needs, "members", workload.Replicas, scope.PlacementOf(workload.Shard));
+        needs.Rules.Add(PreflightBuilder.Awaited("apps", "statefulsets"));
+        needs.Rules.Add(PreflightBuilder.Made("policy", "poddisruptionbudgets"));
         if (args.Monitoring is not null)
-            needs.Rules.Add(PreflightParts.Made("apps", "deployments"));
-        PreflightParts.AddCertificate(
+            needs.Rules.Add(PreflightBuilder.Made("apps", "deployments"));
+        PreflightBuilder.AddCertificate(
             needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName,
             $"{scope.Layout.Members[0].Pod}.{scope.Layout.HeadlessName}");
         if (spec.Storage is RedisStorage.Nfs)
-            PreflightParts.AddVolumes(needs);
+            PreflightBuilder.AddVolumes(needs);
         if (args.External is { FirstNodePort: { } first })
         {
             foreach (var member in scope.Layout.Members)
             {
-                PreflightParts.AddNodePort(
+                PreflightBuilder.AddNodePort(
                     needs, "External.FirstNodePort",
                     ServerPorts.With(args.Tls).Of(ClusterExternal.NodePortOf(spec, first, member)), member.Pod);
             }

@@ -14,10 +14,10 @@ internal static class ClusterServices
     /// </summary>
     public static Service Headless(ClusterScope scope) => new(
         scope.ChildName("nodes"),
-        ServiceParts.Names(
+        ServiceBuilder.Names(
             scope.Meta(scope.Layout.HeadlessName, "nodes"), Labels.Selector(scope.Spec.Name),
             scope.Args.Service.IpFamilyPolicy,
-            [.. scope.Logins.Ports.OfService(), ServiceParts.Port("bus", RedisClusterDefaults.BusPort)]),
+            [.. scope.Credentials.Ports.OfService(), ServiceBuilder.Port("bus", RedisClusterDefaults.BusPort)]),
         scope.Child());
 
     /// <summary>
@@ -25,9 +25,9 @@ internal static class ClusterServices
     /// </summary>
     public static Service Client(ClusterScope scope, IEnumerable<Pulumi.Resource> workloads) => new(
         scope.ChildName("service"),
-        ServiceParts.Client(
+        ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(scope.Layout.ServiceName, "service"), Labels.Selector(scope.Spec.Name),
-            scope.Logins.Ports.OfService()),
+            scope.Credentials.Ports.OfService()),
         scope.Child([.. workloads]));
 
     public static void Protect(ClusterScope scope)

@@ -31,7 +31,7 @@ public sealed class RedisCluster : ComponentResource
         scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
         scope = scope with { Restores = args.Restore is null ? [] : [RestoreJob.RoleOf(pool: null)] };
         var external = ClusterExternal.Of(scope);
-        scope = scope with { Logins = LoginsOf(scope, users, external) };
+        scope = scope with { Credentials = CredentialsOf(scope, users, external) };
         ClusterServices.Protect(scope);
         var agent = AgentFiles.Of(scope);
         (scope, var restore, var backups) = ServerBackups.Of(scope, args, BackupTopology.Cluster, scope.Hosts);
@@ -40,12 +40,12 @@ public sealed class RedisCluster : ComponentResource
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
         var drain = ClusterActions.Drain(scope, ClusterIps.Of(scope));
         var sets = ClusterWorkloads.Of(scope, config);
-        var account = PodParts.Account(scope, Labels.Of(name, "account"));
-        Resource[] files = [config.Files, agent, scope.Logins.Secret, account];
+        var account = PodBuilder.Account(scope, Labels.Of(name, "account"));
+        Resource[] files = [config.Files, agent, scope.Credentials.Secret, account];
         var check = DataCheck.Of(
             "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(
-            scope, sets, drain, [check, headless, ClusterSet.Of(scope, drain), .. files]);
+            scope, sets, drain, [check, headless, ClusterMemberList.Of(scope, drain), .. files]);
         var (topology, last) = Serve(scope, sets, drain, headless, [.. workloads], restore);
         backups?.Schedule();
         MonitoringWatch.OfServers(
@@ -59,16 +59,17 @@ public sealed class RedisCluster : ComponentResource
         // can show them.
         var namespaceName = Output.Tuple(last.Urn, scope.Namespace).Apply(pair => pair.Item2);
         Namespace = namespaceName;
-        Endpoint = namespaceName.Apply(ns => $"{scope.Layout.ServiceName}.{ns}.svc:{scope.Logins.Port}");
+        Endpoint = namespaceName.Apply(ns => $"{scope.Layout.ServiceName}.{ns}.svc:{scope.Credentials.Port}");
         Members = Output.Tuple(last.Urn, scope.Domain).Apply(pair => scope.Layout.Members
-            .Select(member => $"{member.Pod}.{pair.Item2}:{scope.Logins.Port}").ToImmutableArray());
-        ConnectionString = scope.Logins.ConnectionString(users.Auth, Endpoint);
+            .Select(member => $"{member.Pod}.{pair.Item2}:{scope.Credentials.Port}").ToImmutableArray());
+        ConnectionString = scope.Credentials.ConnectionString(users.Auth, Endpoint);
         ExternalMembers = Output.Tuple(last.Urn, external.Endpoints).Apply(pair => pair.Item2);
         ExternalConnectionString = args.External is null ? Output.Create("")
-            : scope.Logins.ConnectionString(users.Auth, ExternalMembers.Apply(members => string.Join(',', members)));
+            : scope.Credentials.ConnectionString(
+                users.Auth, ExternalMembers.Apply(members => string.Join(',', members)));
         AuthSecretName = namespaceName.Apply(_ => scope.Layout.AuthSecretName);
         UsersSecretName = RedisUsers.SecretOf(users.Declared, namespaceName);
-        CaCertificate = scope.Logins.CaCertificate(namespaceName);
+        CaCertificate = scope.Credentials.CaCertificate(namespaceName);
         ConfigMapName = config.Name;
         State = topology.State;
         Masters = topology.Masters;
@@ -89,10 +90,11 @@ public sealed class RedisCluster : ComponentResource
         return (topology, restore is null ? topology : ClusterServices.Client(scope, [restore.Run(topology)]));
     }
 
-    private static Logins LoginsOf(ClusterScope scope, ServerUsers users, ClusterExternal external) => Logins.Of(
+    private static PodCredentials CredentialsOf(ClusterScope scope, ServerUsers users, ClusterExternal external) =>
+        PodCredentials.Of(
         scope, Labels.Text(Labels.Selector(scope.Name)),
-        [OwnUser.Admin, OwnUser.Provider, OwnUser.Replica, .. scope.OptionalUsers], users.Lines,
-        [(LiveSettings.File, LiveSettings.Of(scope, scope.Args))], scope.Args.OwnUsersRevision,
+        [SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, .. scope.OptionalUsers], users.Lines,
+        [(LiveSettings.File, LiveSettings.Of(scope, scope.Args))], scope.Args.SystemUsersRevision,
         tls: ServerTls.Of(
             scope, scope.Args.Tls, scope.Args.ClusterDomain,
             [scope.Layout.ServiceName, $"*.{scope.Layout.HeadlessName}"], external.Hosts),

@@ -10,9 +10,9 @@ internal static class Dashboard
     private const int Height = 8;
 
     /// <summary>The name of the product for names and tags.</summary>
-    public static string WordOf(Watched watched) => watched.Product.ToLowerInvariant();
+    public static string WordOf(MonitoringSpec watched) => watched.Product.ToLowerInvariant();
 
-    public static string Render(string name, string ns, Watched watched)
+    public static string Render(string name, string ns, MonitoringSpec watched)
     {
         var panels = watched.Panels(ns).Select((panel, index) => (JsonNode)Draw(panel, index));
         return MonitoringJson.Indented(new JsonObject

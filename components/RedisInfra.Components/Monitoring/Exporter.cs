@@ -15,7 +15,7 @@ namespace RedisInfra.Components;
 /// </summary>
 /// <param name="Image">Its image.</param>
 /// <param name="Variables">Its environment variables.</param>
-/// <param name="Files">Its files in <see cref="ContainerParts.Folder"/>. It restarts when they change.</param>
+/// <param name="Files">Its files in <see cref="ContainerBuilder.Folder"/>. It restarts when they change.</param>
 internal sealed record Exporter(
     Input<string> Image, IEnumerable<(string Name, string Value)> Variables,
     Output<ImmutableDictionary<string, string>> Files)
@@ -27,7 +27,7 @@ internal sealed record Exporter(
     private const int DigestLength = 12;
     private const string Volume = "files";
 
-    /// <summary>Its certificates in <see cref="Logins.Folder"/>; null if it needs none.</summary>
+    /// <summary>Its certificates in <see cref="PodCredentials.Folder"/>; null if it needs none.</summary>
     public VolumeArgs? Certificates { get; init; }
 
     /// <summary>Declares its Deployment, Secret, Service and NetworkPolicy.</summary>
@@ -37,7 +37,7 @@ internal sealed record Exporter(
         var (labels, selector) = (Labels.OfExporter(name), Labels.ExporterSelector(name));
         // It changes after the StatefulSets: so it knows a server as long as that exists, also while its keys move.
         Resource[] before =
-            [scope.Logins.Secret, .. scope.Children.Where(child => child is StatefulSet or ServiceAccount)];
+            [scope.Credentials.Secret, .. scope.Children.Where(child => child is StatefulSet or ServiceAccount)];
         var files = new Secret(
             name,
             new SecretArgs
@@ -57,16 +57,16 @@ internal sealed record Exporter(
                     Replicas = 1,
                     RevisionHistoryLimit = 3,
                     Selector = new LabelSelectorArgs { MatchLabels = Inputs.Map(selector) },
-                    Template = PodParts.Template(
+                    Template = PodBuilder.Template(
                         args.Pod, labels, new() { ["redisinfra.io/config-digest"] = Digest }, Pod(scope, args)),
                 },
             },
             scope.Child([files, .. before]));
         _ = new Service(
             name,
-            ServiceParts.Client(
+            ServiceBuilder.Client(
                 new RedisServiceArgs(), scope.Meta(name, labels).NotAwaited(), selector,
-                ServiceParts.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port)),
+                ServiceBuilder.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port)),
             scope.Child());
         var network = new NetworkPolicies(scope, args);
         network.Declare($"{Role}-policy", name, labels, selector, network.Metrics(MonitoringDefaults.Port));
@@ -83,31 +83,31 @@ internal sealed record Exporter(
             Name = "exporter",
             Image = Image,
             ImagePullPolicy = args.ImagePullPolicy,
-            Ports = { ContainerParts.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port) },
+            Ports = { ContainerBuilder.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port) },
             Env = Variables.Select(one => new EnvVarArgs { Name = one.Name, Value = one.Value }).ToArray(),
-            Resources = ContainerParts.Resources(scope.Monitoring!.Resources),
+            Resources = ContainerBuilder.Resources(scope.Monitoring!.Resources),
             VolumeMounts =
             {
-                new VolumeMountArgs { Name = Volume, MountPath = ContainerParts.Folder, ReadOnly = true },
+                new VolumeMountArgs { Name = Volume, MountPath = ContainerBuilder.Folder, ReadOnly = true },
             },
-            SecurityContext = ContainerParts.Restricted(),
+            SecurityContext = ContainerBuilder.Restricted(),
             LivenessProbe = Health(),
             ReadinessProbe = Health(),
         };
-        var pod = PodParts.Spec(scope.Name, GraceSeconds, args);
+        var pod = PodBuilder.Spec(scope.Name, GraceSeconds, args);
         pod.Volumes.Add(new VolumeArgs
         {
             Name = Volume,
             Secret = new SecretVolumeSourceArgs
             {
                 SecretName = scope.ChildName(Role),
-                DefaultMode = Logins.ReadableByGroup,
+                DefaultMode = PodCredentials.ReadableByGroup,
             },
         });
         if (Certificates is not null)
         {
             pod.Volumes.Add(Certificates);
-            container.VolumeMounts.Add(Logins.Mount());
+            container.VolumeMounts.Add(PodCredentials.Mount());
         }
 
         pod.Containers.Add(container);
@@ -115,5 +115,5 @@ internal sealed record Exporter(
     }
 
     private static ProbeArgs Health() =>
-        ContainerParts.Probe("/health", periodSeconds: 5, failureThreshold: 12, MonitoringDefaults.Port);
+        ContainerBuilder.Probe("/health", periodSeconds: 5, failureThreshold: 12, MonitoringDefaults.Port);
 }

@@ -22,10 +22,10 @@ internal abstract record MonitoredScope(
     public IReadOnlyList<string> Restores { get; init; } = [];
 
     /// <summary>The alerts and panels of its backups; null if there are none.</summary>
-    public Watched? OfBackups { get; init; }
+    public MonitoringSpec? OfBackups { get; init; }
 
     /// <summary>The users of its servers.</summary>
-    public Logins Logins { get; init; } = null!;
+    public PodCredentials Credentials { get; init; } = null!;
 
     /// <summary>Connections from an exporter to these ports; null without monitoring.</summary>
     public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports) =>
@@ -37,9 +37,9 @@ internal abstract record MonitoredScope(
             ? NetworkPolicies.Pods(roles.Select(role => Labels.OfJobs(Name, role)), ServerDefaults.Ports) : null;
 
     /// <summary>The users of exporters, backups and restores, if there are any.</summary>
-    public IEnumerable<OwnUser> OptionalUsers => new[]
+    public IEnumerable<SystemUser> OptionalUsers => new[]
     {
-        Monitoring is null ? null : OwnUser.Exporter, HasBackups ? OwnUser.Backup : null,
-        Restores is [] ? null : OwnUser.Restore,
-    }.OfType<OwnUser>();
+        Monitoring is null ? null : SystemUser.Exporter, HasBackups ? SystemUser.Backup : null,
+        Restores is [] ? null : SystemUser.Restore,
+    }.OfType<SystemUser>();
 }

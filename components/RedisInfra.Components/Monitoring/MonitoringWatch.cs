@@ -14,7 +14,7 @@ internal static class MonitoringWatch
         params Resource[] dependsOn)
     {
         if (scope.Monitoring is { } args)
-            Declare(scope, component, args, Watched.Servers(scope.Name, monitored, route), dependsOn);
+            Declare(scope, component, args, MonitoringSpec.Servers(scope.Name, monitored, route), dependsOn);
     }
 
     /// <param name="scope">The component's scope.</param>
@@ -23,7 +23,7 @@ internal static class MonitoringWatch
     /// <param name="watched">The metrics, alerts and panels.</param>
     /// <param name="dependsOn">The workloads, so that there are no alerts about servers that don't exist yet.</param>
     public static void Declare(
-        ComponentScope scope, ComponentArgs component, MonitoringArgs args, Watched watched,
+        ComponentScope scope, ComponentArgs component, MonitoringArgs args, MonitoringSpec watched,
         params Resource[] dependsOn)
     {
         new NetworkPolicies(scope, component).WarnOfClosedMetrics();
@@ -54,7 +54,8 @@ internal static class MonitoringWatch
     }
 
     private static ImmutableArray<string> Texts(
-        MonitoringOwner owner, Watched watched, bool hasAlerts, TimeSpan interval, ImmutableArray<string> targets)
+        MonitoringOwner owner, MonitoringSpec watched, bool hasAlerts, TimeSpan interval,
+        ImmutableArray<string> targets)
     {
         var objects = watched.Sources
             .Zip(targets, (source, target) => MonitoringManifests.ServiceMonitor(owner, source, interval, target))
@@ -70,12 +71,12 @@ internal static class MonitoringWatch
     /// </summary>
     private static Service Service(ComponentScope scope, MetricsSource source, Resource[] dependsOn) => new(
         scope.ChildName(source.Role.Length == 0 ? "metrics" : $"{source.Role}-metrics"),
-        ServiceParts.Names(
+        ServiceBuilder.Names(
             scope.Meta(source.ServiceOf(scope.Name), source.Labels), source.Selector, policy: null,
-            ServiceParts.Port(MonitoringDefaults.PortName, source.Port)),
+            ServiceBuilder.Port(MonitoringDefaults.PortName, source.Port)),
         scope.Child(dependsOn));
 
-    private static void AddDashboard(ComponentScope scope, MonitoringArgs args, Watched watched)
+    private static void AddDashboard(ComponentScope scope, MonitoringArgs args, MonitoringSpec watched)
     {
         var place = Place(scope, args.DashboardNamespace);
         var places = Output.Tuple(scope.Namespace, place);

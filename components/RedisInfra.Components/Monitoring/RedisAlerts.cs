@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
 
 namespace RedisInfra.Components;
 

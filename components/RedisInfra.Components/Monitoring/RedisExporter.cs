@@ -20,27 +20,27 @@ internal static class RedisExporter
     /// <summary>The route to the only server of a component, at this host.</summary>
     public static ExporterRoute Route(MonitoredScope scope, Output<string> host, int port = ServerDefaults.Port)
     {
-        var ports = scope.Logins.Ports;
+        var ports = scope.Credentials.Ports;
         var address = host.Apply(name => $"{(ports.HasTls ? "rediss" : "redis")}://{name}:{ports.Of(port)}");
         return new ExporterRoute(address) { Pods = [scope.Name] };
     }
 
     /// <summary>Declares it for the sources whose route leads to it; nothing if there are none.</summary>
-    public static void Declare(MonitoredScope scope, ComponentArgs args, Watched watched)
+    public static void Declare(MonitoredScope scope, ComponentArgs args, MonitoringSpec watched)
     {
         var routes = watched.Sources.Select(source => source.Route).OfType<ExporterRoute>().ToList();
         if (routes.Count == 0)
             return;
-        var logins = scope.Logins;
+        var credentials = scope.Credentials;
         var addresses = Output.All(
             from route in routes
             from pod in route.Pods
             select route.Value.Apply(value => value.Replace(ExporterRoute.Pod, pod, StringComparison.Ordinal)));
-        var files = Output.Tuple(addresses, logins.PasswordOf(OwnUser.Exporter)).Apply(pair =>
+        var files = Output.Tuple(addresses, credentials.PasswordOf(SystemUser.Exporter)).Apply(pair =>
             ImmutableDictionary<string, string>.Empty.Add(Passwords, PasswordsOf(pair.Item1, pair.Item2)));
-        new Exporter(scope.Monitoring!.Image, Variables(logins.Ports), files)
+        new Exporter(scope.Monitoring!.Image, Variables(credentials.Ports), files)
         {
-            Certificates = logins.Tls is null ? null : logins.OfExporters(),
+            Certificates = credentials.Tls is null ? null : credentials.OfExporters(),
         }.Declare(scope, args);
     }
 
@@ -49,22 +49,22 @@ internal static class RedisExporter
     /// </summary>
     private static string PasswordsOf(IEnumerable<string> addresses, string password) =>
         MonitoringJson.Compact(MonitoringJson.Texts(addresses.Select(address => KeyValuePair.Create(
-            address.Replace("://", $"://{OwnUser.Exporter.Name}@", StringComparison.Ordinal), password))));
+            address.Replace("://", $"://{SystemUser.Exporter.Name}@", StringComparison.Ordinal), password))));
 
     private static IEnumerable<(string, string)> Variables(ServerPorts ports)
     {
-        yield return ("REDIS_USER", OwnUser.Exporter.Name);
-        yield return ("REDIS_PASSWORD_FILE", $"{ContainerParts.Folder}/{Passwords}");
+        yield return ("REDIS_USER", SystemUser.Exporter.Name);
+        yield return ("REDIS_PASSWORD_FILE", $"{ContainerBuilder.Folder}/{Passwords}");
         // The exporter's user has no permission for CONFIG GET, which reveals passwords.
         yield return ("REDIS_EXPORTER_CONFIG_COMMAND", "-");
         // Shorter than any scrape timeout, so that a silent server isn't taken for a broken exporter.
         yield return ("REDIS_EXPORTER_CONNECTION_TIMEOUT", "3s");
         // It reads these files for each scrape, so renewed certificates need no restart.
         if (ports.HasTls)
-            yield return ("REDIS_EXPORTER_TLS_CA_CERT_FILE", $"{Logins.Folder}/{ServerTls.Authority}");
+            yield return ("REDIS_EXPORTER_TLS_CA_CERT_FILE", $"{PodCredentials.Folder}/{ServerTls.Authority}");
         if (!ports.IsMutual)
             yield break;
-        yield return ("REDIS_EXPORTER_TLS_CLIENT_CERT_FILE", $"{Logins.Folder}/{ServerTls.Certificate}");
-        yield return ("REDIS_EXPORTER_TLS_CLIENT_KEY_FILE", $"{Logins.Folder}/{ServerTls.Key}");
+        yield return ("REDIS_EXPORTER_TLS_CLIENT_CERT_FILE", $"{PodCredentials.Folder}/{ServerTls.Certificate}");
+        yield return ("REDIS_EXPORTER_TLS_CLIENT_KEY_FILE", $"{PodCredentials.Folder}/{ServerTls.Key}");
     }
 }

@@ -1,7 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components;
 
@@ -28,7 +28,7 @@ internal static class ClusterChecks
         var preflight = new Preflight(scope.ChildName("preflight"), needs, scope.Child());
         var name = scope.ChildName("mark");
         var metadata = scope.Meta(name, Labels.Of(scope.Name, "mark"));
-        metadata.Annotations.Add(LastingAnnotation.Key, needs.Lasting.Apply(LastingAnnotation.Format));
+        metadata.Annotations.Add(ImmutableAnnotation.Key, needs.Immutable.Apply(ImmutableAnnotation.Format));
         var mark = new ConfigMap(name, new ConfigMapArgs { Metadata = metadata }, scope.Child(preflight));
         var args = Args(scope);
         // Mocks of users' tests may return no metadata.

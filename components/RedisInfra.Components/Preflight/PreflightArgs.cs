@@ -54,8 +54,8 @@ public sealed class PreflightArgs : ResourceArgs
     /// names of the component's arguments.
     /// </summary>
     /// <value>None unless set.</value>
-    [Input("lasting")]
-    public InputMap<string> Lasting { get; set; } = new();
+    [Input("immutable")]
+    public InputMap<string> Immutable { get; set; } = new();
 
     /// <summary>
     /// The number of pods of each StatefulSet, by its name. A new state only takes over a deployment with this shape.

@@ -84,7 +84,7 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? OwnUsersRevision { get; set; }
+    public string? SystemUsersRevision { get; set; }
 
     /// <summary>
     /// Encryption with TLS. It can be switched on and off while clients use the servers: first both ports are open,

@@ -16,10 +16,10 @@ internal static class ServerContainer
             Image = image,
             ImagePullPolicy = pullPolicy,
             Command = { "redis-server", PodLayout.Config },
-            Ports = { ContainerParts.Port("redis", ServerDefaults.Port) },
-            Env = { ContainerParts.FromField("POD_NAME", "metadata.name") },
-            Resources = ContainerParts.Resources(resources),
-            VolumeMounts = PodParts.Mounts(Logins.Mount(), data),
-            SecurityContext = ContainerParts.Restricted(),
+            Ports = { ContainerBuilder.Port("redis", ServerDefaults.Port) },
+            Env = { ContainerBuilder.FromField("POD_NAME", "metadata.name") },
+            Resources = ContainerBuilder.Resources(resources),
+            VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount(), data),
+            SecurityContext = ContainerBuilder.Restricted(),
         };
 }

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.SentinelSets;
+using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Components;
 

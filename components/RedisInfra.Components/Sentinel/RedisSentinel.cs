@@ -38,8 +38,8 @@ public sealed class RedisSentinel : ComponentResource
         scope = scope with { Restores = args.Restore is null ? [] : [RestoreJob.RoleOf(pool: null)] };
         var external = SentinelExternal.Of(scope);
         var users = SentinelUsers.Of(scope, external);
-        scope = scope with { Logins = users.Logins };
-        var account = PodParts.Account(scope, Labels.Of(name, "account"));
+        scope = scope with { Credentials = users.Credentials };
+        var account = PodBuilder.Account(scope, Labels.Of(name, "account"));
         SentinelServices.Protect(scope);
         var agent = AgentFiles.Of(scope, Labels.SentinelComponent);
         (scope, var restore, var backups) = ServerBackups.Of(
@@ -58,12 +58,12 @@ public sealed class RedisSentinel : ComponentResource
 
         backups?.Schedule();
         if (args.Monitoring is { } monitoring)
-            MonitoringWatch.Declare(scope, args, monitoring, SentinelMonitoring.Watched(scope), topology);
+            MonitoringWatch.Declare(scope, args, monitoring, SentinelMonitoring.MonitoringSpec(scope), topology);
 
         SetOutputs(scope, users, ways);
         ExternalEndpoint = Output.Tuple(Namespace, external.Endpoint).Apply(pair => pair.Item2);
         ExternalConnectionString = args.External is null ? Output.Create("")
-            : scope.Logins.ConnectionString(users.Members.Auth, ExternalEndpoint);
+            : scope.Credentials.ConnectionString(users.Members.Auth, ExternalEndpoint);
         ClusterChecks.Last(scope);
         RegisterOutputs();
     }
@@ -157,20 +157,21 @@ public sealed class RedisSentinel : ComponentResource
         var served = Output.All(ways.Select(way => way.Urn));
         var namespaceName = Output.Tuple(served, scope.Namespace).Apply(pair => pair.Item2);
         Namespace = namespaceName;
-        SentinelEndpoint = EndpointOf(layout.SentinelName, scope.Logins.Ports.Of(SentinelDefaults.Port));
-        Endpoint = spec.HasProxies ? EndpointOf(layout.WriteName, scope.Logins.Port) : SentinelEndpoint;
-        ReadEndpoint = spec.HasProxies ? EndpointOf(layout.ReadName, scope.Logins.Port) : SentinelEndpoint;
+        SentinelEndpoint = EndpointOf(layout.SentinelName, scope.Credentials.Ports.Of(SentinelDefaults.Port));
+        Endpoint = spec.HasProxies ? EndpointOf(layout.WriteName, scope.Credentials.Port) : SentinelEndpoint;
+        ReadEndpoint = spec.HasProxies ? EndpointOf(layout.ReadName, scope.Credentials.Port) : SentinelEndpoint;
         MasterName = namespaceName.Apply(_ => layout.MasterName);
         var auth = users.Members.Auth;
-        SentinelConnectionString = scope.Logins.ConnectionString(
+        SentinelConnectionString = scope.Credentials.ConnectionString(
             auth, SentinelEndpoint.Apply(endpoint => $"{endpoint},serviceName={layout.MasterName}"));
-        ConnectionString = spec.HasProxies ? scope.Logins.ConnectionString(auth, Endpoint) : SentinelConnectionString;
+        ConnectionString = spec.HasProxies ? scope.Credentials.ConnectionString(auth, Endpoint)
+            : SentinelConnectionString;
         Members = Output.Tuple(served, scope.Domain).Apply(pair => layout.MemberPods
-            .Select(pod => $"{pod}.{pair.Item2}:{scope.Logins.Port}").ToImmutableArray());
+            .Select(pod => $"{pod}.{pair.Item2}:{scope.Credentials.Port}").ToImmutableArray());
         AuthSecretName = namespaceName.Apply(_ => auth.SecretName);
         UsersSecretName = RedisUsers.SecretOf(users.Members.Declared, namespaceName);
         SentinelUsersSecretName = RedisUsers.SecretOf(users.Sentinels, namespaceName);
-        CaCertificate = scope.Logins.CaCertificate(namespaceName);
+        CaCertificate = scope.Credentials.CaCertificate(namespaceName);
 
         Output<string> EndpointOf(string service, int port) => namespaceName.Apply(ns => $"{service}.{ns}.svc:{port}");
     }
@@ -183,8 +184,9 @@ public sealed class RedisSentinel : ComponentResource
         var memberSet = SentinelWorkloads.Members(scope, memberConfig);
         var sentinelSet = SentinelWorkloads.Sentinels(scope, sentinelConfig);
         var drain = new SentinelDrain(
-            scope.ChildName("drain"), SentinelActions.Args(scope), scope.Child(scope.Logins.Secret));
-        Resource[] before = [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Logins.Secret, agent];
+            scope.ChildName("drain"), SentinelActions.Args(scope), scope.Child(scope.Credentials.Secret));
+        Resource[] before =
+            [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Credentials.Secret, agent];
         var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
         var check = DataCheck.Of(
             "data-check", [memberSet], ServerConfig.CheckOf(scope.Namespace, scope.Args), drain, memberConfig.Files);

@@ -116,5 +116,5 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// <summary>
     /// The password and the users of the component that contains this one; null if this component has its own.
     /// </summary>
-    internal (RedisAuth Auth, Logins Logins)? Shared { get; set; }
+    internal (RedisAuth Auth, PodCredentials Credentials)? Shared { get; set; }
 }

@@ -21,20 +21,20 @@ internal static class SentinelActions
             ParallelSyncs = 1,
             MinReplicas = spec.MinReplicasToWrite,
             MinReplicasMaxLagSeconds = SentinelDefaults.MaxLagSeconds,
-            Username = OwnUser.Provider.Name,
-            Password = scope.Logins.PasswordOf(OwnUser.Provider),
-            WatchUsername = OwnUser.Sentinel.Name,
-            WatchPassword = scope.Logins.PasswordOf(OwnUser.Sentinel),
-            SentinelUsername = OwnUser.Provider.Name,
-            SentinelPassword = scope.Logins.PasswordOf(OwnUser.Provider),
-            Kubernetes = VolumeParts.Access(
+            Username = SystemUser.Provider.Name,
+            Password = scope.Credentials.PasswordOf(SystemUser.Provider),
+            WatchUsername = SystemUser.Sentinel.Name,
+            WatchPassword = scope.Credentials.PasswordOf(SystemUser.Sentinel),
+            SentinelUsername = SystemUser.Provider.Name,
+            SentinelPassword = scope.Credentials.PasswordOf(SystemUser.Provider),
+            Kubernetes = VolumeBuilder.Access(
                 scope, scope.Data.ClaimLabels, spec.Storage,
-                caSecret: scope.Logins.CaSecret),
+                caSecret: scope.Credentials.CaSecret),
         };
         foreach (var pod in layout.MemberPods)
-            args.Members.Add(Member(pod, scope.Domain, scope.Logins.Port));
+            args.Members.Add(Member(pod, scope.Domain, scope.Credentials.Port));
         foreach (var pod in layout.SentinelPods)
-            args.Sentinels.Add(Member(pod, scope.SentinelDomain, scope.Logins.Ports.Of(SentinelDefaults.Port)));
+            args.Sentinels.Add(Member(pod, scope.SentinelDomain, scope.Credentials.Ports.Of(SentinelDefaults.Port)));
         foreach (var workload in workloads)
             args.Workloads.Add(workload);
         return args;

@@ -75,10 +75,10 @@ internal static class SentinelConfigs
     public static VersionedConfig OfProxies(RedisSentinelScope scope) => VersionedConfig.Of(
         scope, "proxy-config", scope.Layout.ProxyName, Labels.OfHaProxy(scope.Name), "haproxy.cfg",
         scope.Domain.Apply(domain => HaProxyConfig.Render(
-            scope.Layout.MemberPods, domain, scope.Logins.Ports, scope.Spec.DownAfter)),
+            scope.Layout.MemberPods, domain, scope.Credentials.Ports, scope.Spec.DownAfter)),
         HaProxyConfig.Scripts);
 
-    /// <summary>The lists of members and Sentinels, for the files of <see cref="SetVolume"/>.</summary>
+    /// <summary>The lists of members and Sentinels, for the files of <see cref="MemberListVolume"/>.</summary>
     public static Dictionary<string, Output<string>> Set(RedisSentinelScope scope) => new()
     {
         [PodLayout.Members] = scope.Domain.Apply(domain => Lines(scope.Layout.MemberPods, domain)),

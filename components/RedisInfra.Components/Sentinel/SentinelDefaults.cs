@@ -1,5 +1,5 @@
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.SentinelSets;
+using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Components;
 

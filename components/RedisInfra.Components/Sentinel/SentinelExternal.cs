@@ -24,7 +24,7 @@ internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, in
         var ports = open.OfService(number: number, plain: ServerDefaults.Port, secure: SentinelDefaults.WriteTlsPort);
         var service = new Service(
             scope.ChildName("external"),
-            ServiceParts.Client(
+            ServiceBuilder.Client(
                 args.ServiceWith(scope.Args.Proxy!.WriteService.IpFamilyPolicy),
                 scope.Meta(name, Labels.OfHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
                 args.Published(ports)),

@@ -3,12 +3,12 @@ namespace RedisInfra.Components;
 /// <summary>The monitoring of members and Sentinels.</summary>
 internal static class SentinelMonitoring
 {
-    public static Watched Watched(RedisSentinelScope scope) => Components.Watched.Servers(
+    public static MonitoringSpec MonitoringSpec(RedisSentinelScope scope) => Components.MonitoringSpec.Servers(
         scope.Name,
         new Monitored(scope.Spec.Members, IsCluster: false, HasReplicas: true, !scope.Spec.Persistence.IsNone),
         RedisExporter.Route(scope, scope.Layout.MemberPods, scope.Domain)).And(Sentinels(scope));
 
-    private static Watched Sentinels(RedisSentinelScope scope)
+    private static MonitoringSpec Sentinels(RedisSentinelScope scope)
     {
         var labels = Labels.OfSentinel(scope.Name);
         labels["app.kubernetes.io/component"] = MetricsSource.MetricsComponent;
@@ -18,7 +18,7 @@ internal static class SentinelMonitoring
         };
         // A failover needs a quorum that agrees on the failure, and a majority for the election.
         var needed = Math.Max(scope.Spec.Quorum, RedisSentinelSpec.Majority(scope.Spec.Sentinels));
-        return new Watched(
+        return new MonitoringSpec(
             "Redis", what => Labels.Of(scope.Name, what), [source],
             ns => SentinelAlerts.Of(scope.Name, ns, source.Series(scope.Name, ns), needed),
             ns => SentinelPanels.Of(source.Series(scope.Name, ns)));

@@ -16,12 +16,12 @@ internal static class SentinelServices
     /// </summary>
     public static Service Nodes(RedisSentinelScope scope) => Headless(
         scope, "nodes", scope.Layout.NodesName, Labels.Of(scope.Name, "nodes"), Labels.Selector(scope.Name),
-        scope.Logins.Ports.OfService());
+        scope.Credentials.Ports.OfService());
 
     /// <summary>The headless Service of the Sentinels.</summary>
     public static Service SentinelNodes(RedisSentinelScope scope) => Headless(
         scope, "sentinel-nodes", scope.Layout.SentinelNodesName, Labels.OfSentinel(scope.Name),
-        Labels.SentinelSelector(scope.Name), scope.Logins.Ports.OfService("sentinel", SentinelDefaults.Port));
+        Labels.SentinelSelector(scope.Name), scope.Credentials.Ports.OfService("sentinel", SentinelDefaults.Port));
 
     /// <summary>
     /// The Service for clients that support Sentinel. It depends on the Sentinels, because a Service is only ready when
@@ -29,26 +29,26 @@ internal static class SentinelServices
     /// </summary>
     public static Service Sentinels(RedisSentinelScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("sentinel-service"),
-        ServiceParts.Client(
+        ServiceBuilder.Client(
             scope.Args.SentinelService, scope.Meta(scope.Layout.SentinelName, Labels.OfSentinel(scope.Name)),
-            Labels.SentinelSelector(scope.Name), scope.Logins.Ports.OfService("sentinel", SentinelDefaults.Port)),
+            Labels.SentinelSelector(scope.Name), scope.Credentials.Ports.OfService("sentinel", SentinelDefaults.Port)),
         scope.Child(dependsOn));
 
     /// <summary>The Service that leads to the master.</summary>
     public static Service Write(RedisSentinelScope scope, RedisServiceArgs args, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
-        ServiceParts.Client(
+        ServiceBuilder.Client(
             args, scope.Meta(scope.Layout.WriteName, Labels.OfHaProxy(scope.Name)),
             Labels.HaProxySelector(scope.Name),
-            scope.Logins.Ports.OfService(secure: SentinelDefaults.WriteTlsPort)),
+            scope.Credentials.Ports.OfService(secure: SentinelDefaults.WriteTlsPort)),
         scope.Child(dependsOn));
 
     /// <summary>The Service that leads to the replicas.</summary>
     public static Service Read(RedisSentinelScope scope, RedisServiceArgs args, params Resource[] dependsOn) => new(
         scope.ChildName("read-service"),
-        ServiceParts.Client(
+        ServiceBuilder.Client(
             args, scope.Meta(scope.Layout.ReadName, Labels.OfHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
-            scope.Logins.Ports.OfService(plain: SentinelDefaults.ReadPort, secure: SentinelDefaults.ReadTlsPort)),
+            scope.Credentials.Ports.OfService(plain: SentinelDefaults.ReadPort, secure: SentinelDefaults.ReadTlsPort)),
         scope.Child(dependsOn));
 
     /// <summary>
@@ -87,6 +87,6 @@ internal static class SentinelServices
         RedisSentinelScope scope, string role, string name, Dictionary<string, string> labels,
         Dictionary<string, string> selector, IEnumerable<ServicePortArgs> ports) => new(
         scope.ChildName(role),
-        ServiceParts.Names(scope.Meta(name, labels), selector, scope.Args.SentinelService.IpFamilyPolicy, ports),
+        ServiceBuilder.Names(scope.Meta(name, labels), selector, scope.Args.SentinelService.IpFamilyPolicy, ports),
         scope.Child());
 }

@@ -5,15 +5,15 @@ namespace RedisInfra.Components;
 /// <summary>The users of members and Sentinels.</summary>
 /// <param name="Members">The users of applications at the members.</param>
 /// <param name="Sentinels">The declared users of the Sentinels; null if there are none.</param>
-/// <param name="Logins">All users, for the pods.</param>
-internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels, Logins Logins)
+/// <param name="Credentials">All users, for the pods.</param>
+internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels, PodCredentials Credentials)
 {
     /// <summary>The users; those of the component that contains this one, if there is one.</summary>
     public static SentinelUsers Of(RedisSentinelScope scope, SentinelExternal external)
     {
         var (args, layout, labels) = (scope.Args, scope.Layout, Labels.OfSentinel(scope.Name));
-        if (args.Shared is var (auth, logins))
-            return new SentinelUsers(new ServerUsers(auth, null, Output.Create("")), null, logins);
+        if (args.Shared is var (auth, credentials))
+            return new SentinelUsers(new ServerUsers(auth, null, Output.Create("")), null, credentials);
         var members = ServerUsers.Of(scope, args, layout.AuthSecretName);
         var sentinels = RedisUsers.Of(
             scope, args.SentinelUsers, layout.SentinelName, labels, "sentinel-user", members.Declared);
@@ -28,12 +28,13 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
             ? ServerUsers.LinesOf(password, previous, sentinels)
             : ServerUsers.LinesWithoutDefault(sentinels);
         // Proxies from before there were agents need it to follow the handover in the update that replaces them.
-        IEnumerable<OwnUser> proxy = scope.Spec.HasProxies ? [OwnUser.Proxy] : [];
-        return new SentinelUsers(members, sentinels, Logins.Of(
+        IEnumerable<SystemUser> proxy = scope.Spec.HasProxies ? [SystemUser.Proxy] : [];
+        return new SentinelUsers(members, sentinels, PodCredentials.Of(
             scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
-            [OwnUser.Admin, OwnUser.Provider, OwnUser.Replica, OwnUser.Sentinel, .. proxy, .. scope.OptionalUsers],
+            [SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, SystemUser.Sentinel, .. proxy,
+                .. scope.OptionalUsers],
             members.Lines,
-            [(LiveSettings.File, LiveSettings.Of(scope, args))], args.OwnUsersRevision, lines,
+            [(LiveSettings.File, LiveSettings.Of(scope, args))], args.SystemUsersRevision, lines,
             tls: ServerTls.Of(
                 scope, args.Tls, args.ClusterDomain,
                 [

@@ -1,8 +1,8 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Servers;
-using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Components;
 
@@ -18,10 +18,10 @@ internal static class SentinelWorkloads
             (data.Storage, data.Mount, data.Folder));
         if (data.PodVolume is { } volume)
             spec.Volumes.Add(volume);
-        spec.Volumes.Add(scope.Logins.OfServers(OwnUser.Admin, OwnUser.Replica));
+        spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin, SystemUser.Replica));
         return new ServerSet(
             scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods,
-            PodParts.Template(args.Pod, labels, config.Annotations(), spec))
+            PodBuilder.Template(args.Pod, labels, config.Annotations(), spec))
         { Volumes = [data], Persists = !scope.Spec.Persistence.IsNone, HasReplicas = scope.Spec.Members > 1 };
     }
 
@@ -39,20 +39,20 @@ internal static class SentinelWorkloads
             Name = ServerContainers.Sentinel,
             Image = args.Image,
             ImagePullPolicy = args.ImagePullPolicy,
-            Command = { "sh", $"{ContainerParts.Folder}/start.sh" },
-            Ports = { ContainerParts.Port("sentinel", SentinelDefaults.Port) },
+            Command = { "sh", $"{ContainerBuilder.Folder}/start.sh" },
+            Ports = { ContainerBuilder.Port("sentinel", SentinelDefaults.Port) },
             // By it, cli.sh knows that it is in the pod of a Sentinel.
             Env = { id },
-            Resources = ContainerParts.Resources(args.SentinelResources),
-            VolumeMounts = PodParts.Mounts(Logins.Mount()),
-            SecurityContext = ContainerParts.Restricted(),
+            Resources = ContainerBuilder.Resources(args.SentinelResources),
+            VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount()),
+            SecurityContext = ContainerBuilder.Restricted(),
         };
         var spec = Pod(scope, args.SentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id).Spec(
             SentinelDefaults.SentinelGraceSeconds, scope.PlacementOf(selector), config, sentinel);
-        spec.Volumes.Add(scope.Logins.OfSentinels(OwnUser.Admin, OwnUser.Sentinel));
+        spec.Volumes.Add(scope.Credentials.OfSentinels(SystemUser.Admin, SystemUser.Sentinel));
         return new ServerSet(
             scope, "sentinel", layout.SentinelName, labels, selector, layout.SentinelNodesName, layout.SentinelPods,
-            PodParts.Template(args.Pod, labels, config.Annotations(), spec));
+            PodBuilder.Template(args.Pod, labels, config.Annotations(), spec));
     }
 
     private static AgentPod Pod(

@@ -35,9 +35,9 @@ public sealed class RedisStandalone : ComponentResource
         scope = scope with { Restores = args.Restore is null ? [] : [RestoreJob.RoleOf(pool: null)] };
         scope = scope with
         {
-            Logins = Logins.Of(
-                scope, Labels.Text(spec.Selector), [OwnUser.Admin, .. scope.OptionalUsers], users.Lines,
-                [(LiveSettings.File, LiveSettings.Of(scope, args))], args.OwnUsersRevision,
+            Credentials = PodCredentials.Of(
+                scope, Labels.Text(spec.Selector), [SystemUser.Admin, .. scope.OptionalUsers], users.Lines,
+                [(LiveSettings.File, LiveSettings.Of(scope, args))], args.SystemUsersRevision,
                 tls: ServerTls.Of(scope, args.Tls, "cluster.local", [spec.ServiceName, $"*.{spec.NodesName}"])),
         };
         var network = new NetworkPolicies(scope, args);
@@ -56,7 +56,7 @@ public sealed class RedisStandalone : ComponentResource
             ServerConfig.Scripts);
         var server = RedisStandaloneWorkloads.Of(
             scope, config,
-            [agent, PodParts.Account(scope, Labels.Of(name, "account")), .. RedisStandaloneVolumes.Of(scope)]);
+            [agent, PodBuilder.Account(scope, Labels.Of(name, "account")), .. RedisStandaloneVolumes.Of(scope)]);
         var service = ServiceOf(scope, restore is null ? server : Fill(scope, restore, server, host));
         backups?.Schedule();
         MonitoringWatch.OfServers(
@@ -67,11 +67,11 @@ public sealed class RedisStandalone : ComponentResource
         // them.
         var namespaceName = Output.Tuple(service.Urn, scope.Namespace).Apply(pair => pair.Item2);
         Namespace = namespaceName;
-        Endpoint = namespaceName.Apply(ns => $"{spec.ServiceName}.{ns}.svc:{scope.Logins.Port}");
-        ConnectionString = scope.Logins.ConnectionString(users.Auth, Endpoint);
+        Endpoint = namespaceName.Apply(ns => $"{spec.ServiceName}.{ns}.svc:{scope.Credentials.Port}");
+        ConnectionString = scope.Credentials.ConnectionString(users.Auth, Endpoint);
         AuthSecretName = namespaceName.Apply(_ => spec.AuthSecretName);
         UsersSecretName = RedisUsers.SecretOf(users.Declared, namespaceName);
-        CaCertificate = scope.Logins.CaCertificate(namespaceName);
+        CaCertificate = scope.Credentials.CaCertificate(namespaceName);
         ConfigMapName = config.Name;
         DataLoss = Output.Create(loss);
         ClusterChecks.Last(scope);
@@ -82,9 +82,9 @@ public sealed class RedisStandalone : ComponentResource
     private static Service ServiceOf(RedisStandaloneScope scope, Resource server)
     {
         var spec = scope.Spec;
-        var args = ServiceParts.Client(
+        var args = ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Of(scope.Name, "service")), spec.Selector,
-            scope.Logins.Ports.OfService(),
+            scope.Credentials.Ports.OfService(),
             // There is no other server, so clients don't depend on the agent. A Deployment may have two pods.
             isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
         return new Service(scope.ChildName("service"), args, scope.Child(server));
@@ -97,9 +97,10 @@ public sealed class RedisStandalone : ComponentResource
     private static Resource Fill(RedisStandaloneScope scope, RestoreJob restore, Resource server, Output<string> host)
     {
         var name = scope.ChildName(RestoreJob.RoleOf(pool: null));
-        var args = ServiceParts.Client(
+        var args = ServiceBuilder.Client(
             new() { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy },
-            scope.Meta(name, Labels.Of(scope.Name, "restore")), scope.Spec.Selector, scope.Logins.Ports.OfService());
+            scope.Meta(name, Labels.Of(scope.Name, "restore")), scope.Spec.Selector,
+            scope.Credentials.Ports.OfService());
         var own = new Service($"{name}-service", args, scope.Child(server));
         // Mocks of users' tests may return no spec.
         return restore.Run(own, new() { Ip = own.Spec.Apply(spec => spec?.ClusterIP ?? ""), Hostnames = host });

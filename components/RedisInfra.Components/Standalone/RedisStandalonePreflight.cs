@@ -8,26 +8,26 @@ internal static class RedisStandalonePreflight
     public static Resource Of(RedisStandaloneScope scope, ComponentResourceOptions? options)
     {
         var args = scope.Args;
-        var needs = PreflightParts.Of(
+        var needs = PreflightBuilder.Of(
             scope, RedisStandaloneValidation.Where(scope.Name), args, args.Service,
             options);
-        needs.Images.Add(PreflightParts.Image("Image", args.Image));
-        PreflightParts.AddStorage(needs, "", scope.Spec.Storage);
+        needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
+        PreflightBuilder.AddStorage(needs, "", scope.Spec.Storage);
         // Each kind of workload uses its own folder on the volume.
         if (scope.Spec.Storage is not RedisStorage.Ephemeral)
-            needs.Lasting.Add("Workload", scope.Spec.Workload.ToString());
-        needs.Rules.Add(PreflightParts.Awaited(
+            needs.Immutable.Add("Workload", scope.Spec.Workload.ToString());
+        needs.Rules.Add(PreflightBuilder.Awaited(
             "apps", scope.Spec.Workload == RedisStandaloneWorkload.Deployment ? "deployments" : "statefulsets"));
         if (scope.Spec.Workload == RedisStandaloneWorkload.StatefulSet)
-            PreflightParts.AddSize(needs, scope.Name, 1);
-        PreflightParts.AddAgent(needs, args.Agent);
+            PreflightBuilder.AddSize(needs, scope.Name, 1);
+        PreflightBuilder.AddAgent(needs, args.Agent);
         if (args.Monitoring is not null)
-            needs.Rules.Add(PreflightParts.Made("apps", "deployments"));
-        PreflightParts.AddCertificate(needs, scope, args.Tls, "cluster.local", scope.Spec.ServiceName);
+            needs.Rules.Add(PreflightBuilder.Made("apps", "deployments"));
+        PreflightBuilder.AddCertificate(needs, scope, args.Tls, "cluster.local", scope.Spec.ServiceName);
         if (scope.Spec.Storage is RedisStorage.Claims)
-            needs.Rules.Add(PreflightParts.Awaited("", "persistentvolumeclaims"));
+            needs.Rules.Add(PreflightBuilder.Awaited("", "persistentvolumeclaims"));
         if (scope.Spec.Storage is RedisStorage.Nfs)
-            PreflightParts.AddVolumes(needs);
+            PreflightBuilder.AddVolumes(needs);
         BackupRules.AddNeeds(needs, args.Backups);
         RestoreRules.AddNeeds(needs, "", args.Restore);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;

@@ -24,13 +24,13 @@ internal static class RedisStandaloneVolumes
 
     public static VolumeArgs PodVolume(RedisStandaloneScope scope) =>
         scope.Spec.Storage is RedisStorage.Ephemeral ephemeral
-            ? VolumeParts.Folder(VolumeParts.DataVolume, ephemeral)
-            : VolumeParts.Claimed(VolumeParts.DataVolume, scope.Spec.ClaimName);
+            ? VolumeBuilder.Folder(VolumeBuilder.DataVolume, ephemeral)
+            : VolumeBuilder.Claimed(VolumeBuilder.DataVolume, scope.Spec.ClaimName);
 
     /// <summary>The mount of the server's folder, or of the whole volume if only this server uses it.</summary>
     public static VolumeMountArgs Mount(RedisStandaloneScope scope)
     {
-        var mount = new VolumeMountArgs { Name = VolumeParts.DataVolume, MountPath = "/data" };
+        var mount = new VolumeMountArgs { Name = VolumeBuilder.DataVolume, MountPath = "/data" };
         if (scope.Spec.Storage is not (RedisStorage.Ephemeral or RedisStorage.Nfs { Exports: NfsExports.PerMember }))
             mount.SubPath = scope.Spec.Folder;
         return mount;
@@ -47,7 +47,7 @@ internal static class RedisStandaloneVolumes
             new ServerClaimArgs
             {
                 Name = scope.Spec.ClaimName,
-                Kubernetes = VolumeParts.Access(scope, labels, claims),
+                Kubernetes = VolumeBuilder.Access(scope, labels, claims),
                 Labels = Inputs.Map(labels),
                 Size = Inputs.Text(claims.Size)!,
                 StorageClass = claims.StorageClass,

@@ -25,7 +25,7 @@ internal static class RedisStandaloneWorkloads
         { Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone };
         var check = ServerConfig.CheckOf(scope.Namespace, scope.Args);
         check.Kind = $"{spec.Workload}";
-        Resource[] before = [config.Files, scope.Logins.Secret, .. dependsOn];
+        Resource[] before = [config.Files, scope.Credentials.Secret, .. dependsOn];
         var options = scope.Child([DataCheck.Of("data-check", [set], check, before), .. before]);
         return spec.Workload == RedisStandaloneWorkload.Deployment
             ? OfDeployment(scope, set, options) : OfStatefulSet(scope, set, options);
@@ -62,7 +62,7 @@ internal static class RedisStandaloneWorkloads
                 {
                     ServiceName = scope.Spec.NodesName,
                     Replicas = 1,
-                    UpdateStrategy = PodParts.Rolling(),
+                    UpdateStrategy = PodBuilder.Rolling(),
                     RevisionHistoryLimit = 3,
                     Selector = Selector(scope),
                     Template = set.Template,
@@ -74,9 +74,9 @@ internal static class RedisStandaloneWorkloads
     /// <summary>The headless Service for the pod's DNS name.</summary>
     private static KubernetesService Nodes(RedisStandaloneScope scope) => new(
         scope.ChildName("nodes"),
-        ServiceParts.Names(
+        ServiceBuilder.Names(
             scope.Meta(scope.Spec.NodesName, Labels.Of(scope.Name, "nodes")), scope.Spec.Selector,
-            scope.Args.Service.IpFamilyPolicy, scope.Logins.Ports.OfService()),
+            scope.Args.Service.IpFamilyPolicy, scope.Credentials.Ports.OfService()),
         scope.Child());
 
     private static LabelSelectorArgs Selector(RedisStandaloneScope scope) =>
@@ -88,8 +88,8 @@ internal static class RedisStandaloneWorkloads
         var spec = new AgentPod(scope, args, args.Agent, args.Resources).Spec(
             GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args.Image,
             (args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder));
-        spec.Volumes.Add(scope.Logins.OfServers(OwnUser.Admin));
+        spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));
-        return PodParts.Template(args.Pod, scope.Spec.PodLabels, config.Annotations(), spec);
+        return PodBuilder.Template(args.Pod, scope.Spec.PodLabels, config.Annotations(), spec);
     }
 }

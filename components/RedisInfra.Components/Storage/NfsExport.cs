@@ -23,7 +23,7 @@ internal static class NfsExport
             },
             scope.Child());
         // With an empty class, the provisioner of the default class ignores the claim.
-        var spec = VolumeParts.ClaimSpec(AccessMode, nfs.Size, "");
+        var spec = VolumeBuilder.ClaimSpec(AccessMode, nfs.Size, "");
         spec.VolumeName = name;
         var options = scope.Child(volume);
         // The size of a bound claim without a class can't change. Only the volume shows the new size; NFS doesn't
@@ -45,7 +45,7 @@ internal static class NfsExport
     /// </summary>
     public static PersistentVolumeClaimArgs ClaimTemplate(
         string name, IEnumerable<KeyValuePair<string, string>> labels) =>
-        VolumeParts.ClaimTemplate(name, labels, AccessMode, Quantity.Gibibytes(1), "");
+        VolumeBuilder.ClaimTemplate(name, labels, AccessMode, Quantity.Gibibytes(1), "");
 
     /// <summary>The place of the members' folders: "server:/path".</summary>
     public static Output<string> Place(RedisStorage.Nfs nfs) =>

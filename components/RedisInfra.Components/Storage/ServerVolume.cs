@@ -9,7 +9,7 @@ namespace RedisInfra.Components;
 internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, string> ClaimLabels)
 {
     /// <summary>The name of the volume and of the claim template. The volume is mounted at /NAME.</summary>
-    public string Name { get; init; } = VolumeParts.DataVolume;
+    public string Name { get; init; } = VolumeBuilder.DataVolume;
 
     /// <summary>The claim of the shared NFS export; null if each server has its own claim.</summary>
     public string? SharedClaim { get; init; }
@@ -30,7 +30,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     public PersistentVolumeClaimArgs? ClaimTemplate => Storage switch
     {
         RedisStorage.Claims claims =>
-            VolumeParts.ClaimTemplate(Name, ClaimLabels, "ReadWriteOnce", claims.Size, claims.StorageClass),
+            VolumeBuilder.ClaimTemplate(Name, ClaimLabels, "ReadWriteOnce", claims.Size, claims.StorageClass),
         RedisStorage.Nfs when SharedClaim is null => NfsExport.ClaimTemplate(Name, ClaimLabels),
         _ => null,
     };
@@ -38,8 +38,8 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     /// <summary>The volume of the pod; null if it comes from the claim template.</summary>
     public VolumeArgs? PodVolume => Storage switch
     {
-        RedisStorage.Ephemeral ephemeral => VolumeParts.Folder(Name, ephemeral),
-        RedisStorage.Nfs when SharedClaim is { } claim => VolumeParts.Claimed(Name, claim),
+        RedisStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
+        RedisStorage.Nfs when SharedClaim is { } claim => VolumeBuilder.Claimed(Name, claim),
         _ => null,
     };
 

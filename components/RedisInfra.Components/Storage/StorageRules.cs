@@ -8,7 +8,7 @@ internal static class StorageRules
     /// <param name="found">Receives the findings.</param>
     public static void Check(string prefix, RedisStorage storage, Violations found)
     {
-        found.Check(VolumeParts.SizeOf(storage), size =>
+        found.Check(VolumeBuilder.SizeOf(storage), size =>
         {
             if (size.CompareTo(Quantity.Mebibytes(16)) < 0)
             {

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Components;
 
@@ -27,10 +27,10 @@ internal static class NutcrackerConfig
 
         text.Append(text.Length == 0 ? "" : "\n").Append(spec.Name).Append(":\n");
         Line("listen", $"0.0.0.0:{Number(spec.Port)}");
-        Line("hash", NutcrackerWords.Of(spec.Hash));
+        Line("hash", NutcrackerNames.Of(spec.Hash));
         if (spec.HashTag is { } tag)
             Line("hash_tag", RingFenceText.Quoted(tag));
-        Line("distribution", NutcrackerWords.Of(spec.Distribution));
+        Line("distribution", NutcrackerNames.Of(spec.Distribution));
         if (spec.Timeout is { } timeout)
             Line("timeout", Number((long)timeout.TotalMilliseconds));
         Line("auto_eject_hosts", spec.Ejection is null ? "false" : "true");

@@ -13,22 +13,22 @@ internal static class ProxyMonitoring
         MonitoringWatch.Declare(scope, scope.Args, args, watched, proxies);
     }
 
-    private static Watched Shards(TwemproxyScope scope, List<RingLayout> rings)
+    private static MonitoringSpec Shards(TwemproxyScope scope, List<RingLayout> rings)
     {
         var pods = rings.SelectMany(ring => ring.Shards).Select(shard => shard.Pod).ToList();
         var isPersistent = rings.Any(ring => !ring.Spec.Persistence.IsNone);
-        return Watched.Servers(
+        return MonitoringSpec.Servers(
             scope.Name, new Monitored(pods.Count, IsCluster: false, HasReplicas: false, isPersistent),
             RedisExporter.Route(scope, pods, scope.Domain));
     }
 
-    private static Watched Proxies(TwemproxyScope scope)
+    private static MonitoringSpec Proxies(TwemproxyScope scope)
     {
         var labels = Labels.OfProxy(scope.Name);
         labels["app.kubernetes.io/component"] = MetricsSource.MetricsComponent;
         var source = new MetricsSource("proxy", labels, Labels.ProxySelector(scope.Name), PodLayout.ProbePort);
         var ejects = scope.Spec.Rings.Any(ring => ring.Ejection is not null);
-        return new Watched(
+        return new MonitoringSpec(
             "Redis", what => Labels.Of(scope.Name, what), [source],
             ns => TwemproxyAlerts.Of(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Proxies, ejects),
             ns => TwemproxyPanels.Of(source.Series(scope.Name, ns)));

@@ -17,9 +17,9 @@ internal static class ProxyServices
     /// </summary>
     public static Service Shards(TwemproxyScope scope) => new(
         scope.ChildName("shards"),
-        ServiceParts.Names(
+        ServiceBuilder.Names(
             scope.Meta(scope.Layout.ShardsName, Labels.Of(scope.Name, "shards")), Labels.Selector(scope.Name),
-            policy: null, ServiceParts.Port("redis", ServerDefaults.Port)),
+            policy: null, ServiceBuilder.Port("redis", ServerDefaults.Port)),
         scope.Child());
 
     /// <summary>
@@ -27,10 +27,10 @@ internal static class ProxyServices
     /// </summary>
     public static Service Client(TwemproxyScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
-        ServiceParts.Client(
+        ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(scope.Layout.ServiceName, Labels.OfProxy(scope.Name)),
             Labels.ProxySelector(scope.Name),
-            scope.Spec.Rings.Select(ring => ServiceParts.Port(ring.Name, ring.Port))),
+            scope.Spec.Rings.Select(ring => ServiceBuilder.Port(ring.Name, ring.Port))),
         scope.Child(dependsOn));
 
     /// <summary>
@@ -39,9 +39,9 @@ internal static class ProxyServices
     /// </summary>
     public static Service Stats(TwemproxyScope scope) => new(
         scope.ChildName("stats"),
-        ServiceParts.Names(
+        ServiceBuilder.Names(
             scope.Meta(scope.Layout.StatsName, Labels.OfProxy(scope.Name)), Labels.ProxySelector(scope.Name),
-            policy: null, ServiceParts.Port(StatsPortName, scope.Spec.StatsPort)),
+            policy: null, ServiceBuilder.Port(StatsPortName, scope.Spec.StatsPort)),
         scope.Child());
 
     /// <summary>

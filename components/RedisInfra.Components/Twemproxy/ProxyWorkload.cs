@@ -19,7 +19,7 @@ internal static class ProxyWorkload
             Env = [.. OfAgent(scope)],
         };
         var spec = pod.Spec(TwemproxyDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, Proxy(scope));
-        spec.Volumes.Add(scope.Logins.OfProxies());
+        spec.Volumes.Add(scope.Credentials.OfProxies());
         // nutcracker blocks all requests while it resolves a name. By default, an unavailable DNS server would block it
         // for 10 s.
         spec.DnsConfig = new PodDNSConfigArgs
@@ -28,7 +28,7 @@ internal static class ProxyWorkload
         };
         return Workloads.Proxies(
             scope, scope.Layout.ProxyName, labels, selector, scope.Spec.Proxies,
-            PodParts.Template(scope.Args.Pod, labels, config.Annotations(), spec),
+            PodBuilder.Template(scope.Args.Pod, labels, config.Annotations(), spec),
             [config.Files, .. dependsOn]);
     }
 
@@ -36,7 +36,7 @@ internal static class ProxyWorkload
     {
         yield return Variable(PodLayout.StatsPort, scope.Spec.StatsPort.ToString(CultureInfo.InvariantCulture));
         yield return Variable(PodLayout.MbufBytes, scope.Spec.MbufBytes.ToString(CultureInfo.InvariantCulture));
-        yield return ContainerParts.FromField(PodLayout.PodIps, "status.podIPs");
+        yield return ContainerBuilder.FromField(PodLayout.PodIps, "status.podIPs");
         if (scope.Layout.Rings.Any(ring => ring.HasReplicas))
             yield return Variable(PodLayout.ShardSentinels, ReplicatedShards.SentinelsOfAny(scope));
     }
@@ -48,11 +48,11 @@ internal static class ProxyWorkload
             Name = "nutcracker",
             Image = scope.Args.Proxy.Image!,
             ImagePullPolicy = scope.Args.ImagePullPolicy,
-            Command = { "sh", $"{ContainerParts.Folder}/start.sh" },
+            Command = { "sh", $"{ContainerBuilder.Folder}/start.sh" },
             Env = { Variable("HOSTALIASES", PodLayout.Masters) },
-            Resources = ContainerParts.Resources(scope.Args.Proxy.Resources),
-            VolumeMounts = PodParts.Mounts(),
-            SecurityContext = ContainerParts.Restricted(),
+            Resources = ContainerBuilder.Resources(scope.Args.Proxy.Resources),
+            VolumeMounts = PodBuilder.Mounts(),
+            SecurityContext = ContainerBuilder.Restricted(),
             Lifecycle = new LifecycleArgs
             {
                 // The proxy continues to serve until no node sends new connections to it.
@@ -63,8 +63,8 @@ internal static class ProxyWorkload
             },
         };
         foreach (var ring in scope.Spec.Rings)
-            container.Ports.Add(ContainerParts.Port(ring.Name, ring.Port));
-        container.Ports.Add(ContainerParts.Port(ProxyServices.StatsPortName, scope.Spec.StatsPort));
+            container.Ports.Add(ContainerBuilder.Port(ring.Name, ring.Port));
+        container.Ports.Add(ContainerBuilder.Port(ProxyServices.StatsPortName, scope.Spec.StatsPort));
         return container;
     }
 

@@ -46,7 +46,7 @@ internal static class ReplicatedShards
         var args = Shape(ring);
         // Waits for the namespace, and therefore until all inputs are accepted.
         args.Namespace = scope.Namespace;
-        args.Shared = (auth, scope.Logins with { Settings = TwemproxyUsers.SettingsOf(ring) });
+        args.Shared = (auth, scope.Credentials with { Settings = TwemproxyUsers.SettingsOf(ring) });
         (args.Spread, args.TopologyKey) = (pool.Spread, pool.TopologyKey);
         (args.Image, args.ImagePullPolicy, args.Agent) = (pool.Image, pool.ImagePullPolicy, pool.Agent);
         if (pool.DeclaredImagePullSecrets is { } secrets)

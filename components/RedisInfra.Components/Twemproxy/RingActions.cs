@@ -10,13 +10,13 @@ internal static class RingActions
         {
             // Waits for the namespace, and therefore until all inputs are accepted.
             Pool = scope.Namespace.Apply(_ => $"{scope.Name}/{spec.Name}"),
-            Hash = NutcrackerWords.Of(spec.Hash),
-            Distribution = NutcrackerWords.Of(spec.Distribution),
+            Hash = NutcrackerNames.Of(spec.Hash),
+            Distribution = NutcrackerNames.Of(spec.Distribution),
             OnChange = spec.OnChange.ToString().ToLowerInvariant(),
-            Username = OwnUser.Provider.Name,
-            Password = scope.Logins.PasswordOf(OwnUser.Provider),
+            Username = SystemUser.Provider.Name,
+            Password = scope.Credentials.PasswordOf(SystemUser.Provider),
             // Shards with replicas manage their own claims.
-            Kubernetes = ring.HasReplicas ? scope.Kubernetes : VolumeParts.Access(
+            Kubernetes = ring.HasReplicas ? scope.Kubernetes : VolumeBuilder.Access(
                 scope, scope.DataOf(ring).ClaimLabels, spec.Storage),
             Proxies = Labels.Text(Labels.ProxySelector(scope.Name)),
         };

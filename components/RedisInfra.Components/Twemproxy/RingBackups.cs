@@ -1,5 +1,5 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Components;
 
@@ -25,10 +25,10 @@ internal static class RingBackups
         ring.Spec.Name,
         [.. ring.Shards.Select(shard => new RingServer(shard.Pod, shard.Pod, ServerDefaults.Port, shard.Weight))])
     {
-        Hash = RingWords.Hashes.First(hash => hash.Name == NutcrackerWords.Of(ring.Spec.Hash)).Hash,
+        Hash = RingNames.Hashes.First(hash => hash.Name == NutcrackerNames.Of(ring.Spec.Hash)).Hash,
         HashTag = ring.Spec.HashTag ?? "",
-        Distribution = RingWords.Distributions
-            .First(one => one.Name == NutcrackerWords.Of(ring.Spec.Distribution)).Distribution,
+        Distribution = RingNames.Distributions
+            .First(one => one.Name == NutcrackerNames.Of(ring.Spec.Distribution)).Distribution,
     });
 
     private static BackupSource SourceOf(TwemproxyScope scope, RingLayout ring)

@@ -14,12 +14,13 @@ internal static class ShardWorkloads
             (data.Storage, data.Mount, data.Folder));
         if (data.PodVolume is { } volume)
             spec.Volumes.Add(volume);
-        spec.Volumes.Add((scope.Logins with { Settings = TwemproxyUsers.SettingsOf(ring) }).OfServers(OwnUser.Admin));
+        spec.Volumes.Add(
+            (scope.Credentials with { Settings = TwemproxyUsers.SettingsOf(ring) }).OfServers(SystemUser.Admin));
         var labels = Labels.Of(scope.Name, Labels.NodeComponent, pool: ring.Spec.Name);
         return new ServerSet(
             scope, ring.Spec.Name, ring.WorkloadName, labels, Selector(scope, ring), scope.Layout.ShardsName,
             [.. ring.Shards.Select(shard => shard.Pod)],
-            PodParts.Template(args.Pod, labels, config.Annotations(), spec))
+            PodBuilder.Template(args.Pod, labels, config.Annotations(), spec))
         { Volumes = [data], Persists = !ring.Spec.Persistence.IsNone };
     }
 

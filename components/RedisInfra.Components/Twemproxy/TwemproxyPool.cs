@@ -29,8 +29,8 @@ public sealed class TwemproxyPool : ComponentResource
         scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
         scope = scope with { Restores = RingBackups.RolesOfRestores(args) };
         var auth = RedisAuth.Of(scope, args.Password, scope.Layout.AuthSecretName, Labels.Of(name, "auth"));
-        scope = scope with { Logins = TwemproxyUsers.Of(scope, auth) };
-        var account = PodParts.Account(scope, Labels.Of(name, "account"));
+        scope = scope with { Credentials = TwemproxyUsers.Of(scope, auth) };
+        var account = PodBuilder.Account(scope, Labels.Of(name, "account"));
         var names = ProxyServices.Shards(scope);
         Resource[] ofPods = [account, AgentFiles.Of(scope, Labels.ProxyComponent)];
         ProxyServices.Protect(scope);
@@ -60,7 +60,7 @@ public sealed class TwemproxyPool : ComponentResource
         Endpoints = namespaceName.Apply(ns => spec.Rings.ToImmutableDictionary(
             ring => ring.Name, ring => $"{scope.Layout.ServiceName}.{ns}.svc:{ring.Port}"));
         // The same options for all pools, and the endpoint before them.
-        ConnectionStrings = Output.Tuple(Endpoints, scope.Logins.ConnectionString(auth, Output.Create(""))).Apply(
+        ConnectionStrings = Output.Tuple(Endpoints, scope.Credentials.ConnectionString(auth, Output.Create(""))).Apply(
             pair => pair.Item1.ToImmutableDictionary(
                 entry => entry.Key, entry => $"{entry.Value}{pair.Item2},proxy=Twemproxy"));
         Shards = service.Urn.Apply(_ => Output.All(scope.Layout.Rings.Select(ring => ShardsOf(scope, ring)))).Apply(
@@ -68,7 +68,7 @@ public sealed class TwemproxyPool : ComponentResource
                 .ToImmutableDictionary(ring => ring.Name, ring => ring.Shards));
         StatsEndpoint = namespaceName.Apply(ns => $"{scope.Layout.StatsName}.{ns}.svc:{spec.StatsPort}");
         AuthSecretName = namespaceName.Apply(_ => scope.Layout.AuthSecretName);
-        CaCertificate = scope.Logins.CaCertificate(namespaceName);
+        CaCertificate = scope.Credentials.CaCertificate(namespaceName);
         ConfigMapName = config.Name;
         ClusterChecks.Last(scope);
         RegisterOutputs();
@@ -127,7 +127,7 @@ public sealed class TwemproxyPool : ComponentResource
     {
         var drain = new RingDrain(
             scope.ChildName($"{ring.Spec.Name}-drain"), RingActions.Args(scope, ring),
-            scope.Child(scope.Logins.Secret));
+            scope.Child(scope.Credentials.Secret));
         var args = RingActions.Args(scope, ring);
         IEnumerable<Resource> shards;
         if (ring.HasReplicas)
@@ -144,7 +144,7 @@ public sealed class TwemproxyPool : ComponentResource
                 ServerConfig.CheckOf(scope.Namespace, scope.ArgsOf(ring), ring.Shards.Length),
                 [drain, config.Files, .. ofPods]);
             var servers = ShardWorkloads.Declare(
-                scope, ring, set, drain, [check, config.Files, scope.Logins.Secret, .. ofPods]);
+                scope, ring, set, drain, [check, config.Files, scope.Credentials.Secret, .. ofPods]);
             shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", [set], servers)];
         }
 

@@ -55,7 +55,7 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? OwnUsersRevision { get; set; }
+    public string? SystemUsersRevision { get; set; }
 
     /// <summary>
     /// Encryption between clients and proxies, at the same ports. Because twemproxy doesn't support TLS, HAProxy runs

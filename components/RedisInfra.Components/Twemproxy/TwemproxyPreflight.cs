@@ -8,7 +8,7 @@ internal static class TwemproxyPreflight
     public static Resource Of(TwemproxyScope scope, ComponentResourceOptions? options)
     {
         var args = scope.Args;
-        var needs = PreflightParts.Of(
+        var needs = PreflightBuilder.Of(
             scope, TwemproxyValidation.Where(scope.Name), args, args.Service,
             options);
         // The pods of a shard with replicas have its name as their instance label.
@@ -16,18 +16,18 @@ internal static class TwemproxyPreflight
             .Select(shard => shard.Pod).Prepend(scope.Name);
         needs.Pods = $"{Labels.Instance} in ({string.Join(',', sets)})";
         needs.ClusterDomain = args.ClusterDomain;
-        needs.Images.Add(PreflightParts.Image("Image", args.Image));
+        needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
         if (args.Proxy.Image is { } image)
-            needs.Images.Add(PreflightParts.Image("Proxy.Image", image));
+            needs.Images.Add(PreflightBuilder.Image("Proxy.Image", image));
         foreach (var ring in scope.Spec.Rings)
-            PreflightParts.AddStorage(needs, RingValidation.Prefix(ring.Name), ring.Storage);
+            PreflightBuilder.AddStorage(needs, RingValidation.Prefix(ring.Name), ring.Storage);
         foreach (var ring in scope.Layout.Rings)
             AddSizes(needs, ring);
         AddPlaces("proxies", scope.Spec.Proxies, Labels.ProxySelector(scope.Name));
         foreach (var ring in scope.Spec.Rings)
             AddPlaces($"shards of pool \"{ring.Name}\"", ring.Shards, Labels.Selector(scope.Name, pool: ring.Name));
-        PreflightParts.AddCertificate(needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName);
-        PreflightParts.AddAgent(needs, args.Agent);
+        PreflightBuilder.AddCertificate(needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName);
+        PreflightBuilder.AddAgent(needs, args.Agent);
         AddRules(needs, scope.Spec);
         BackupRules.AddNeeds(needs, args.Backups);
         foreach (var pool in args.Pools)
@@ -36,30 +36,31 @@ internal static class TwemproxyPreflight
         return ClusterChecks.First(scope, needs);
 
         void AddPlaces(string pods, int count, Dictionary<string, string> selector) =>
-            PreflightParts.AddPlaces(needs, pods, count, scope.PlacementOf(selector));
+            PreflightBuilder.AddPlaces(needs, pods, count, scope.PlacementOf(selector));
     }
 
     private static void AddSizes(PreflightArgs needs, RingLayout ring)
     {
         if (!ring.HasReplicas)
         {
-            PreflightParts.AddSize(needs, ring.WorkloadName, ring.Shards.Length);
+            PreflightBuilder.AddSize(needs, ring.WorkloadName, ring.Shards.Length);
             return;
         }
 
         foreach (var shard in ring.Shards)
         {
-            PreflightParts.AddSize(needs, shard.Pod, 1 + ring.Spec.Replicas);
-            PreflightParts.AddSize(needs, RedisSentinelLayout.SentinelWorkload(shard.Pod), ReplicatedShards.Sentinels);
+            PreflightBuilder.AddSize(needs, shard.Pod, 1 + ring.Spec.Replicas);
+            PreflightBuilder.AddSize(
+                needs, RedisSentinelLayout.SentinelWorkload(shard.Pod), ReplicatedShards.Sentinels);
         }
     }
 
     private static void AddRules(PreflightArgs needs, TwemproxySpec spec)
     {
-        needs.Rules.Add(PreflightParts.Awaited("apps", "deployments", "statefulsets"));
-        needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
+        needs.Rules.Add(PreflightBuilder.Awaited("apps", "deployments", "statefulsets"));
+        needs.Rules.Add(PreflightBuilder.Made("policy", "poddisruptionbudgets"));
         if (!spec.Rings.Any(ring => ring.Storage is RedisStorage.Nfs))
             return;
-        PreflightParts.AddVolumes(needs);
+        PreflightBuilder.AddVolumes(needs);
     }
 }

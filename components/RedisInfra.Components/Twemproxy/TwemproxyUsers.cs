@@ -9,24 +9,24 @@ internal static class TwemproxyUsers
     /// <param name="auth">
     /// The password that clients send to a proxy, which sends it to the shards: nutcracker knows no other user.
     /// </param>
-    public static Logins Of(TwemproxyScope scope, RedisAuth auth)
+    public static PodCredentials Of(TwemproxyScope scope, RedisAuth auth)
     {
         var args = scope.Args;
         var replicated = scope.Layout.Rings.Where(ring => ring.HasReplicas).SelectMany(ring => ring.Shards).ToList();
         var lines = ServerUsers.LinesOf(auth.Password, args.PreviousPassword, declared: null);
-        IEnumerable<OwnUser> ofReplicas = replicated.Count == 0 ? [] : [OwnUser.Replica, OwnUser.Sentinel];
-        return Logins.Of(
+        IEnumerable<SystemUser> ofReplicas = replicated.Count == 0 ? [] : [SystemUser.Replica, SystemUser.Sentinel];
+        return PodCredentials.Of(
             scope,
             // The pods of a shard with replicas have its name as their instance label.
             Labels.Text(
                 replicated.Select(shard => shard.Pod).Prepend(scope.Name), Labels.NodeComponent,
                 Labels.SentinelComponent, Labels.ProxyComponent),
-            [OwnUser.Admin, OwnUser.Provider, OwnUser.Proxy, .. ofReplicas, .. scope.OptionalUsers], lines,
+            [SystemUser.Admin, SystemUser.Provider, SystemUser.Proxy, .. ofReplicas, .. scope.OptionalUsers], lines,
             scope.Layout.Rings.Select(ring => (
                 SettingsOf(ring), LiveSettings.Of(scope, scope.ArgsOf(ring)))),
-            args.OwnUsersRevision,
+            args.SystemUsersRevision,
             replicated.Count == 0 ? null : lines,
-            new ProxyLogins(
+            new ProxyCredentials(
                 Output.Tuple(auth.Password, Inputs.Text(args.PreviousPassword)).Apply(both =>
                     both.Item2.Length == 0 ? both.Item1 : $"{both.Item1}\n{both.Item2}"),
                 ServerTls.Of(scope, args.Tls, args.ClusterDomain, [scope.Layout.ServiceName]),

@@ -1,4 +1,4 @@
-using RedisInfra.Model.EnsembleMembers;
+using RedisInfra.Model.Zookeeper.Members;
 
 namespace RedisInfra.Components;
 

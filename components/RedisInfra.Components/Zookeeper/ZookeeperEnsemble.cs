@@ -40,7 +40,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         var servers = set.Declare(
             set.SizeOf(drain.Size), drain,
             [
-                check, config.Files, auth.Secret, PodParts.Account(scope, scope.LabelsOf("account")),
+                check, config.Files, auth.Secret, PodBuilder.Account(scope, scope.LabelsOf("account")),
                 ZookeeperServices.Servers(scope), ZookeeperConfig.Ensemble(scope), .. exports,
             ]);
         // Three servers lose their majority if two are unavailable.
@@ -55,7 +55,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         var service = ZookeeperServices.Client(scope, topology);
         ZookeeperServices.Each(scope, topology);
         if (args.Monitoring is { } monitoring)
-            MonitoringWatch.Declare(scope, args, monitoring, ZookeeperServices.Watched(scope), topology);
+            MonitoringWatch.Declare(scope, args, monitoring, ZookeeperServices.MonitoringSpec(scope), topology);
         else if (args.Metrics)
             new NetworkPolicies(scope, args).WarnOfClosedMetrics();
 
@@ -103,7 +103,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
             // Waits for the namespace, and therefore until all inputs are accepted.
             Ensemble = scope.Namespace.Apply(_ => scope.Name),
             Password = auth.Password,
-            Kubernetes = VolumeParts.Access(
+            Kubernetes = VolumeBuilder.Access(
                 scope, scope.LabelsOf(Labels.ZookeeperComponent), scope.Args.Storage,
                 scope.Args.LogStorage),
         };

@@ -8,26 +8,26 @@ internal static class ZookeeperPreflight
     public static Resource Of(ZookeeperScope scope, ComponentResourceOptions? options)
     {
         var (args, spec) = (scope.Args, scope.Spec);
-        var needs = PreflightParts.Of(
+        var needs = PreflightBuilder.Of(
             scope, ZookeeperValidation.Where(scope.Name), args, args.Service,
             options);
         needs.ClusterDomain = args.ClusterDomain;
-        needs.Images.Add(PreflightParts.Image("Image", args.Image));
-        PreflightParts.AddStorage(needs, "", args.Storage);
-        PreflightParts.AddStorage(needs, "Log", args.LogStorage ?? args.Storage);
+        needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
+        PreflightBuilder.AddStorage(needs, "", args.Storage);
+        PreflightBuilder.AddStorage(needs, "Log", args.LogStorage ?? args.Storage);
         // It can't change, because servers know each other by their DNS names.
-        needs.Lasting.Add("ClusterDomain", args.ClusterDomain);
+        needs.Immutable.Add("ClusterDomain", args.ClusterDomain);
         foreach (var (ordinal, port) in spec.ServerNodePorts.Index())
-            PreflightParts.AddNodePort(needs, $"ServerNodePorts[{ordinal}]", port, spec.Pod(ordinal));
-        PreflightParts.AddSize(needs, scope.Name, spec.Servers);
-        PreflightParts.AddPlaces(needs, "servers", spec.Servers, scope.Placement);
-        PreflightParts.AddCertificate(
+            PreflightBuilder.AddNodePort(needs, $"ServerNodePorts[{ordinal}]", port, spec.Pod(ordinal));
+        PreflightBuilder.AddSize(needs, scope.Name, spec.Servers);
+        PreflightBuilder.AddPlaces(needs, "servers", spec.Servers, scope.Placement);
+        PreflightBuilder.AddCertificate(
             needs, scope, args.Tls, args.ClusterDomain, spec.ServiceName, $"{spec.Pod(0)}.{spec.ServersName}");
-        needs.Rules.Add(PreflightParts.Awaited("apps", "statefulsets"));
-        needs.Rules.Add(PreflightParts.Made("policy", "poddisruptionbudgets"));
-        PreflightParts.AddAgent(needs, args.Agent);
+        needs.Rules.Add(PreflightBuilder.Awaited("apps", "statefulsets"));
+        needs.Rules.Add(PreflightBuilder.Made("policy", "poddisruptionbudgets"));
+        PreflightBuilder.AddAgent(needs, args.Agent);
         if (spec.Storage is RedisStorage.Nfs || spec.LogStorage is RedisStorage.Nfs)
-            PreflightParts.AddVolumes(needs);
+            PreflightBuilder.AddVolumes(needs);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
         return ClusterChecks.First(scope, needs);
     }

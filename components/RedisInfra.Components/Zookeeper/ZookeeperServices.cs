@@ -18,15 +18,15 @@ internal static class ZookeeperServices
     {
         List<ServicePortArgs> ports =
         [
-            ServiceParts.Port("client", ZookeeperDefaults.ClientPort),
-            ServiceParts.Port("peer", ZookeeperDefaults.PeerPort),
-            ServiceParts.Port("election", ZookeeperDefaults.ElectionPort),
+            ServiceBuilder.Port("client", ZookeeperDefaults.ClientPort),
+            ServiceBuilder.Port("peer", ZookeeperDefaults.PeerPort),
+            ServiceBuilder.Port("election", ZookeeperDefaults.ElectionPort),
         ];
         if (scope.Spec.Metrics)
-            ports.Add(ServiceParts.Port("metrics", ZookeeperDefaults.MetricsPort));
+            ports.Add(ServiceBuilder.Port("metrics", ZookeeperDefaults.MetricsPort));
         return new Service(
             scope.ChildName("servers"),
-            ServiceParts.Names(
+            ServiceBuilder.Names(
                 scope.Meta(scope.Spec.ServersName, scope.LabelsOf("servers")), scope.Selector,
                 scope.Args.Service.IpFamilyPolicy, ports),
             scope.Child());
@@ -37,7 +37,7 @@ internal static class ZookeeperServices
     /// </summary>
     public static Service Client(ZookeeperScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
-        ServiceParts.Client(
+        ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(scope.Spec.ServiceName, scope.LabelsOf("service")), scope.Selector,
             Clients(scope)),
         scope.Child(dependsOn));
@@ -63,11 +63,11 @@ internal static class ZookeeperServices
     }
 
     /// <summary>The monitoring of the servers, which provide their metrics themselves.</summary>
-    public static Watched Watched(ZookeeperScope scope)
+    public static MonitoringSpec MonitoringSpec(ZookeeperScope scope)
     {
         var source = new MetricsSource(
             "", scope.LabelsOf(MetricsSource.MetricsComponent), scope.Selector, ZookeeperDefaults.MetricsPort);
-        return new Watched(
+        return new MonitoringSpec(
             "ZooKeeper", scope.LabelsOf, [source],
             ns => ZookeeperAlerts.Of(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Servers),
             ns => ZookeeperPanels.Of(source.Series(scope.Name, ns)));
@@ -89,9 +89,9 @@ internal static class ZookeeperServices
         };
         return new Service(
             scope.ChildName($"service-{ordinal}"),
-            ServiceParts.Client(
+            ServiceBuilder.Client(
                 args, scope.Meta(scope.Spec.Pod(ordinal), scope.LabelsOf("service")),
-                ServiceParts.SelectPod(scope.Selector, scope.Spec.Pod(ordinal)), ports),
+                ServiceBuilder.SelectPod(scope.Selector, scope.Spec.Pod(ordinal)), ports),
             scope.Child(dependsOn));
     }
 }

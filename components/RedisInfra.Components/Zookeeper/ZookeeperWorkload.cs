@@ -23,18 +23,20 @@ internal static class ZookeeperWorkload
         return new ServerSet(
             scope, "server", scope.Name, labels, scope.Selector, scope.Spec.ServersName,
             [.. Enumerable.Range(0, scope.Spec.Servers).Select(scope.Spec.Pod)],
-            PodParts.Template(args.Pod, labels, config.Annotations(password), spec))
+            PodBuilder.Template(args.Pod, labels, config.Annotations(password), spec))
         { Volumes = scope.Volumes, HasReplicas = scope.Spec.Servers > 1 };
     }
 
     /// <summary>The password and the certificate, in one folder.</summary>
     private static VolumeArgs Access(ZookeeperScope scope, ServerTls? tls)
     {
-        var password = Logins.Source(Output.Create(scope.Spec.AuthSecretName), [(RedisAuth.Key, PodLayout.Credential)]);
-        var files = new ProjectedVolumeSourceArgs { DefaultMode = Logins.ReadableByGroup, Sources = { password } };
+        var password =
+            PodCredentials.Source(Output.Create(scope.Spec.AuthSecretName), [(RedisAuth.Key, PodLayout.Credential)]);
+        var files =
+            new ProjectedVolumeSourceArgs { DefaultMode = PodCredentials.ReadableByGroup, Sources = { password } };
         string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.Authority];
         if (tls?.Secret is { } secret)
-            files.Sources.Add(Logins.Source(secret, certificates.Select(name => (name, name))));
+            files.Sources.Add(PodCredentials.Source(secret, certificates.Select(name => (name, name))));
         return new VolumeArgs { Name = PodLayout.Access, Projected = files };
     }
 
@@ -45,26 +47,26 @@ internal static class ZookeeperWorkload
             Name = "zookeeper",
             Image = scope.Args.Image,
             ImagePullPolicy = scope.Args.ImagePullPolicy,
-            Command = { "sh", $"{ContainerParts.Folder}/start.sh" },
+            Command = { "sh", $"{ContainerBuilder.Folder}/start.sh" },
             Ports =
             {
-                ContainerParts.Port("client", ZookeeperDefaults.ClientPort),
-                ContainerParts.Port("peer", ZookeeperDefaults.PeerPort),
-                ContainerParts.Port("election", ZookeeperDefaults.ElectionPort),
+                ContainerBuilder.Port("client", ZookeeperDefaults.ClientPort),
+                ContainerBuilder.Port("peer", ZookeeperDefaults.PeerPort),
+                ContainerBuilder.Port("election", ZookeeperDefaults.ElectionPort),
             },
             Env =
             {
-                ContainerParts.FromField("POD_NAME", "metadata.name"),
+                ContainerBuilder.FromField("POD_NAME", "metadata.name"),
                 new EnvVarArgs { Name = "HEAP_MB", Value = ZookeeperConfig.HeapMebibytes(scope.Args) },
             },
-            Resources = ContainerParts.Resources(scope.Args.Resources),
-            VolumeMounts = PodParts.Mounts([.. scope.Volumes.Select(volume => volume.Mount)]),
-            SecurityContext = ContainerParts.Restricted(),
+            Resources = ContainerBuilder.Resources(scope.Args.Resources),
+            VolumeMounts = PodBuilder.Mounts([.. scope.Volumes.Select(volume => volume.Mount)]),
+            SecurityContext = ContainerBuilder.Restricted(),
         };
         if (scope.Ports.HasTls)
-            container.Ports.Add(ContainerParts.Port("client-tls", ZookeeperDefaults.ClientPort + 1));
+            container.Ports.Add(ContainerBuilder.Port("client-tls", ZookeeperDefaults.ClientPort + 1));
         if (scope.Spec.Metrics)
-            container.Ports.Add(ContainerParts.Port("metrics", ZookeeperDefaults.MetricsPort));
+            container.Ports.Add(ContainerBuilder.Port("metrics", ZookeeperDefaults.MetricsPort));
         return container;
     }
 }

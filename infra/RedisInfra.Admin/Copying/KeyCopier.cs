@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
 
 namespace RedisInfra.Admin.Copying;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
 using static RedisInfra.Admin.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Copying;

@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Admin.Copying;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Admin.Copying;
 

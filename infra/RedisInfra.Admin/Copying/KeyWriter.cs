@@ -19,7 +19,7 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long larges
     public long Existing { get; private set; }
 
     /// <summary>The keys of both kinds that never expire.</summary>
-    public long Lasting { get; private set; }
+    public long Immutable { get; private set; }
 
     public async Task AddAsync(KeyServer source, KeyCopier copier, KeyPart part, CancellationToken token)
     {
@@ -62,6 +62,6 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long larges
     private void Count(bool isAdded, long expiry)
     {
         (Added, Existing) = isAdded ? (Added + 1, Existing) : (Added, Existing + 1);
-        Lasting += expiry == -1 ? 1 : 0;
+        Immutable += expiry == -1 ? 1 : 0;
     }
 }

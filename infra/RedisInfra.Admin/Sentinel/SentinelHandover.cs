@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Admin.Discovery;
+using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;

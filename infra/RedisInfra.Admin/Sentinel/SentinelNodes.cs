@@ -1,7 +1,7 @@
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Discovery;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Sentinel;
 

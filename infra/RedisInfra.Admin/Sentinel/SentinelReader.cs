@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Admin.Sentinel;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Discovery;
+using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Observation;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Admin.Sentinel;
 

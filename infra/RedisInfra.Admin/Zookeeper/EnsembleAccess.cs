@@ -1,6 +1,6 @@
 using System.Net.Sockets;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Model.Topology;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Admin.Zookeeper;
@@ -10,7 +10,7 @@ namespace RedisInfra.Admin.Zookeeper;
 /// <param name="Password">The password of the user <c>super</c>, who may change the voters.</param>
 /// <param name="Timeout">The timeout of each connection and request.</param>
 /// <param name="Time">The clock.</param>
-public sealed record EnsembleAccess(IMemberReach Reach, string Password, TimeSpan Timeout, TimeProvider Time)
+public sealed record EnsembleAccess(IMemberConnector Reach, string Password, TimeSpan Timeout, TimeProvider Time)
 {
     private const string ConfigPath = "/zookeeper/config";
     private const string Super = "super";

@@ -1,10 +1,10 @@
 using System.Net.Sockets;
 using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.ClusterMembers;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Agent;
 

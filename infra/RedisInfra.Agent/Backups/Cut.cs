@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Ring;
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Agent;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 
@@ -149,7 +149,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         var evicted = masters.Sum(Evicted) - target.Masters.Sum(master => Evicted(master.Reading));
         if (evicted > 0)
             throw Unfinished($"the servers have evicted {Amounts.Count(evicted, "key")}", "Give them more memory");
-        var missing = writers.Sum(writer => writer.Lasting) - survey.Files.Sum(file => file.ExpiringHashes)
+        var missing = writers.Sum(writer => writer.Immutable) - survey.Files.Sum(file => file.ExpiringHashes)
             - masters.Sum(master => master.Info.KeyCount - master.Info.ExpiringKeyCount);
         if (missing > 0)
         {

@@ -2,7 +2,7 @@ using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 

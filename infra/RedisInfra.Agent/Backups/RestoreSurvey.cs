@@ -1,9 +1,9 @@
 using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 

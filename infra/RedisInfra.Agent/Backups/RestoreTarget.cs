@@ -1,8 +1,8 @@
 using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Servers;
-using RedisInfra.Model.Slots;
 
 namespace RedisInfra.Agent;
 
@@ -70,7 +70,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     /// <exception cref="IOException">They aren't those that got the keys any more.</exception>
     public async Task<List<ServerReading>> SettleAsync()
     {
-        await Task.WhenAll(Masters.Select(master => new KeysKept(
+        await Task.WhenAll(Masters.Select(master => new DurabilityWait(
             master.Server, TimeProvider.System,
             why => new IOException($"the keys at {master.Server.Name} aren't safe: {why}")).UntilAsync(default)));
         var now = await ReadMastersAsync();

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 

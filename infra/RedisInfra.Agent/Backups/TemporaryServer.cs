@@ -3,7 +3,7 @@ using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 

@@ -3,8 +3,8 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Cli.Repairs;
 

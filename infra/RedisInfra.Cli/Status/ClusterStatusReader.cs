@@ -1,9 +1,10 @@
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Health;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Cli.Status;
 
@@ -13,14 +14,14 @@ internal static class ClusterStatusReader
     public static async Task<ClusterStatus> ReadAsync(TopologyRecord record, CancellationToken cancellationToken)
     {
         if (record.Pods is not { } pods)
-            return await ReadAsync(record, new DirectReach(), cancellationToken);
+            return await ReadAsync(record, new DirectConnector(), cancellationToken);
 
         await using var client = await pods.ConnectAsync(cancellationToken);
-        return await ReadAsync(record, await PodReach.ToAsync(client, pods, cancellationToken), cancellationToken);
+        return await ReadAsync(record, await PodConnector.ToAsync(client, pods, cancellationToken), cancellationToken);
     }
 
     internal static async Task<ClusterStatus> ReadAsync(
-        TopologyRecord record, IMemberReach reach, CancellationToken cancellationToken)
+        TopologyRecord record, IMemberConnector reach, CancellationToken cancellationToken)
     {
         await using var connections = new ClusterConnections(reach, Access(record));
         var desired = DesiredCluster.Of(record.Name, record.Members);

@@ -19,7 +19,7 @@ internal static class EnsembleStatusReader
         var place = record.Pods;
         await using var client = await place.ConnectAsync(cancellationToken);
         // Reading needs no password.
-        var access = new EnsembleAccess(new PodReach(client, place.Namespace), "", s_timeout, TimeProvider.System);
+        var access = new EnsembleAccess(new PodConnector(client, place.Namespace), "", s_timeout, TimeProvider.System);
         var view = await new EnsembleResizer(access, record.Where).LookAsync(record.Servers, cancellationToken);
         var answers = await Task.WhenAll(ServersOf(record, view.Configuration).Select(async server => (
             server.Id,

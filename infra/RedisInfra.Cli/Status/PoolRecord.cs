@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Ring.Serving;
-using RedisInfra.Model.Ring;
-using RedisInfra.Model.Topology;
+using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Cli.Status;
 
@@ -40,8 +40,8 @@ internal sealed record PoolRecord(string Name, PodPlace Pods, string Proxies, Ri
             .Select(server => RingServerText.Read(Text(server) ?? "", out _)).OfType<RingServer>();
         var ring = new RingPool(name[(name.LastIndexOf('/') + 1)..], [.. servers])
         {
-            Hash = RingWords.Hashes.First(word => word.Name == Text(inputs["hash"])).Hash,
-            Distribution = RingWords.Distributions.First(word => word.Name == Text(inputs["distribution"]))
+            Hash = RingNames.Hashes.First(word => word.Name == Text(inputs["hash"])).Hash,
+            Distribution = RingNames.Distributions.First(word => word.Name == Text(inputs["distribution"]))
                 .Distribution,
             HashTag = Text(inputs["hashTag"]) ?? "",
             IsRedis = true,

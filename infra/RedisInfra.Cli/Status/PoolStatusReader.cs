@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Ring.Serving;
-using RedisInfra.Model.Ring;
-using RedisInfra.Model.Topology;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Cli.Status;
 
@@ -16,7 +16,7 @@ internal static class PoolStatusReader
         await using var client = await place.ConnectAsync(cancellationToken);
         var (all, ready) = await ServerAnswers.PodsAsync(client, place.Namespace, record.Proxies, cancellationToken);
         var access = new ClusterAccess { User = record.Username, Password = record.Password };
-        await using var masters = new ShardMasters(new PodReach(client, place.Namespace), access, record.Members);
+        await using var masters = new ShardMasters(new PodConnector(client, place.Namespace), access, record.Members);
         await using var nodes = new ClusterConnections(masters, access);
         var answers = await Task.WhenAll(record.Ring.Servers.Select((server, index) => ServerAnswers.AskAsync(
             nodes, new Member(server.Name, index, 0, server.Host, server.Port), cancellationToken)));
@@ -69,7 +69,7 @@ internal static class PoolStatusReader
             yield return $"{record.Name} is closed while keys move. If nobody moves them, run up again: it continues";
         else if (fence.Other is not null)
             yield return $"{record.Name} is between two rings. If nobody moves its keys, run up again: it continues";
-        else if (!RingCourse.Same(fence.Ring, record.Ring))
+        else if (!RingChangePlanner.Same(fence.Ring, record.Ring))
             yield return $"{record.Name} serves another ring than the state has. Run up again";
     }
 }

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Discovery;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Sentinel.Declared;
 
@@ -49,9 +49,9 @@ internal sealed record SentinelRecord
         };
     }
 
-    private static ImmutableArray<SetMember> Members(JsonObject inputs, string name) =>
+    private static ImmutableArray<DeclaredMember> Members(JsonObject inputs, string name) =>
     [
-        .. (inputs[name] as JsonArray ?? []).OfType<JsonObject>().Select(one => new SetMember(
+        .. (inputs[name] as JsonArray ?? []).OfType<JsonObject>().Select(one => new DeclaredMember(
             Text(one, "name") ?? "", new NodeAddress(Text(one, "host") ?? "", Number(one, "port")).ToString())),
     ];
 

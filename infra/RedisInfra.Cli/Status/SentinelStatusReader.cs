@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Model.Diagnostics;
@@ -12,25 +12,25 @@ internal static class SentinelStatusReader
     public static async Task<SentinelStatus> ReadAsync(SentinelRecord record, CancellationToken cancellationToken)
     {
         if (record.Pods is not { } pods)
-            return await ReadAsync(record, new DirectReach(), cancellationToken);
+            return await ReadAsync(record, new DirectConnector(), cancellationToken);
 
         await using var client = await pods.ConnectAsync(cancellationToken);
         var names = record.Set.Members.Concat(record.Set.Sentinels)
             .DistinctBy(one => one.Endpoint).ToDictionary(one => one.Endpoint, one => one.Name);
         // A pod's host name begins with the pod's name. A server that is only known by its IP can't be reached from
         // here.
-        var direct = await PodReach.ToAsync(client, pods, cancellationToken);
-        var reach = new NamedReach(direct, names, (host, _) => Task.FromResult(
+        var direct = await PodConnector.ToAsync(client, pods, cancellationToken);
+        var reach = new NamedConnector(direct, names, (host, _) => Task.FromResult(
             char.IsAsciiDigit(host[0]) ? null : (string?)host.Split('.')[0]));
         return await ReadAsync(record, reach, cancellationToken);
     }
 
     internal static async Task<SentinelStatus> ReadAsync(
-        SentinelRecord record, IMemberReach reach, CancellationToken cancellationToken)
+        SentinelRecord record, IMemberConnector reach, CancellationToken cancellationToken)
     {
         await using var servers = new ClusterConnections(reach, record.Servers);
         await using var sentinels = new ClusterConnections(reach, record.Sentinels);
-        var seen = await SetReader.ReadAsync(new SentinelNodes(servers, sentinels), record.Set.MasterName,
+        var seen = await SentinelSetReader.ReadAsync(new SentinelNodes(servers, sentinels), record.Set.MasterName,
             record.Set.Members, record.Set.Sentinels, cancellationToken);
         return Describe(record, seen);
     }

@@ -1,10 +1,10 @@
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Cli.Status;
 
@@ -13,7 +13,7 @@ namespace RedisInfra.Cli.Status;
 /// <param name="Persistence">The state of its persistence.</param>
 /// <param name="Fence">The ring that it allows, if it is a shard of twemproxy; else "".</param>
 /// <param name="Silence">The reason why the server doesn't answer; "" when it does.</param>
-internal sealed record ServerAnswers(InfoText? Info, PersistenceWords Persistence, string Fence, string Silence)
+internal sealed record ServerAnswers(InfoText? Info, PersistenceState Persistence, string Fence, string Silence)
 {
     /// <summary>Asks a server.</summary>
     public static async Task<ServerAnswers> AskAsync(
@@ -31,7 +31,7 @@ internal sealed record ServerAnswers(InfoText? Info, PersistenceWords Persistenc
                 return Silent(replies[2].Text);
             var info = InfoText.Parse(replies[0].Text);
             var save = replies[1].Items is [_, var value] ? value.Text : null;
-            return new ServerAnswers(info, PersistenceWords.Of(info, save), ServerNote.TextOf(replies[2]), "");
+            return new ServerAnswers(info, PersistenceState.Of(info, save), ServerNote.TextOf(replies[2]), "");
         }
         catch (Exception lost) when (lost is RedisConnectionException or RedisErrorException)
         {

@@ -4,9 +4,9 @@ using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Changes;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Cli.Status;
 

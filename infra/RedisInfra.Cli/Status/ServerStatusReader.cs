@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Model.Topology;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Cli.Status;
 
@@ -15,7 +15,7 @@ internal static class ServerStatusReader
         if ((ready.Count > 0 ? ready : all).FirstOrDefault() is not { } pod)
             return new ServerStatus(record.Name, false, record.Endpoint, 0, null, null, "", "it has no pod");
         await using var nodes = new ClusterConnections(
-            await PodReach.ToAsync(client, place, cancellationToken),
+            await PodConnector.ToAsync(client, place, cancellationToken),
             new ClusterAccess { User = ServerRecord.User, Password = record.Password });
         var answers = await ServerAnswers.AskAsync(
             nodes, new Member(pod, 0, 0, record.Host, ServerRecord.Port), cancellationToken);

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Cli.Status;
 

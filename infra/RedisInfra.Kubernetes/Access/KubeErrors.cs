@@ -45,8 +45,8 @@ internal static class KubeErrors
         "RI4006", $"context \"{context}\"", $"{server} answers", $"it doesn't accept our login: {OneLine(reason)}",
         "Log in again or renew the kubeconfig's credentials");
 
-    public static DiagnosticException LoginFailed(string context, string by, string said) => Error(
-        "RI4006", $"context \"{context}\"", $"its user logs in with {by}", $"that fails: {OneLine(said)}",
+    public static DiagnosticException LoginFailed(string context, string by, string output) => Error(
+        "RI4006", $"context \"{context}\"", $"its user logs in with {by}", $"that fails: {OneLine(output)}",
         "Log in again or renew the kubeconfig's credentials");
 
     public static DiagnosticException Forbidden(string who, string what, string place) => Error(

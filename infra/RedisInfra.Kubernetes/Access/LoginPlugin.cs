@@ -31,7 +31,7 @@ internal sealed class LoginPlugin(string context, JsonObject exec, JsonObject cl
         if (process.ExitCode != 0)
         {
             throw KubeErrors.LoginFailed(
-                context, program, await error is { Length: > 0 } said ? said : $"exit code {process.ExitCode}");
+                context, program, await error is { Length: > 0 } errors ? errors : $"exit code {process.ExitCode}");
         }
 
         try

@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Kubernetes.Agents;
 

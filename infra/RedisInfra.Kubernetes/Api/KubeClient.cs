@@ -136,7 +136,7 @@ public sealed partial class KubeClient : IAsyncDisposable
             if (response.StatusCode >= HttpStatusCode.InternalServerError)
             {
                 var text = await response.Content.ReadAsStringAsync(limit.Token);
-                throw KubeErrors.NoAnswer(Context.Name, Context.Server, Said(response, text));
+                throw KubeErrors.NoAnswer(Context.Name, Context.Server, Output(response, text));
             }
         }
         catch (HttpRequestException e)
@@ -208,7 +208,7 @@ public sealed partial class KubeClient : IAsyncDisposable
             {
                 // A load balancer or proxy in between answered: it couldn't reach the server.
                 throw new KubeException(
-                    response.StatusCode, "NoAnswer", $"{Context.Server} doesn't answer: {Said(response, text)}");
+                    response.StatusCode, "NoAnswer", $"{Context.Server} doesn't answer: {Output(response, text)}");
             }
 
             throw KubeException.From(
@@ -218,7 +218,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         }
     }
 
-    private static string Said(HttpResponseMessage response, string text) =>
+    private static string Output(HttpResponseMessage response, string text) =>
         text.Length > 0 ? KubeErrors.OneLine(text) : $"{(int)response.StatusCode} {response.ReasonPhrase}";
 
     /// <summary>

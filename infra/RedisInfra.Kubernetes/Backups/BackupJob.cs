@@ -34,7 +34,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// Whether it has exactly its <see cref="Name"/>, and stays until somebody deletes it. A later run then waits for
     /// the same Job, unless that has failed, or still works with another spec.
     /// </summary>
-    public bool IsLasting { get; init; }
+    public bool IsKept { get; init; }
 
     /// <summary>The agent's files for a ConfigMap that is deleted with the Job; null: those of the spec.</summary>
     public JsonObject? AgentFiles { get; init; }
@@ -90,7 +90,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         CancellationToken cancellationToken)
     {
         var manifest = Manifest(command);
-        var job = (IsLasting ? await EarlierAsync(client, manifest, cancellationToken) : null)
+        var job = (IsKept ? await EarlierAsync(client, manifest, cancellationToken) : null)
             ?? await client.ApplyAsync(manifest, null, cancellationToken);
         var (last, receive, broken) = ((LogLine?)null, Receive, (string?)null);
         try
@@ -113,7 +113,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
             await waiting;
             return last is { IsLast: true } && broken is null ? last.Reason
-                : IsLasting ? $"Job {Name} has succeeded, but its log is gone"
+                : IsKept ? $"Job {Name} has succeeded, but its log is gone"
                 : throw Failure(job, broken ?? "its log can't be read");
         }
         catch (ReadinessException exception)
@@ -124,7 +124,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         finally
         {
             // The CronJob keeps its last results, and alerts need them.
-            if (!IsLasting && (Owner is null || last is not { IsLast: true }))
+            if (!IsKept && (Owner is null || last is not { IsLast: true }))
             {
                 await client.DeleteAsync(
                     ApiVersion, "Job", Namespace, job.Name(), new() { PropagationPolicy = "Background" },
@@ -232,12 +232,12 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     private JsonObject Manifest(IReadOnlyList<string> command)
     {
-        var (spec, name) = (Spec.DeepClone(), IsLasting ? Name : $"{Name}-{$"{Guid.NewGuid():N}"[..8]}");
+        var (spec, name) = (Spec.DeepClone(), IsKept ? Name : $"{Name}-{$"{Guid.NewGuid():N}"[..8]}");
         (AgentIn(spec)["args"], spec["backoffLimit"]) = (new JsonArray([.. command.Select(word => (JsonNode)word)]), 0);
         if (AgentFiles is not null)
             Named(spec, "volumes", PodLayout.Agent)["configMap"]!["name"] = name;
         var metadata = new JsonObject { ["name"] = name, ["namespace"] = Namespace, ["labels"] = Labels.DeepClone() };
-        if (IsLasting)
+        if (IsKept)
         {
             var digest = SHA256.HashData(Encoding.UTF8.GetBytes(spec.ToJsonString()));
             metadata["annotations"] = new JsonObject { [SpecDigest] = Convert.ToHexStringLower(digest) };

@@ -7,7 +7,7 @@ namespace RedisInfra.Kubernetes.Readiness;
 internal static class MountFailure
 {
     /// <summary>Messages of mount.nfs and of the lab's client, with their meaning. The first match counts.</summary>
-    private static readonly (string[] Said, string Means)[] s_meanings =
+    private static readonly (string[] Output, string Means)[] s_meanings =
     [
         (["bad option; for several filesystems", "need a /sbin/mount.<type> helper", "unknown filesystem type 'nfs"],
             "the node has no NFS client (install nfs-common or nfs-utils there)"),
@@ -28,17 +28,18 @@ internal static class MountFailure
     ];
 
     /// <summary>The meaning; null when it isn't known.</summary>
-    public static string? MeaningOf(string said) => IsNfs(said)
-        ? s_meanings.FirstOrDefault(m => m.Said.Any(s => said.Contains(s, StringComparison.OrdinalIgnoreCase))).Means
+    public static string? MeaningOf(string output) => IsNfs(output)
+        ? s_meanings.FirstOrDefault(m =>
+            m.Output.Any(s => output.Contains(s, StringComparison.OrdinalIgnoreCase))).Means
         : null;
 
     /// <summary>"SERVER:/PATH" of the mount; null when the message doesn't have it.</summary>
-    public static string? SourceOf(string said) => IsNfs(said)
-        ? said.Split([' ', '\n', '\t'], StringSplitOptions.RemoveEmptyEntries)
+    public static string? SourceOf(string output) => IsNfs(output)
+        ? output.Split([' ', '\n', '\t'], StringSplitOptions.RemoveEmptyEntries)
             .FirstOrDefault(word => word.Contains(":/", StringComparison.Ordinal)
                 && !word.Contains("://", StringComparison.Ordinal) && !word.StartsWith('/'))
         : null;
 
     /// <summary>The kubelet prints the command: "Mounting arguments: -t nfs -o hard nfs.example:/export …".</summary>
-    private static bool IsNfs(string said) => said.Contains("-t nfs", StringComparison.Ordinal);
+    private static bool IsNfs(string output) => output.Contains("-t nfs", StringComparison.Ordinal);
 }

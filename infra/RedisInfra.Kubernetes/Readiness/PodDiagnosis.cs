@@ -72,9 +72,9 @@ public static class PodDiagnosis
     /// <summary>The reason why a claim has no volume, from its events; null when they have none.</summary>
     public static NotReadyReason? DiagnoseClaim(string name, IReadOnlyList<JsonObject> events)
     {
-        var said = events.About("PersistentVolumeClaim", name)
+        var output = events.About("PersistentVolumeClaim", name)
             .FirstOrDefault(e => e["reason"].Text() is "ProvisioningFailed" or "FailedBinding");
-        return said is null ? null : new(ReasonKind.Claim, name, $"the claim gets no volume: {Said(said)}");
+        return output is null ? null : new(ReasonKind.Claim, name, $"the claim gets no volume: {Output(output)}");
     }
 
     private static IEnumerable<JsonObject> Containers(JsonObject pod) =>
@@ -132,7 +132,7 @@ public static class PodDiagnosis
                     && e["message"].Text().StartsWith("Failed to pull image", StringComparison.Ordinal));
                 yield return new(ReasonKind.ImagePull, pod.Name(),
                     $"image \"{Image(pod, name)}\" can't be pulled: "
-                    + $"{(pull is null ? KubeErrors.OneLine(message) : Said(pull))}");
+                    + $"{(pull is null ? KubeErrors.OneLine(message) : Output(pull))}");
                 break;
             // On a busy node the kubelet may not have read the Secret or ConfigMap yet: it tries again and then reports
             // more.
@@ -193,9 +193,9 @@ public static class PodDiagnosis
     private static string? FailedProbe(JsonObject container, List<JsonObject> events)
     {
         var started = container.At("state", "running", "startedAt").Text();
-        var said = events.FirstOrDefault(e => e["reason"].Text() == "Unhealthy"
+        var output = events.FirstOrDefault(e => e["reason"].Text() == "Unhealthy"
             && string.CompareOrdinal(e.When(), started) >= 0);
-        return said is null || started == "" ? null : Said(said);
+        return output is null || started == "" ? null : Output(output);
     }
 
     private static string Image(JsonObject pod, string container) =>
@@ -206,11 +206,11 @@ public static class PodDiagnosis
     // "timed out waiting for the condition" doesn't help; an earlier event may.
     private static string? Mount(List<JsonObject> events)
     {
-        var all = events.Where(IsAboutVolumes).Select(Said).ToList();
-        var said = all.Find(s => MountFailure.MeaningOf(s) is not null) ?? all.FirstOrDefault();
-        return said is null || MountFailure.MeaningOf(said) is not { } meaning
-            ? said
-            : $"{MountFailure.SourceOf(said) ?? "NFS"}: {meaning}. The kubelet said: {said}";
+        var all = events.Where(IsAboutVolumes).Select(Output).ToList();
+        var output = all.Find(s => MountFailure.MeaningOf(s) is not null) ?? all.FirstOrDefault();
+        return output is null || MountFailure.MeaningOf(output) is not { } meaning
+            ? output
+            : $"{MountFailure.SourceOf(output) ?? "NFS"}: {meaning}. The kubelet said: {output}";
     }
 
     private static bool IsAboutVolumes(JsonObject e) => e["reason"].Text() is "FailedMount" or "FailedAttachVolume"
@@ -219,5 +219,5 @@ public static class PodDiagnosis
     private static bool IsAboutPorts(string message) =>
         message.Contains("free ports for the requested pod ports", StringComparison.Ordinal);
 
-    internal static string Said(JsonObject e) => KubeErrors.OneLine(e["message"].Text());
+    internal static string Output(JsonObject e) => KubeErrors.OneLine(e["message"].Text());
 }

@@ -114,12 +114,12 @@ internal static class WorkloadRules
     {
         var pods = Owned(related.Pods, o.Uid());
         var newest = pods.Select(p => p.At("metadata", "creationTimestamp").Text()).Max(StringComparer.Ordinal) ?? "";
-        var said = related.Events.About(o.Kind(), o.Name())
+        var output = related.Events.About(o.Kind(), o.Name())
             .FirstOrDefault(e => e["reason"].Text() == "FailedCreate"
                 && (e.At("involvedObject", "uid").Text() is var uid && (uid == "" || uid == o.Uid()))
                 && string.CompareOrdinal(e.When(), newest) >= 0
                 && !pods.Any(p => e["message"].Text().Contains($"Pod {p.Name()} ", StringComparison.Ordinal)));
-        return said is null ? [] : [Refused(o.Name(), said["message"].Text())];
+        return output is null ? [] : [Refused(o.Name(), output["message"].Text())];
     }
 
     private static NotReadyReason Refused(string about, string message) =>

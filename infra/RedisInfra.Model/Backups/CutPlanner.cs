@@ -1,7 +1,7 @@
+using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Ring;
 using RedisInfra.Model.Servers;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Model.Backups;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Ring;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Model.Backups;
 

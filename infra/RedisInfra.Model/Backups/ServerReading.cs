@@ -1,6 +1,6 @@
-using RedisInfra.Model.ClusterMembers;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Servers;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Model.Backups;
 

@@ -1,5 +1,5 @@
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
 using RedisInfra.Model.Rollout;
 using static RedisInfra.Model.Rollout.ServerData;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Cluster.Observation;
 
 namespace RedisInfra.Model.Changes;
 

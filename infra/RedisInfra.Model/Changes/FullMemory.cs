@@ -1,5 +1,5 @@
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Changes;
 

@@ -1,5 +1,5 @@
+using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Slots;
 using static RedisInfra.Model.Rollout.ServerData;
 
 namespace RedisInfra.Model.Rollout;

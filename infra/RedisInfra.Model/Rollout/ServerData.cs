@@ -1,6 +1,7 @@
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Rollout;
 

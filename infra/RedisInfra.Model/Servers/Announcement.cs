@@ -1,4 +1,4 @@
-using RedisInfra.Model.ClusterMembers;
+using RedisInfra.Model.Cluster.Members;
 
 namespace RedisInfra.Model.Servers;
 

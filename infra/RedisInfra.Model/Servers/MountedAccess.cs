@@ -1,3 +1,5 @@
+using RedisInfra.Model.Tls;
+
 namespace RedisInfra.Model.Servers;
 
 /// <summary>One version of the files that change while a pod runs.</summary>

@@ -1,6 +1,6 @@
 using System.Globalization;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.SentinelSets;
+using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Model.Servers;
 

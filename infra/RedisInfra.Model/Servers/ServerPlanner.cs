@@ -1,5 +1,3 @@
-using RedisInfra.Model.Observation;
-
 namespace RedisInfra.Model.Servers;
 
 /// <summary>
@@ -22,24 +20,25 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     /// <param name="files">Lists the files. It isn't called while the server serves: a disk may hang.</param>
     /// <param name="copy">Another server that is the master and has the data; null if none is known.</param>
     public ServerDecision Next(
-        ServerSighting server, ServerState state, FileCheck? check, Func<DataFiles> files, string? copy = null) =>
+        ServerObservation server, ServerState state, FileCheck? check, Func<DataFiles> files, string? copy = null) =>
         server switch
         {
-            ServerSighting.Waiting waiting when waiting.Process == state.Process =>
+            ServerObservation.Waiting waiting when waiting.Process == state.Process =>
                 new(ServerStep.Start, "the server's configuration is written"),
-            ServerSighting.Waiting or ServerSighting.Absent => BeforeStart(server, state, check, files(), copy),
-            ServerSighting.Silent silent => Silence(silent, state, copy),
+            ServerObservation.Waiting or ServerObservation.Absent => BeforeStart(server, state, check, files(), copy),
+            ServerObservation.Silent silent => Silence(silent, state, copy),
             // The clients that it has are served.
-            ServerSighting.Refusing { Error: TooManyClients }
+            ServerObservation.Refusing { Error: TooManyClients }
                 when state is { HasLoaded: true, Conversion: Conversion.None } =>
                 new(ServerStep.Serve, "the server has as many clients as maxclients allows"),
-            ServerSighting.Refusing { Error: var error } when error.StartsWith("WRONGPASS", StringComparison.Ordinal) =>
+            ServerObservation.Refusing { Error: var error } when error.StartsWith(
+                "WRONGPASS", StringComparison.Ordinal) =>
                 Wait("somebody has changed both users of RedisInfra in the server. Only a restart brings them back, "
                     + "and it loses what isn't saved"),
-            ServerSighting.Refusing refusing => Wait($"the server answers {refusing.Error}"),
-            ServerSighting.Answering { Persistence: var info } when info.Number("loading") == 1 =>
+            ServerObservation.Refusing refusing => Wait($"the server answers {refusing.Error}"),
+            ServerObservation.Answering { Persistence: var info } when info.Number("loading") == 1 =>
                 Wait("the server loads its data"),
-            ServerSighting.Answering { Persistence: var info } => state.Conversion switch
+            ServerObservation.Answering { Persistence: var info } => state.Conversion switch
             {
                 Conversion.ToLog => ToLog(info, files()),
                 Conversion.ToSnapshot => ToSnapshot(info, files()),
@@ -75,7 +74,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
 
     /// <summary>Reading all files takes time, so it is only done after a server has failed to load them.</summary>
     private static ServerDecision BeforeStart(
-        ServerSighting server, ServerState state, FileCheck? check, DataFiles files, string? copy)
+        ServerObservation server, ServerState state, FileCheck? check, DataFiles files, string? copy)
     {
         if (files.IsLogOutdated)
             return new(ServerStep.SetLogAside, "the append-only file was switched off, and the snapshot is newer");
@@ -89,14 +88,14 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
                 : new(ServerStep.Discard, $"{damage}, but {copy} has the data");
         }
 
-        return server is ServerSighting.Waiting
+        return server is ServerObservation.Waiting
             ? new(ServerStep.Prepare, "a server waits for its configuration") : Wait("no server runs");
     }
 
     private static bool HasFailed(ServerState state) => state is { Process: not null, HasLoaded: false };
 
     /// <summary>One long command looks like a hang, so without consent a kill must lose nothing.</summary>
-    private ServerDecision Silence(ServerSighting.Silent silent, ServerState state, string? copy)
+    private ServerDecision Silence(ServerObservation.Silent silent, ServerState state, string? copy)
     {
         const string Silent = "the server doesn't answer";
         var limit = HangTimeout ?? DefaultHangTimeout;

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Tls;
+
 namespace RedisInfra.Model.Servers;
 
 /// <summary>

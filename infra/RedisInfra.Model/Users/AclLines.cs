@@ -7,28 +7,28 @@ public static class AclLines
     /// The lines with which servers accept the users of both: a user has the new rules and the passwords of both. A
     /// user who can't log in any more, or doesn't exist any more, keeps the old line.
     /// </summary>
-    public static string Both(string old, string young)
+    public static string Both(string old, string desired)
     {
         var before = Read(old);
         var lines = new List<string[]>();
-        foreach (var (name, line) in Read(young))
+        foreach (var (name, line) in Read(desired))
             lines.Add(before.Remove(name, out var former) ? Both(former, line) : line);
         return Text(lines.Concat(before.Values));
     }
 
     /// <summary>The lines whose rules are new, without passwords.</summary>
-    public static string NewRules(string old, string young)
+    public static string NewRules(string old, string desired)
     {
         var before = Read(old);
         return Text(
-            from user in Read(young)
+            from user in Read(desired)
             let rules = WithoutPasswords(user.Value)
             where !before.TryGetValue(user.Key, out var former) || !rules.SequenceEqual(WithoutPasswords(former))
             select rules);
     }
 
-    private static string[] Both(string[] old, string[] young) => young is ["user", _, "reset", "on", .. var rest]
-        ? [.. young[..^rest.Length], .. old.Where(IsPassword).Except(young), .. rest]
+    private static string[] Both(string[] old, string[] desired) => desired is ["user", _, "reset", "on", .. var rest]
+        ? [.. desired[..^rest.Length], .. old.Where(IsPassword).Except(desired), .. rest]
         : old;
 
     private static IEnumerable<string> WithoutPasswords(string[] line) => line.Where(word => !IsPassword(word));

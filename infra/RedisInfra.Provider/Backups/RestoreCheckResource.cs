@@ -4,7 +4,7 @@ using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 using RedisInfra.Provider.Agents;
 using RedisInfra.Provider.Shared;
 

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaParts;
+using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Backups;
 

@@ -49,7 +49,7 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
         try
         {
             return await objects.RunAsync(
-                job with { IsLasting = true }, BackupLayout.RestoreCommand,
+                job with { IsKept = true }, BackupLayout.RestoreCommand,
                 new Progress<string>(text => log.Progress(change.Urn, text)), token);
         }
         catch (DiagnosticException failure)

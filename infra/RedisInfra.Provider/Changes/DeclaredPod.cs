@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Servers;
-using RedisInfra.Model.Topology;
-using RedisInfra.Provider.Volumes;
+using RedisInfra.Provider.Storage;
 
 namespace RedisInfra.Provider.Changes;
 

@@ -1,7 +1,7 @@
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Changes;

@@ -5,7 +5,7 @@ using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Preflight;
-using RedisInfra.Provider.Volumes;
+using RedisInfra.Provider.Storage;
 using static RedisInfra.Provider.Changes.DeclaredPod;
 
 namespace RedisInfra.Provider.Changes;

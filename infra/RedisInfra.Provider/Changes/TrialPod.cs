@@ -3,7 +3,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Changes;

@@ -3,16 +3,16 @@ using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Departure;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Cluster.Removal;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Model.Changes;
-using RedisInfra.Model.Departure;
+using RedisInfra.Model.Cluster.Migration;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Migration;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Rebalancing;
-using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
@@ -129,7 +129,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     private string PlanKey(Urn urn) => PlanMemory.KindOf(Schema, urn);
 
     /// <summary>Null when no member leaves or changes its shard.</summary>
-    private static DepartureRequest? RequestOf(Change<TopologyInputs> change)
+    private static RemovalRequest? RequestOf(Change<TopologyInputs> change)
     {
         if (change.Old?.Desired is not { } before)
             return null;
@@ -141,7 +141,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     }
 
     private async Task<DrainOutcome> DrainAsync(
-        Change<TopologyInputs> change, TopologyInputs before, DepartureRequest request,
+        Change<TopologyInputs> change, TopologyInputs before, RemovalRequest request,
         CancellationToken cancellationToken)
     {
         var urn = change.Urn;
@@ -152,7 +152,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         {
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), before.Id),
             Waiting = reason => log.Progress(urn, $"waiting: {reason}"),
-            StepDone = step => log.Progress(urn, DrainWords.Step(step)),
+            StepDone = step => log.Progress(urn, DrainFormatter.Step(step)),
             Moves = MoveLine.Options(log, change),
         };
         var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(either.Token);
@@ -164,7 +164,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     }
 
     private Task PreviewAsync(
-        Change<TopologyInputs> change, TopologyInputs before, DepartureRequest request,
+        Change<TopologyInputs> change, TopologyInputs before, RemovalRequest request,
         CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Plan,
@@ -175,7 +175,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
                 var plan = await PlanAsync(session, request, token);
                 change.RefuseWhatDoesNotFit(plan.Refusals);
                 environment.Plans.Keep(PlanKey(change.Urn), before.Id, plan.Fingerprint);
-                var lines = DrainWords.Lines(plan, request);
+                var lines = DrainFormatter.Lines(plan, request);
                 await new PlanFiles(environment.PlanFolder, log).WriteAsync(
                     change.Urn, before.Id, "drain", plan.Moves, lines[0]);
                 if (plan.Refusals.IsEmpty)
@@ -187,14 +187,15 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
             },
             async why =>
             {
-                await log.InfoAsync(change.Urn, EffectKind.Data, $"{DrainWords.Who(request)}; unknown until deployed");
+                await log.InfoAsync(
+                    change.Urn, EffectKind.Data, $"{DrainFormatter.Who(request)}; unknown until deployed");
                 await log.UncheckedAsync(change.Urn, new Unchecked(Moving, why));
             },
             cancellationToken);
 
     /// <summary>Right after a failover some nodes don't know of it yet, so this looks several times.</summary>
     private async Task<DrainPlan> PlanAsync(
-        TopologySession session, DepartureRequest request, CancellationToken cancellationToken)
+        TopologySession session, RemovalRequest request, CancellationToken cancellationToken)
     {
         var drainer = new ClusterDrainer(session.Connections, request);
         var start = environment.Time.GetTimestamp();
@@ -249,20 +250,20 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     private static bool Is(NodeRecord record, Member member) =>
         record.Hostname == member.Host || (record.Ip == member.Host && record.Port == member.Port);
 
-    private static string Summary(DrainOutcome outcome, DepartureRequest request)
+    private static string Summary(DrainOutcome outcome, RemovalRequest request)
     {
         var totals = outcome.Totals;
         var moved = totals.Slots == 0 ? "no slot moved"
             : $"{Amounts.Count(totals.Slots, "slot")} with {Amounts.Count(totals.Keys, "key")} moved";
         var time = $"in {Amounts.Time(outcome.Elapsed)}: {moved}";
         if (request.Leaving.IsEmpty)
-            return $"{DrainWords.Who(request)} {time}";
+            return $"{DrainFormatter.Who(request)} {time}";
         var names = string.Join(", ", request.Leaving.Select(member => member.Name));
-        var changed = DrainWords.Changes(request) is { Length: > 0 } changes ? $"; {changes}" : "";
+        var changed = DrainFormatter.Changes(request) is { Length: > 0 } changes ? $"; {changes}" : "";
         return $"{names} left {time}; all others forgot them{changed}";
     }
 
-    private static Diagnostic Unreached(DepartureRequest request, ImmutableArray<Member> unreached) => new(
+    private static Diagnostic Unreached(RemovalRequest request, ImmutableArray<Member> unreached) => new(
         "RI3314", $"Redis Cluster \"{request.Staying.Name}\"",
         $"{string.Join(", ", unreached.Select(member => member.Name))} left the cluster and couldn't be reached",
         "their disks still have data", "Nothing has to be done: a member that starts from such a disk is checked first",

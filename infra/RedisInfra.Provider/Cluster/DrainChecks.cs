@@ -1,5 +1,5 @@
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Departure;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Provider.Cluster;
 
@@ -38,6 +38,6 @@ internal sealed record MemberChanges(IReadOnlySet<string> Leaving, IReadOnlyDict
     }
 
     /// <summary>The request that the cluster let members leave or change their shards.</summary>
-    public DepartureRequest Request(string cluster, IEnumerable<Member> before) =>
-        DepartureRequest.Of(cluster, before, Leaving, Changing);
+    public RemovalRequest Request(string cluster, IEnumerable<Member> before) =>
+        RemovalRequest.Of(cluster, before, Leaving, Changing);
 }

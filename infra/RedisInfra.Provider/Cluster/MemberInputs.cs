@@ -1,7 +1,7 @@
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaParts;
+using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Cluster;
 

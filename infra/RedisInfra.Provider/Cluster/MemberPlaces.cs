@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi.Experimental;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;

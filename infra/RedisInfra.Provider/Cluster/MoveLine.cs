@@ -1,5 +1,5 @@
 using System.Globalization;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 

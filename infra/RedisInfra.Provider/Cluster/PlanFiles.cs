@@ -1,6 +1,6 @@
 using Pulumi;
-using RedisInfra.Model.Rebalancing;
-using RedisInfra.Model.Rebalancing.Reports;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Model.Topology;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaParts;
+using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Cluster;
 

@@ -1,14 +1,14 @@
 using System.Collections.Immutable;
 using Pulumi;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Departure;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Cluster.Removal;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Model.Changes;
-using RedisInfra.Model.Formation;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Rebalancing;
-using RedisInfra.Model.Rebalancing.Reports;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Formation;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Rebalancing.Reports;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
@@ -25,7 +25,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     public Task RunAsync(Urn urn, TopologyInputs inputs, TopologyInputs? old, CancellationToken cancellationToken)
     {
         var unknown = old is not null ? "unknown until deployed"
-            : $"unknown until deployed; when the members are new, {FormationWords.Plan(inputs.Desired)}";
+            : $"unknown until deployed; when the members are new, {FormationFormatter.Plan(inputs.Desired)}";
         return environment.TryAsync(
             old is not null ? Timeouts.Plan : Timeouts.Preview,
             token => LookAsync(urn, inputs, old, unknown, token),
@@ -68,7 +68,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     private async Task FormAsync(Urn urn, TopologyInputs inputs, ObservedCluster observed, string unknown)
     {
         var plan = FormationPlan.Plan(observed, inputs.Desired);
-        var words = plan is FormationResult.NotReady ? unknown : FormationWords.Plan(plan, inputs.Desired);
+        var words = plan is FormationResult.NotReady ? unknown : FormationFormatter.Plan(plan, inputs.Desired);
         if (plan is FormationResult.Refused)
             await log.WarnAsync(urn, EffectKind.Data, words);
         else

@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Model.Observation;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
@@ -18,7 +18,7 @@ internal sealed class TopologySession : IAsyncDisposable
     public static async Task<TopologySession> OpenAsync(
         ProviderEnvironment environment, TopologyInputs inputs, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var (reach, pods) = await PodReach.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
+        var (reach, pods) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         return new TopologySession(inputs, pods, new ClusterConnections(reach, access, environment.Time));
     }

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Copies;
 using RedisInfra.Provider.Shared;
 
@@ -92,8 +92,8 @@ internal static class LostState
     }
 
     private static IEnumerable<string> OtherArguments(PreflightInputs needs, JsonObject? mark) =>
-        from deployed in LastingAnnotation.Parse((string?)mark?["metadata"]?["annotations"]?[LastingAnnotation.Key])
-        let declared = needs.Lasting.GetValueOrDefault(deployed.Key, deployed.Value)
+        from deployed in ImmutableAnnotation.Parse((string?)mark?["metadata"]?["annotations"]?[ImmutableAnnotation.Key])
+        let declared = needs.Immutable.GetValueOrDefault(deployed.Key, deployed.Value)
         where declared != deployed.Value
         orderby deployed.Key
         select $"{deployed.Key} is {deployed.Value} and is declared as {declared}";

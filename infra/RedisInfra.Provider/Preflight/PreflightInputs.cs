@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaParts;
+using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Preflight;
 
@@ -26,7 +26,7 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
             ("namespaceDeclared", Flag("Whether the same program creates the namespace.")),
             ("createNamespace", Flag("Whether a missing namespace is created. It is never deleted.")),
             ("images", List(ImageNeed.Schema, "The images.")),
-            ("lasting", TextMap("Values that can't change while the component exists, by argument.")),
+            ("immutable", TextMap("Values that can't change while the component exists, by argument.")),
             ("sizes", TextMap("The number of pods of each StatefulSet, by its name.")),
             ("clusterDomain", Text("The DNS domain in the declared names of pods.")),
             ("claims", List(ClaimNeed.Schema, "The storage classes of the claims.")),
@@ -69,7 +69,7 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
     public ImmutableArray<ImageNeed> Images { get; init; } = [];
 
     /// <summary>The values that can't change, by the component's argument.</summary>
-    public ImmutableDictionary<string, string> Lasting { get; init; } = ImmutableDictionary<string, string>.Empty;
+    public ImmutableDictionary<string, string> Immutable { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>The number of pods of each StatefulSet, by its name.</summary>
     public ImmutableDictionary<string, string> Sizes { get; init; } = ImmutableDictionary<string, string>.Empty;
@@ -109,7 +109,7 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
         IsNamespaceDeclared = reader.Flag("namespaceDeclared") ?? false,
         CreatesNamespace = reader.Flag("createNamespace") ?? false,
         Images = reader.Items("images", ImageNeed.Schema, ImageNeed.Read),
-        Lasting = reader.TextMap("lasting"),
+        Immutable = reader.TextMap("immutable"),
         Sizes = reader.TextMap("sizes"),
         ClusterDomain = reader.Text("clusterDomain"),
         Claims = reader.Items("claims", ClaimNeed.Schema, ClaimNeed.Read),

@@ -59,9 +59,9 @@ internal static class PreflightRules
 
     /// <summary>Findings about changes that would leave data behind.</summary>
     public static IEnumerable<Diagnostic> Changed(string subject, PreflightInputs old, PreflightInputs needs) =>
-        from argument in needs.Lasting.Keys.Order(StringComparer.Ordinal)
-        let stands = old.Lasting.GetValueOrDefault(argument)
-        let declared = needs.Lasting[argument]
+        from argument in needs.Immutable.Keys.Order(StringComparer.Ordinal)
+        let stands = old.Immutable.GetValueOrDefault(argument)
+        let declared = needs.Immutable[argument]
         where stands is not null && stands != declared
         select new Diagnostic(
             "RI4607", subject, $"{argument} would change from {stands} to {declared}",

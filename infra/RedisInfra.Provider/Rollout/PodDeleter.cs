@@ -3,9 +3,9 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;

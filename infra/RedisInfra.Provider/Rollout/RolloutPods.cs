@@ -5,12 +5,12 @@ using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.EnsembleMembers;
-using RedisInfra.Model.Observation;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Servers;
 using RedisInfra.Model.Zookeeper;
+using RedisInfra.Model.Zookeeper.Members;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;

@@ -31,11 +31,11 @@ internal sealed class SentinelDrainResource(ProviderEnvironment environment, Eng
         var (inputs, old) = (change.Inputs, change.Old);
         if (old is null || inputs.Leaving(old).IsEmpty)
             return Task.CompletedTask;
-        SetPlan Plan(ObservedSet seen)
+        SentinelSetPlan Plan(ObservedSet seen)
         {
             if (seen.Master is { } master)
                 environment.Plans.Keep(PlanKey(change.Urn), old.Id, old.NameOf(master.Endpoint));
-            return SetDrainPlanner.Plan(seen, old.Set, inputs.Set);
+            return SentinelDrainPlanner.Plan(seen, old.Set, inputs.Set);
         }
 
         return _work.PreviewAsync(change, inputs.Leaving(old), old.Set,
@@ -58,21 +58,21 @@ internal sealed class SentinelDrainResource(ProviderEnvironment environment, Eng
     {
         var (urn, inputs) = (change.Urn, change.Inputs);
         var shown = environment.Plans.Take(PlanKey(urn), old.Id);
-        SetPlan Plan(ObservedSet seen)
+        SentinelSetPlan Plan(ObservedSet seen)
         {
             if (seen.Master is { } master)
             {
                 var found = old.NameOf(master.Endpoint);
                 if (shown is not null && found != shown)
-                    return new SetPlan.Refused([Other(inputs, shown, found)]);
+                    return new SentinelSetPlan.Refused([Other(inputs, shown, found)]);
                 shown = null; // later steps may change the master
             }
-            return SetDrainPlanner.Plan(seen, old.Set, inputs.Set);
+            return SentinelDrainPlanner.Plan(seen, old.Set, inputs.Set);
         }
 
         await using var session = await OpenAsync(old, inputs, cancellationToken);
         var outcome = await _work.RunAsync(change, session, old.Set, Plan, cancellationToken);
-        var handed = outcome.Done.Any(step => step is SetStep.HandOver) ? "the master handed over, " : "";
+        var handed = outcome.Done.Any(step => step is SentinelSetStep.HandOver) ? "the master handed over, " : "";
         await log.InfoAsync(urn, $"{inputs.Set.Where}: {Names(old, inputs)} can be removed: {handed}the master is "
             + $"{inputs.NameOf(outcome.Seen.Master?.Endpoint ?? "")}");
     }

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Discovery;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaParts;
+using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Sentinel;
 
@@ -135,32 +135,32 @@ internal sealed record SentinelInputs(
     }
 
     /// <summary>The servers and Sentinels of <paramref name="old"/> that aren't in these inputs.</summary>
-    public ImmutableArray<SetMember> Leaving(SentinelInputs? old) => old is null ? [] :
+    public ImmutableArray<DeclaredMember> Leaving(SentinelInputs? old) => old is null ? [] :
     [
-        .. SetDrainPlanner.Leaving(old.Set.Members, Set.Members),
-        .. SetDrainPlanner.Leaving(old.Set.Sentinels, Set.Sentinels),
+        .. SentinelDrainPlanner.Leaving(old.Set.Members, Set.Members),
+        .. SentinelDrainPlanner.Leaving(old.Set.Sentinels, Set.Sentinels),
     ];
 
     /// <summary>The declared name of the server or Sentinel at an address.</summary>
     /// <param name="endpoint">The address.</param>
     /// <param name="others">Servers and Sentinels that aren't declared any more.</param>
-    public string NameOf(string endpoint, IEnumerable<SetMember>? others = null) =>
+    public string NameOf(string endpoint, IEnumerable<DeclaredMember>? others = null) =>
         Set.Members.Concat(Set.Sentinels).Concat(others ?? [])
             .FirstOrDefault(one => one.Endpoint == endpoint)?.Name ?? endpoint;
 
     /// <summary>Null when some are invalid or not known yet.</summary>
-    private static ImmutableArray<SetMember>? Members(InputReader reader, string property)
+    private static ImmutableArray<DeclaredMember>? Members(InputReader reader, string property)
     {
         if (reader.Maps(property, Member) is not { } items)
             return null;
         if (items.Count > MostMembers)
             reader.Fail(property, "RI3103", $"must have at most {MostMembers}");
-        var found = ImmutableArray.CreateBuilder<SetMember>();
+        var found = ImmutableArray.CreateBuilder<DeclaredMember>();
         foreach (var item in items)
         {
             var (name, host, port) = (item.Text("name"), item.Text("host"), item.Number("port", 1, 65535));
             if (name is not null && host is not null && port is not null)
-                found.Add(new SetMember(name, new NodeAddress(host, port.Value).ToString()));
+                found.Add(new DeclaredMember(name, new NodeAddress(host, port.Value).ToString()));
         }
         return found.Count == items.Count && !reader.IsUnknown(property) ? found.ToImmutable() : null;
     }

@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Model.Sentinel;
@@ -29,13 +29,13 @@ internal sealed class SentinelSession : IAsyncDisposable
     /// <param name="timeout">The limit for one connection or command.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     public static async Task<SentinelSession> OpenAsync(
-        ProviderEnvironment environment, SentinelInputs inputs, IEnumerable<SetMember> others, TimeSpan timeout,
+        ProviderEnvironment environment, SentinelInputs inputs, IEnumerable<DeclaredMember> others, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        var (direct, pods) = await PodReach.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
+        var (direct, pods) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
         var names = inputs.Set.Members.Concat(inputs.Set.Sentinels).Concat(others)
             .DistinctBy(one => one.Endpoint).ToDictionary(one => one.Endpoint, one => one.Name);
-        var reach = pods is null ? direct : new NamedReach(
+        var reach = pods is null ? direct : new NamedConnector(
             direct, names, (host, token) => PodAsync(pods, host, token));
         ClusterConnections Connect(ClusterAccess access) => new(
             reach, access with { ConnectTimeout = timeout, CommandTimeout = timeout }, environment.Time);
@@ -46,7 +46,7 @@ internal sealed class SentinelSession : IAsyncDisposable
     /// Observes all declared servers and Sentinels, and those of <paramref name="before"/> when it isn't null.
     /// </summary>
     public Task<ObservedSet> LookAsync(
-        DeclaredSet set, DeclaredSet? before, CancellationToken cancellationToken) => SetReader.ReadAsync(
+        DeclaredSet set, DeclaredSet? before, CancellationToken cancellationToken) => SentinelSetReader.ReadAsync(
         Nodes, set.MasterName, set.Members.Concat(before?.Members ?? []).Distinct(),
         set.Sentinels.Concat(before?.Sentinels ?? []).Distinct(), cancellationToken);
 

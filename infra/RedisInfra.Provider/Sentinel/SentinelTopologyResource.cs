@@ -30,11 +30,11 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
         {
             var seen = await session.LookAsync(inputs.Set, null, cancellationToken);
             var unseen = SentinelWork.Unseen(seen, inputs.Set).ToList();
-            yield return unseen.Count > 0 ? Drift.Unknown(unseen) : SetPlanner.Plan(seen, inputs.Set, []) switch
+            yield return unseen.Count > 0 ? Drift.Unknown(unseen) : SentinelSetPlanner.Plan(seen, inputs.Set, []) switch
             {
-                SetPlan.Steps => Drift.Work,
-                SetPlan.Refused refused => Drift.Stuck(refused.Reasons),
-                SetPlan.NotReady => Drift.Unsettled,
+                SentinelSetPlan.Steps => Drift.Work,
+                SentinelSetPlan.Refused refused => Drift.Stuck(refused.Reasons),
+                SentinelSetPlan.NotReady => Drift.Unsettled,
                 _ => Drift.None,
             };
         }
@@ -52,7 +52,8 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
         var unknown = old is null ? $"unknown until deployed; when all are new, {Form(inputs)}"
             : Changes(old, inputs);
         return _work.PreviewAsync(
-            change, leaving, null, unknown, seen => SetPlanner.Plan(seen, inputs.Set, leaving), cancellationToken);
+            change, leaving, null, unknown, seen =>
+                SentinelSetPlanner.Plan(seen, inputs.Set, leaving), cancellationToken);
     }
 
     protected override async Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
@@ -63,7 +64,7 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
             environment, inputs, leaving, Timeouts.Make, cancellationToken))
         {
             var outcome = await _work.RunAsync(
-                change, session, null, seen => SetPlanner.Plan(seen, inputs.Set, leaving), cancellationToken);
+                change, session, null, seen => SentinelSetPlanner.Plan(seen, inputs.Set, leaving), cancellationToken);
             await log.InfoAsync(change.Urn, Summary(inputs, outcome));
             SentinelOutputs.See(change.Outputs, inputs, outcome.Seen, "ok");
         }
@@ -123,10 +124,10 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
         return $"{inputs.Set.Where}: {string.Join("; ", parts.Append("then the set is verified"))}";
     }
 
-    private static string Summary(SentinelInputs inputs, SetOutcome outcome)
+    private static string Summary(SentinelInputs inputs, SentinelSetOutcome outcome)
     {
         var how = outcome.Done.IsEmpty ? "found as declared"
-            : outcome.Done.Count(step => step is SetStep.Monitor) == inputs.Set.Sentinels.Length ? "formed"
+            : outcome.Done.Count(step => step is SentinelSetStep.Monitor) == inputs.Set.Sentinels.Length ? "formed"
             : "corrected";
         var steps = outcome.Done.Length;
         var done = steps == 0 ? "" : $" in {Amounts.Time(outcome.Elapsed)} and {Amounts.Count(steps, "step")}";

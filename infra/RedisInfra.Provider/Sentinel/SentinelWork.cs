@@ -18,32 +18,32 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(15);
 
     /// <summary>Carries out the plan's steps until none is left.</summary>
-    public async Task<SetOutcome> RunAsync(
+    public async Task<SentinelSetOutcome> RunAsync(
         Change<SentinelInputs> change, SentinelSession session, DeclaredSet? before,
-        Func<ObservedSet, SetPlan> plan, CancellationToken cancellationToken)
+        Func<ObservedSet, SentinelSetPlan> plan, CancellationToken cancellationToken)
     {
         var (urn, inputs) = (change.Urn, change.Inputs);
         using var late = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
         using var any = CancellationTokenSource.CreateLinkedTokenSource(
             cancellationToken, environment.EngineGone, late.Token);
-        var options = new SetOptions
+        var options = new SentinelSetOptions
         {
             WatchUser = inputs.WatchUser,
             WatchPassword = inputs.WatchPassword,
             Patience = s_patience,
-            Step = step => log.Progress(urn, SetStepText.Of(
+            Step = step => log.Progress(urn, SentinelSetStepText.Of(
                 step, endpoint => inputs.NameOf(endpoint, before?.Members.Concat(before.Sentinels)))),
             Say = line => log.Progress(urn, line),
         };
-        var runner = new SetRunner(
+        var runner = new SentinelSetRunner(
             session.Nodes, token => session.LookAsync(inputs.Set, before, token), plan, options);
         return await runner.RunAsync(any.Token);
     }
 
     /// <summary>Reports what would be done.</summary>
     public Task PreviewAsync(
-        Change<SentinelInputs> change, IEnumerable<SetMember> leaving, DeclaredSet? before, string unknown,
-        Func<ObservedSet, SetPlan> plan, CancellationToken cancellationToken)
+        Change<SentinelInputs> change, IEnumerable<DeclaredMember> leaving, DeclaredSet? before, string unknown,
+        Func<ObservedSet, SentinelSetPlan> plan, CancellationToken cancellationToken)
     {
         var (urn, inputs, old) = (change.Urn, change.Inputs, change.Old);
         // The servers still have the passwords and the TLS of the last update.
@@ -62,14 +62,16 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
                 var seen = await session.LookAsync(inputs.Set, before, token);
                 await (plan(seen) switch
                 {
-                    SetPlan.Steps steps => log.InfoAsync(urn, EffectKind.Data, string.Join('\n', steps.All.Select(
-                        step => SetStepText.Of(step, endpoint => inputs.NameOf(endpoint, leaving)))
+                    SentinelSetPlan.Steps steps =>
+                        log.InfoAsync(urn, EffectKind.Data, string.Join('\n', steps.All.Select(
+                        step => SentinelSetStepText.Of(step, endpoint => inputs.NameOf(endpoint, leaving)))
                         .Prepend($"{inputs.Set.Where}: {Amounts.Count(steps.All.Count(), "step")}"))),
-                    SetPlan.Refused refused => log.WarnAsync(urn, EffectKind.Data, string.Join('\n', refused.Reasons)),
-                    SetPlan.NotReady waiting when Answers(seen) => log.InfoAsync(
+                    SentinelSetPlan.Refused refused =>
+                        log.WarnAsync(urn, EffectKind.Data, string.Join('\n', refused.Reasons)),
+                    SentinelSetPlan.NotReady waiting when Answers(seen) => log.InfoAsync(
                         urn, EffectKind.Data, $"{unknown}; now: "
                         + Amounts.List(waiting.Reasons.Select(one => $"{one.Where}: {one.What}"), 3)),
-                    SetPlan.NotReady => log.InfoAsync(urn, EffectKind.Data, unknown),
+                    SentinelSetPlan.NotReady => log.InfoAsync(urn, EffectKind.Data, unknown),
                     _ => Task.CompletedTask,
                 });
                 if (old is not null)

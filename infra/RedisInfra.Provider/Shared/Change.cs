@@ -1,7 +1,7 @@
 using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
 
 namespace RedisInfra.Provider.Shared;
 

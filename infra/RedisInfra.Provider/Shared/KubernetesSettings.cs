@@ -1,5 +1,5 @@
 using RedisInfra.Kubernetes;
-using static RedisInfra.Provider.Shared.SchemaParts;
+using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Shared;
 

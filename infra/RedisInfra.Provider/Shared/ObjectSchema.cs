@@ -35,7 +35,7 @@ internal sealed record ObjectSchema(string Name, string Description = "")
     public IEnumerable<(string Name, JsonObject Schema)> Inputs => Required.Concat(Optional);
 
     private IEnumerable<(string Name, JsonObject Schema)> Recorded => Inputs.Any(input => input.Name == "kubernetes")
-        ? [(ClusterIdentityName, SchemaParts.Text("The identity of the cluster that it was deployed to."))]
+        ? [(ClusterIdentityName, SchemaBuilder.Text("The identity of the cluster that it was deployed to."))]
         : [];
 
     public JsonObject AsType() => new()

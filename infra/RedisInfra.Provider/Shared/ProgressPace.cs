@@ -10,7 +10,7 @@ internal sealed class ProgressPace(TimeProvider time)
     private const double PartOfTime = 0.02;
 
     private readonly long _began = time.GetTimestamp();
-    private long? _said;
+    private long? _output;
 
     /// <summary>Reports progress at this pace.</summary>
     public static Action<T> Of<T>(Action<T> report)
@@ -28,9 +28,9 @@ internal sealed class ProgressPace(TimeProvider time)
     {
         var now = time.GetTimestamp();
         var pause = time.GetElapsedTime(_began, now) * PartOfTime;
-        if (_said is { } said && time.GetElapsedTime(said, now) < (pause > s_shortest ? pause : s_shortest))
+        if (_output is { } output && time.GetElapsedTime(output, now) < (pause > s_shortest ? pause : s_shortest))
             return false;
-        _said = now;
+        _output = now;
         return true;
     }
 }

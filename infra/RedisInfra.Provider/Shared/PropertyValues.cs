@@ -43,11 +43,11 @@ internal static class PropertyValues
     }
 
     /// <summary>The names of the inputs that differ, without the engine's own.</summary>
-    public static List<string> Changes(PropertyBag old, PropertyBag young) =>
+    public static List<string> Changes(PropertyBag old, PropertyBag desired) =>
     [
-        .. old.Keys.Union(young.Keys)
+        .. old.Keys.Union(desired.Keys)
             .Where(name => !name.StartsWith("__", StringComparison.Ordinal)
-                && !Same(old.GetValueOrDefault(name), young.GetValueOrDefault(name)))
+                && !Same(old.GetValueOrDefault(name), desired.GetValueOrDefault(name)))
             .Order(StringComparer.Ordinal),
     ];
 
@@ -55,20 +55,20 @@ internal static class PropertyValues
     /// Every changed input is an update; another namespace, or another <paramref name="identity"/>, is a replacement.
     /// While these aren't known yet, nothing is replaced.
     /// </summary>
-    public static DiffResponse Difference(PropertyBag old, PropertyBag young, string? identity = null)
+    public static DiffResponse Difference(PropertyBag old, PropertyBag desired, string? identity = null)
     {
-        var changed = Changes(old, young);
+        var changed = Changes(old, desired);
         var replaces = new List<string>();
-        if (identity is not null && changed.Contains(identity) && young.Find(identity) is not { IsComputed: true })
+        if (identity is not null && changed.Contains(identity) && desired.Find(identity) is not { IsComputed: true })
             replaces.Add(identity);
-        if (!SameNamespace(old, young))
+        if (!SameNamespace(old, desired))
             replaces.Add("kubernetes");
         return new DiffResponse { Changes = changed.Count > 0, Diffs = changed, Replaces = replaces };
     }
 
     /// <summary>Whether both inputs <c>kubernetes</c> have the same namespace, as far as is known.</summary>
-    public static bool SameNamespace(PropertyBag old, PropertyBag young) =>
-        Namespace(young) is { IsComputed: true } || Same(Namespace(old), Namespace(young));
+    public static bool SameNamespace(PropertyBag old, PropertyBag desired) =>
+        Namespace(desired) is { IsComputed: true } || Same(Namespace(old), Namespace(desired));
 
     /// <summary>The property's value, or null when it is absent or null.</summary>
     public static PropertyValue? Find(this PropertyBag bag, string name) =>

@@ -105,5 +105,5 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     }
 
     private EnsembleAccess Access(IKubernetesPods pods, string password, TimeSpan timeout) => new(
-        new KubernetesReach(pods), password, timeout, environment.Time);
+        new KubernetesConnector(pods), password, timeout, environment.Time);
 }

@@ -64,7 +64,7 @@ internal static class Keys
     public static IReadOnlyList<(string Word, object Value)> WordsOf(Type choice)
     {
         if (choice == typeof(TwemproxyHash))
-            return [.. NutcrackerWords.Hashes.Select(hash => (hash.Word, (object)hash.Value))];
+            return [.. NutcrackerNames.Hashes.Select(hash => (hash.Word, (object)hash.Value))];
         if (choice == typeof(AofSync))
         {
             return

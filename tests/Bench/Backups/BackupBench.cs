@@ -1,10 +1,10 @@
 using System.Diagnostics;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Slots;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Tests;
 
 namespace RedisInfra.Bench.Backups;
@@ -24,7 +24,7 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
     /// <summary>One round, on new servers. They are ended, whatever happens.</summary>
     public async Task<BackupBenchRow> RunAsync()
     {
-        await using var nodes = new ClusterConnections(new DirectReach(), new ClusterAccess());
+        await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         await using var old = await ClusterAsync(nodes, Few, replicas: 1);
         Dictionary<string, string> variables = [];
         // With ETags, this server reads all files of a bucket to list it. A real one has stored them.

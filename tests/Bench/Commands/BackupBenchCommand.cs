@@ -1,7 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Bench.Backups;
-using RedisInfra.Cli.Clusters.Arguments;
-using RedisInfra.Cli.Clusters.Commands;
+using RedisInfra.Cli.Cluster.Arguments;
+using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using Spectre.Console;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Bench.Idle;
-using RedisInfra.Cli.Clusters.Arguments;
+using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
 using Spectre.Console;

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Bench.Rings;
-using RedisInfra.Cli.Clusters.Arguments;
-using RedisInfra.Cli.Clusters.Commands;
+using RedisInfra.Cli.Cluster.Arguments;
+using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using Spectre.Console;
 

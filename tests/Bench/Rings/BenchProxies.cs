@@ -2,12 +2,12 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net.Sockets;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring.Moving;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Ring;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Bench.Rings;
 
@@ -69,7 +69,7 @@ internal sealed class BenchProxies(LoopbackServers servers) : IRingSwitch, IAsyn
         {
             Name = $"proxy at {proxy.Endpoint}",
             CommandTimeout = TimeSpan.FromMilliseconds(2 * TimeoutMs),
-            Connect = token => new DirectReach().ConnectAsync(proxy, token),
+            Connect = token => new DirectConnector().ConnectAsync(proxy, token),
         }, cancellationToken);
     }
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 
 namespace RedisInfra.Bench.Rings;
@@ -20,7 +20,7 @@ internal static class PairBaseline
     public static async Task<double> MeasureAsync(RingBenchOptions options, CancellationToken cancellationToken)
     {
         await using var servers = await LoopbackServers.StartSinglesAsync(options.Build, 2, cancellationToken);
-        await using var nodes = new ClusterConnections(new DirectReach(), new ClusterAccess());
+        await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         var (from, to) = (servers.Members[0], servers.Members[1]);
         for (var i = 0; i < Keys; i += AtOnce)
         {

@@ -1,7 +1,7 @@
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Ring;
-using RedisInfra.Admin.Ring.Moving;
-using RedisInfra.Model.Ring;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Bench.Rings;
 
@@ -54,7 +54,7 @@ public static class RingBench
         {
             RingPool few = proxies.Pool(Few), many = proxies.Pool(Many);
             await proxies.ServeAsync(few, cancellationToken);
-            await using (var nodes = new ClusterConnections(new DirectReach(), new ClusterAccess()))
+            await using (var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess()))
                 await _keys.LoadAsync(nodes, new KeyRing(few), cancellationToken);
             yield return await MoveAsync("4 to 6", few, many, isLoaded, cancellationToken);
             yield return await MoveAsync("6 to 4", many, few, isLoaded, cancellationToken);
@@ -65,7 +65,7 @@ public static class RingBench
         {
             var change = RingChange.Of(from, to);
             await proxies.PrepareAsync(to, cancellationToken);
-            await using var nodes = new ClusterConnections(new DirectReach(), new ClusterAccess());
+            await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
             RingMoveOutcome outcome;
             RingBenchLap? idle = null, client = null;
             if (isLoaded)

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Ring;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Bench.Rings;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using RedisInfra.Admin.Ring.Moving;
+using RedisInfra.Admin.Twemproxy.Moving;
 
 namespace RedisInfra.Bench.Rings;
 

@@ -23,7 +23,7 @@ public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputH
     private static readonly TimeSpan s_soon = TimeSpan.FromMilliseconds(500);
     private const int MaxTries = 4;
 
-    private readonly ConcurrentQueue<string> _said = new();
+    private readonly ConcurrentQueue<string> _output = new();
     private KubeClient _client = null!;
 
     public async Task InitializeAsync() =>
@@ -55,7 +55,7 @@ public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputH
         }
 
         var late = await LateAsync(service, "good");
-        Assert.Contains(_said, s => s.StartsWith("0 of 3 pods ready; good-0: ", StringComparison.Ordinal));
+        Assert.Contains(_output, s => s.StartsWith("0 of 3 pods ready; good-0: ", StringComparison.Ordinal));
         var live = await _client.GetAsync("v1", "Endpoints", null, "good", default);
         Assert.NotEmpty(live!["subsets"]!.AsArray());
         // A machine that stalls just then costs one of them.
@@ -90,7 +90,7 @@ public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputH
 
         await Assert.ThrowsAsync<ReadinessException>(() => WaitAsync(service, options));
 
-        Assert.Contains(_said, said => said.Contains("set the type to NodePort or ClusterIP"));
+        Assert.Contains(_output, output => output.Contains("set the type to NodePort or ClusterIP"));
     }
 
     [LabFact]
@@ -210,7 +210,7 @@ public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputH
             Manifests.StatefulSet("deleted", image: "localhost:1/none:1"), null, default);
         var waiting = WaitAsync(set, s_quick with { Grace = TimeSpan.FromSeconds(50) });
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        while (_said.IsEmpty)
+        while (_output.IsEmpty)
             await Task.Delay(20, deadline.Token);
         await _client.DeleteAsync("apps/v1", "StatefulSet", null, "deleted", null, default);
         var failed = await Assert.ThrowsAsync<ReadinessException>(() => waiting);
@@ -218,7 +218,7 @@ public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputH
     }
 
     private async Task<JsonObject> WaitAsync(JsonObject o, ReadinessOptions options) =>
-        await new ReadinessWaiter(_client, options).WaitAsync(o, new Sayings(_said), default);
+        await new ReadinessWaiter(_client, options).WaitAsync(o, new Sayings(_output), default);
 
     private async Task<ReadinessException> FailAsync(JsonObject o, ReadinessOptions? options = null)
     {
@@ -248,7 +248,7 @@ public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputH
         var returned = Stopwatch.GetTimestamp();
         var late = Stopwatch.GetElapsedTime(await seen, returned);
         output.WriteLine($"the waiters returned {late.TotalMilliseconds:0.0} ms after the last pod turned ready");
-        foreach (var line in _said)
+        foreach (var line in _output)
             output.WriteLine(line);
         return late;
     }
@@ -270,8 +270,8 @@ public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputH
         throw new InvalidOperationException("the watch ended");
     }
 
-    private sealed class Sayings(ConcurrentQueue<string> said) : IProgress<string>
+    private sealed class Sayings(ConcurrentQueue<string> output) : IProgress<string>
     {
-        public void Report(string value) => said.Enqueue(value);
+        public void Report(string value) => output.Enqueue(value);
     }
 }

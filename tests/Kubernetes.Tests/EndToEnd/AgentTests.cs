@@ -57,7 +57,7 @@ public sealed class AgentTests(LabCluster lab)
         await client.WriteAsync("key", Keys, Poll.Healing);
         var starts = await project.PodStartsAsync();
 
-        project.WriteDeployment(Name, $"{lines}\nownUsersRevision: a");
+        project.WriteDeployment(Name, $"{lines}\nsystemUsersRevision: a");
         (await project.UpAsync()).Succeeded();
 
         Assert.Equal(Keys, await client.CountAsync("key", Keys));

@@ -14,11 +14,11 @@ public sealed class DestroyTests(LabCluster lab)
         await using var project = await CliProject.CreateAsync(lab);
         (await project.UpAsync()).Succeeded();
 
-        var said = (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded().Says(
+        var output = (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded().Says(
             $"- {CliProject.Resources} deleted", "declared to outlive it", "kubectl delete pvc");
 
         await LeavesAsync(project, [.. LiveCluster.Pods.Select(p => $"PersistentVolumeClaim/data-{p}")]);
-        said.Says([.. LiveCluster.Pods.Select(p => $"data-{p}")]);
+        output.Says([.. LiveCluster.Pods.Select(p => $"data-{p}")]);
         (await project.RunAsync("destroy", "--yes")).Succeeded();
     }
 

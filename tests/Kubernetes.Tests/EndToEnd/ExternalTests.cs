@@ -58,10 +58,10 @@ public sealed class ExternalTests(LabCluster lab, ITestOutputHelper output)
         var password = await project.SecretAsync($"{CliProject.Deployment}-auth", "password");
         foreach (var key in (string[])["a", "b", "c"])
         {
-            var (_, said) = await LabCluster.RunOutsideAsync(
+            var (_, output) = await LabCluster.RunOutsideAsync(
                 "redis-cli", "-c", "-u", $"rediss://{first}", "--insecure", "--no-auth-warning", "--pass", password,
                 "SET", key, "1");
-            Assert.Equal("OK", said.Trim());
+            Assert.Equal("OK", output.Trim());
         }
     }
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Provider.Certificates;
+using RedisInfra.Provider.Tls;
 
 namespace Kubernetes.Tests.EndToEnd;
 
@@ -54,7 +54,7 @@ public sealed class IssuerTests(LabCluster lab) : IAsyncLifetime
         topology: {{topology}}
         storage: { ephemeral: {} }
         resources: { cpu: 20m, memory: 128Mi }
-        ownUsersRevision: "{{more.Length}}"
+        systemUsersRevision: "{{more.Length}}"
         tls: { issuer: { name: company, kind: ClusterIssuer }{{more}} }
         """);
 

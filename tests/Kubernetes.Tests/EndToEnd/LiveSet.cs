@@ -11,15 +11,15 @@ internal sealed class LiveSet(CliProject project, string name)
     public Task FollowAsync(int members) => Poll.UntilAsync(
         async () =>
         {
-            var said = await RolesAsync();
-            return said.Count == members && said.Values.Count(text => text.Contains("role:master")) == 1
-                && said.Values.Count(text => text.Contains("master_link_status:up")) == members - 1;
+            var output = await RolesAsync();
+            return output.Count == members && output.Values.Count(text => text.Contains("role:master")) == 1
+                && output.Values.Count(text => text.Contains("master_link_status:up")) == members - 1;
         },
         Poll.Healing, () => "one master that all others follow");
 
     /// <summary>The pod of the only master; empty while there is none.</summary>
     public async Task<string> MasterAsync() =>
-        (await RolesAsync()).Where(said => said.Value.Contains("role:master")).Select(said => said.Key).ToList()
+        (await RolesAsync()).Where(output => output.Value.Contains("role:master")).Select(output => output.Key).ToList()
             is [var only] ? only : "";
 
     /// <summary>Waits for another master than that.</summary>
@@ -55,15 +55,15 @@ internal sealed class LiveSet(CliProject project, string name)
 
     private async Task<Dictionary<string, string>> RolesAsync()
     {
-        var said = new Dictionary<string, string>();
+        var output = new Dictionary<string, string>();
         var password = await PasswordAsync();
         foreach (var pod in (await PodsAsync(Members)).Values)
         {
             await using var client = new ProxyClient(pod.Address, Port, password);
-            said[pod.Name] = await client.AskAsync("INFO", "replication") ?? "";
+            output[pod.Name] = await client.AskAsync("INFO", "replication") ?? "";
         }
 
-        return said;
+        return output;
     }
 
     private Task<string> PasswordAsync() => project.SecretAsync($"{name}-auth", "password");

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 
 namespace Kubernetes.Tests.EndToEnd;
 

@@ -89,7 +89,7 @@ public sealed class MonitoringTests(LabCluster lab) : IAsyncLifetime
 
     private void Write(string more, string revision = "first", string tls = "") => _project.WriteDeployment(Name, $$"""
         topology: standalone
-        ownUsersRevision: {{revision}}
+        systemUsersRevision: {{revision}}
         {{tls}}
         storage: { ephemeral: {} }
         persistence: { appendOnly: "off", snapshots: false }

@@ -16,9 +16,9 @@ internal sealed class ProxyClient(string address, int port, string password, str
         for (var first = 0; first < count; first += Batch)
         {
             var commands = Commands("SET", key, first, count);
-            var said = "";
-            await Poll.UntilAsync(async () => (said = await TryWriteAsync(commands)) == "", limit,
-                () => $"every {key} is acknowledged; {said}");
+            var output = "";
+            await Poll.UntilAsync(async () => (output = await TryWriteAsync(commands)) == "", limit,
+                () => $"every {key} is acknowledged; {output}");
         }
     }
 

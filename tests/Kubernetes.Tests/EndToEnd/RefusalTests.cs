@@ -31,8 +31,8 @@ public sealed class RefusalTests(LabCluster lab) : IAsyncLifetime
         await RefusesAsync($"{At}.storage.claims.size: it is \"100Mx\", but it must be an amount with its unit",
             "512Mi or 1Gi");
         _project.Write("password: short12");
-        var said = await RefusesAsync($"{At}.password", "it has 7 characters");
-        Assert.DoesNotContain("short12", said.Output, StringComparison.Ordinal);
+        var output = await RefusesAsync($"{At}.password", "it has 7 characters");
+        Assert.DoesNotContain("short12", output.Output, StringComparison.Ordinal);
         _project.Write("replicasPerShrad: 1");
         await RefusesAsync($"{At}.replicasPerShrad", "Did you mean \"replicasPerShard\"?");
         _project.Write("config: [");

@@ -63,7 +63,7 @@ public sealed class SecretChangesTests(LabCluster lab, ITestOutputHelper output)
         project.WriteDeployment(Name, $$"""
             topology: {{topology}}
             {{servers}}
-            ownUsersRevision: "{{Turn(4)}}"
+            systemUsersRevision: "{{Turn(4)}}"
             password: the-password-number-{{Turn(0)}}
             tls: { names: [ name-{{Turn(1)}}-{{Turn(2)}}.example ], revision: "{{Turn(3)}}" }
             """);

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
 
 namespace Kubernetes.Tests.EndToEnd;
 

@@ -183,10 +183,10 @@ public sealed class ZookeeperTests(LabCluster lab) : IAsyncLifetime
         var roles = new Dictionary<int, string>();
         for (var i = 0; i < servers; i++)
         {
-            var (exit, said) = await lab.TryKubectlAsync(
+            var (exit, output) = await lab.TryKubectlAsync(
                 "-n", _project.Namespace, "exec", Pod(i), "--", "bash", "-c",
                 "exec 3<> /dev/tcp/127.0.0.1/2181; printf srvr >&3; timeout 3 cat <&3");
-            var mode = exit != 0 ? null : said.Split('\n').FirstOrDefault(
+            var mode = exit != 0 ? null : output.Split('\n').FirstOrDefault(
                 line => line.StartsWith("Mode: ", StringComparison.Ordinal));
             roles[i] = mode?["Mode: ".Length..].Trim() ?? "";
         }

@@ -12,7 +12,7 @@ public sealed class ChangeTests(LabCluster lab) : ClusterTrial(lab)
     [InlineData("a setting that restarts all pods", "maxMemoryPercent: 40")]
     [InlineData("a setting that restarts nothing", "config: { maxmemory-samples: \"7\" }")]
     [InlineData("TLS is switched on beside plain text", "tls: { plainText: true }")]
-    [InlineData("new passwords of RedisInfra's own users", "ownUsersRevision: second")]
+    [InlineData("new passwords of RedisInfra's own users", "systemUsersRevision: second")]
     public Task Up_Change_LosesNothing(string change, string lines) =>
         ThroughAsync($"change: {change}", 0, () => UpAsync(lines));
 

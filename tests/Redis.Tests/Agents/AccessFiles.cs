@@ -5,7 +5,7 @@ namespace Redis.Tests.Agents;
 /// <summary>The files of a PodSecret, for pods that are processes here.</summary>
 internal static class AccessFiles
 {
-    public static string PasswordOf(OwnUser user) => $"the-password-of-{user.Task}";
+    public static string PasswordOf(SystemUser user) => $"the-password-of-{user.Task}";
 
     /// <summary>The line of the default user.</summary>
     public static string Default(string password) => UserLines.Of("default", "~* &* +@all", password);
@@ -17,7 +17,7 @@ internal static class AccessFiles
     /// <param name="settings">The lines of the settings.</param>
     /// <returns>The revision.</returns>
     public static string Write(
-        string folder, string users, OwnUser[] own, bool areSentinels = false, string settings = "")
+        string folder, string users, SystemUser[] own, bool areSentinels = false, string settings = "")
     {
         Directory.CreateDirectory(folder);
         foreach (var user in own)
@@ -27,7 +27,7 @@ internal static class AccessFiles
             let rules = areSentinels ? user.SentinelRules : user.Rules
             where rules is not null
             select UserLines.Of(user.Name, rules, PasswordOf(user)));
-        File.WriteAllText(Path.Combine(folder, Logins.Users), users + lines);
+        File.WriteAllText(Path.Combine(folder, PodCredentials.Users), users + lines);
         foreach (var name in new[] { "ports", "internal" })
             File.WriteAllText(Path.Combine(folder, name), "plain");
         if (!areSentinels)

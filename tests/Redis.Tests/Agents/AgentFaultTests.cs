@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
 using RedisInfra.Provider.Agents;
@@ -60,7 +60,7 @@ public sealed class AgentFaultTests : AgentTest
     [Theory]
     [InlineData("cache-0", 0, "")]
     [InlineData("file", 1, "cannot write to nfs.example:/export/file")]
-    public async Task Folder_OnAnExport_IsCreatedOrTheReasonIsSaid(string folder, int code, string said)
+    public async Task Folder_OnAnExport_IsCreatedOrTheReasonIsSaid(string folder, int code, string output)
     {
         await StartAsync(RedisPersistence.None);
         File.WriteAllText($"{Pod.Store}/file", "");
@@ -70,7 +70,7 @@ public sealed class AgentFaultTests : AgentTest
             "dotnet", [program, PodLayout.FolderCommand, Pod.Store, folder, "nfs.example:/export"])
         { RedirectStandardError = true })!;
 
-        Assert.Contains(said, await process.StandardError.ReadToEndAsync(Deadline));
+        Assert.Contains(output, await process.StandardError.ReadToEndAsync(Deadline));
         await process.WaitForExitAsync(Deadline);
         Assert.Equal((code, code == 0), (process.ExitCode, Directory.Exists($"{Pod.Store}/{folder}")));
         Assert.Single(Directory.GetFiles(Pod.Store, "*", SearchOption.AllDirectories));

@@ -71,8 +71,8 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     public string Mount(string users = "", string settings = "", params (string Name, string Text)[] others)
     {
         var (access, folder) = (PathOf(PodLayout.AccessFolder), $"..{++_versions}");
-        OwnUser[] own = Kind == ServerKind.Server ? [OwnUser.Admin]
-            : [OwnUser.Admin, OwnUser.Replica, OwnUser.Sentinel, OwnUser.Proxy, OwnUser.Exporter];
+        SystemUser[] own = Kind == ServerKind.Server ? [SystemUser.Admin]
+            : [SystemUser.Admin, SystemUser.Replica, SystemUser.Sentinel, SystemUser.Proxy, SystemUser.Exporter];
         var revision = AccessFiles.Write(
             $"{access}/{folder}", AccessFiles.Default(Password) + users, own, Kind == ServerKind.Sentinel, settings);
         foreach (var (name, text) in others.Prepend(("tls.crt", "")).Prepend(("external", "")))
@@ -165,7 +165,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         ProbeAsync(PodLayout.ReadyPath, cancellationToken);
 
     /// <summary>As the kubelet asks; status 0 if nobody listens.</summary>
-    public async Task<(int Status, string Said)> GetAsync(string path, CancellationToken cancellationToken)
+    public async Task<(int Status, string Output)> GetAsync(string path, CancellationToken cancellationToken)
     {
         try
         {
@@ -204,7 +204,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     {
         await using var stream = await ConnectAsync(PodLayout.CallPort, cancellationToken);
         return await PodAgent.SendAsync(
-            stream, new(credential ?? AccessFiles.PasswordOf(OwnUser.Admin), call), cancellationToken);
+            stream, new(credential ?? AccessFiles.PasswordOf(SystemUser.Admin), call), cancellationToken);
     }
 
     public async Task<RespValue[]> SendAsync(CancellationToken cancellationToken, params RespCommand[] commands)

@@ -1,10 +1,10 @@
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Servers;
 
 namespace Redis.Tests.Backups;
 
@@ -18,7 +18,7 @@ internal sealed class BackedUpServers(
     /// <summary>The arguments that give a server the users.</summary>
     public static string[] User =>
     [
-        .. new[] { OwnUser.Backup, OwnUser.Restore }.SelectMany(user =>
+        .. new[] { SystemUser.Backup, SystemUser.Restore }.SelectMany(user =>
             $"--user {user.Name} on >{AccessFiles.PasswordOf(user)} {user.Rules}".Split(' ')),
     ];
 

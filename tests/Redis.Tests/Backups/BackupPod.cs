@@ -4,7 +4,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Backups;
 
@@ -153,7 +153,7 @@ internal sealed class BackupPod : IAsyncDisposable
 
     private void Mount(BackedUpServers servers) => _pod.Mount(others:
     [
-        .. new[] { OwnUser.Backup, OwnUser.Restore }.Select(user => (user.Task, AccessFiles.PasswordOf(user))),
+        .. new[] { SystemUser.Backup, SystemUser.Restore }.Select(user => (user.Task, AccessFiles.PasswordOf(user))),
         .. servers.TlsFiles,
     ]);
 

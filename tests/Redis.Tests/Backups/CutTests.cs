@@ -1,10 +1,10 @@
 using Redis.Tests.Migration;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Ring;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Twemproxy.Ring;
 using static RedisInfra.Model.Backups.BackupTopology;
 
 namespace Redis.Tests.Backups;

@@ -1,8 +1,8 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 using static RedisInfra.Model.Backups.BackupLayout;
 using static RedisInfra.Model.Backups.BackupTopology;
 
@@ -34,13 +34,13 @@ public sealed class RestoreTests : IDisposable
         string from, BackupTopology topology, int shards, string to, bool inPieces)
     {
         await using var old = await BackedUpServers.StartAsync(Cluster, 3, 0, Token, from);
-        await using var young =
+        await using var desired =
             await BackedUpServers.StartAsync(topology, shards, shards == 1 ? 1 : 0, Token, to);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old, expiresFields: from != Oldest && to != Oldest);
         pod.Encrypt("the key");
         var id = await pod.BackUpAsync();
-        pod.RestoreInto(young, inPieces ? s_inPieces : null);
+        pod.RestoreInto(desired, inPieces ? s_inPieces : null);
 
         var plan = BackupJson.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand))!;
         var summary = await pod.SucceedsAsync(RestoreCommand);
@@ -48,13 +48,13 @@ public sealed class RestoreTests : IDisposable
         Assert.StartsWith($"backup {id} of shop/orders: 620 keys in ", plan.Summary);
         Assert.Equal($"restored 620 keys from {pod.Folder}: {id}", summary);
         var expected = await SampleData.DigestAsync(old);
-        Assert.Equal(expected, await SampleData.DigestAsync(young));
+        Assert.Equal(expected, await SampleData.DigestAsync(desired));
         if (shards == 1)
-            Assert.Equal(620, (await young.InfoAsync(1)).KeyCount);
+            Assert.Equal(620, (await desired.InfoAsync(1)).KeyCount);
         for (var shard = 0; topology == Twemproxy && shard < shards; shard++)
         {
             var ring = new KeyRing(RingFenceText.ReadLines("", pod.Settings.Restore!.Ring!.Split('\n'))!);
-            var keys = (await young.SendAsync(shard, "KEYS key:*")).Items;
+            var keys = (await desired.SendAsync(shard, "KEYS key:*")).Items;
             Assert.All(keys, key => Assert.Equal($"shard-{shard}", ring.Of(key.Text).Name));
         }
     }
@@ -63,13 +63,13 @@ public sealed class RestoreTests : IDisposable
     public async Task PlainFiles_WithDatabases_OverTls_AreRestoredUnlessDamaged()
     {
         await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
-        await using var young = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: true);
+        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: true);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old);
         foreach (var line in new[] { "MOVE list:large 5", "MOVE key:3 15", "SAVE" })
             await old.SendAsync(0, line);
         var (file, bytes) = ($"{pod.Folder}/other.rdb", await File.ReadAllBytesAsync($"{old[0].Folder}/dump.rdb"));
-        pod.RestoreInto(young, s_inPieces with { Backup = null, Files = ["other.rdb"] });
+        pod.RestoreInto(desired, s_inPieces with { Backup = null, Files = ["other.rdb"] });
 
         await pod.FailsAsync(PlanCommand, "RI7017 other.rdb: .* it doesn't exist");
         await File.WriteAllBytesAsync(file, bytes[..^100]);
@@ -78,7 +78,7 @@ public sealed class RestoreTests : IDisposable
         Assert.Contains("1 RDB file of ", await pod.SucceedsAsync(PlanCommand));
         await pod.SucceedsAsync(RestoreCommand);
 
-        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(young));
+        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired));
     }
 
     [NewerServersTheory(Valkey)]
@@ -86,25 +86,25 @@ public sealed class RestoreTests : IDisposable
     public async Task WhatDoesNotFit_IsRefusedAllAtOnce_AndNothingIsWritten(string version)
     {
         await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, version);
-        await using var young = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old, expiresFields: true);
         foreach (var line in new[] { "MOVE key:1 3", "VADD vectors VALUES 2 1 2 one", "DEBUG POPULATE 100000 more" })
             await old.SendAsync(0, line);
         var id = await pod.BackUpAsync();
-        await young.SendAsync(1, "CONFIG SET maxmemory 3mb maxmemory-policy allkeys-lru");
-        pod.RestoreInto(young, new() { Backup = id, MaxMemory = 3 << 20 });
+        await desired.SendAsync(1, "CONFIG SET maxmemory 3mb maxmemory-policy allkeys-lru");
+        pod.RestoreInto(desired, new() { Backup = id, MaxMemory = 3 << 20 });
 
         await pod.FailsAsync(PlanCommand, "RI7018 .* database 3.*RI7020 new/orders");
         await pod.FailsAsync(RestoreCommand, "RI7021 .* type vectorset.*RI7018 .*RI7019 .*RI7020 shard-1");
-        await young.SendAsync(1, "SET mine 1");
+        await desired.SendAsync(1, "SET mine 1");
         await pod.FailsAsync(RestoreCommand, "RI7024 .* they have 1 key");
         var bytes = await File.ReadAllBytesAsync(pod.PathOf(id, "shard-0.rdb"));
         bytes[5000] ^= 1;
         await File.WriteAllBytesAsync(pod.PathOf(id, "shard-0.rdb"), bytes);
         await pod.FailsAsync(RestoreCommand, "RI7017 .* wrong checksum");
 
-        Assert.Matches(@"^0 mine string -1 \w+,\[\]$", string.Join(',', await SampleData.DigestAsync(young)));
+        Assert.Matches(@"^0 mine string -1 \w+,\[\]$", string.Join(',', await SampleData.DigestAsync(desired)));
     }
 
     [NewerServersTheory(Valkey)]
@@ -114,7 +114,7 @@ public sealed class RestoreTests : IDisposable
     public async Task KeysAndFieldsThatHaveExpiredSinceTheBackup_AreLeftOut(string from, string to)
     {
         await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, from);
-        await using var young = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, to);
+        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, to);
         await using var pod = new BackupPod(old, Token);
         string[] lines =
             ["SET key v EX 5", "HSETEX gone EX 5 FIELDS 1 a b", "HSETEX half EX 5 FIELDS 1 a b", "HSET half c d"];
@@ -122,19 +122,19 @@ public sealed class RestoreTests : IDisposable
             await old.SendAsync(0, line);
         await pod.BackUpAsync();
         await old.UntilAsync(0, info => info.ExpiringKeyCount + info.ExpiringHashCount == 0);
-        pod.RestoreInto(young);
+        pod.RestoreInto(desired);
 
         await pod.SucceedsAsync(RestoreCommand);
 
-        await young.UntilAsync(0, info => info.ExpiringHashCount == 0);
-        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(young));
+        await desired.UntilAsync(0, info => info.ExpiringHashCount == 0);
+        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired));
     }
 
     [Fact]
     public async Task FilesWithDifferentFunctions_OrOfANewerFormat_AreRefused()
     {
         await using var old = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
-        await using var young = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var pod = new BackupPod(old, Token);
         foreach (var shard in new[] { 0, 1 })
         {
@@ -144,14 +144,14 @@ public sealed class RestoreTests : IDisposable
         }
 
         await File.WriteAllBytesAsync($"{pod.Folder}/newer.rdb", [.. "REDIS0099"u8, 0xFF, .. new byte[8]], Token);
-        pod.RestoreInto(young, new() { Files = ["newer.rdb"] });
+        pod.RestoreInto(desired, new() { Files = ["newer.rdb"] });
         await pod.FailsAsync(RestoreCommand, "RI7023 newer.rdb: .* restore.serverImage");
-        pod.RestoreInto(young, new() { Files = ["0.rdb", "1.rdb"] });
+        pod.RestoreInto(desired, new() { Files = ["0.rdb", "1.rdb"] });
         await pod.FailsAsync(RestoreCommand, "RI7022 .* the library mine");
 
-        await young.SendAsync(0, Library(7));
+        await desired.SendAsync(0, Library(7));
         await pod.SucceedsAsync(RestoreCommand);
-        Assert.Equal(7, (await young.SendAsync(0, "FCALL which 0")).Integer);
+        Assert.Equal(7, (await desired.SendAsync(0, "FCALL which 0")).Integer);
 
         static RespCommand Library(int version) => RespCommand.Of(
             "FUNCTION", "LOAD", $"#!lua name=mine\nredis.register_function('which', function() return {version} end)");
@@ -161,7 +161,7 @@ public sealed class RestoreTests : IDisposable
     public async Task KeysThatAMoveHasLeftAtOtherShards_AndNotes_AreLeftOut()
     {
         await using var old = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
-        await using var young = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var pod = new BackupPod(old, Token);
         var ring = new RingPool("", [new("shard-0", "a", 1, 1), new("shard-1", "b", 1, 1)]);
         string[] keys = ["apple", "pear", "plum", "fig", "lime", "date"];
@@ -172,24 +172,24 @@ public sealed class RestoreTests : IDisposable
         }
 
         await pod.BackUpAsync();
-        pod.RestoreInto(young);
+        pod.RestoreInto(desired);
 
         Assert.Contains("; 6 more were left out: their shard", await pod.SucceedsAsync(RestoreCommand));
         foreach (var key in keys)
-            Assert.Equal(new KeyRing(ring).Of(key).Name, (await young.SendAsync(0, $"GET {key}")).Text);
-        Assert.Empty((await young.SendAsync(0, "FUNCTION LIST")).Items);
+            Assert.Equal(new KeyRing(ring).Of(key).Name, (await desired.SendAsync(0, $"GET {key}")).Text);
+        Assert.Empty((await desired.SendAsync(0, "FUNCTION LIST")).Items);
     }
 
     [Fact]
     public async Task KilledAgainAndAgain_AndAFailover_EndWithAllKeys_AndKeepWhatClientsWrote()
     {
         await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
-        await using var young = await BackedUpServers.StartAsync(Cluster, 3, 1, Token);
+        await using var desired = await BackedUpServers.StartAsync(Cluster, 3, 1, Token);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old);
         await old.SendAsync(0, "DEBUG POPULATE 150000 more");
         await pod.BackUpAsync();
-        pod.RestoreInto(young, s_inPieces);
+        pod.RestoreInto(desired, s_inPieces);
         foreach (var share in new[] { 1, 2, 3 })
         {
             await pod.StartAsync(RestoreCommand);
@@ -197,25 +197,26 @@ public sealed class RestoreTests : IDisposable
         }
 
         pod.Kill();
-        foreach (var servers in new[] { old, young })
+        foreach (var servers in new[] { old, desired })
             await servers.SendAsync(0, "SET key:0 newer");
         var agent = await pod.StartAsync(RestoreCommand);
         await pod.UntilLoggedAsync("keys: 2");
-        var heir = (await Task.WhenAll(Enumerable.Range(3, 3).Select(young.InfoAsync))).ToList()
-            .FindIndex(info => info.Number("master_port") == young[0].Port) + 3;
-        young[0].Kill();
-        await young.SendAsync(heir, "CLUSTER FAILOVER TAKEOVER");
+        var heir = (await Task.WhenAll(Enumerable.Range(3, 3).Select(desired.InfoAsync))).ToList()
+            .FindIndex(info => info.Number("master_port") == desired[0].Port) + 3;
+        desired[0].Kill();
+        await desired.SendAsync(heir, "CLUSTER FAILOVER TAKEOVER");
         await agent.WaitForExitAsync(Token);
 
         Assert.True(agent.ExitCode == 0 && pod.Log.Contains("\"wait\""), pod.Log);
-        Assert.Equal(150_620, (await Task.WhenAll(new[] { heir, 1, 2 }.Select(young.InfoAsync))).Sum(i => i.KeyCount));
-        foreach (var (servers, master) in new[] { (old, 0), (young, heir), (young, 1), (young, 2) })
+        Assert.Equal(
+            150_620, (await Task.WhenAll(new[] { heir, 1, 2 }.Select(desired.InfoAsync))).Sum(i => i.KeyCount));
+        foreach (var (servers, master) in new[] { (old, 0), (desired, heir), (desired, 1), (desired, 2) })
         {
             var more = (await servers.SendAsync(master, "KEYS more:*")).Items;
             await servers.SendAsync(master, [.. more.Select(key => RespCommand.Of("DEL", key.Text))]);
         }
 
-        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(young, heir, 1, 2));
+        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired, heir, 1, 2));
     }
 
     [Fact]

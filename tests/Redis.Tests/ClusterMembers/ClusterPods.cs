@@ -1,11 +1,11 @@
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Servers;
-using RedisInfra.Model.Topology;
 
 namespace Redis.Tests.ClusterMembers;
 
@@ -32,7 +32,7 @@ internal sealed class ClusterPods : IAsyncDisposable
             "cache",
             [.. All.Select((pod, at) => new Member($"cache-{at / 2}-{at % 2}", at / 2, at % 2, pod.Address, 6379))],
             nodeTimeout * 1000);
-        Connections = new ClusterConnections(new DirectReach(), new ClusterAccess { Password = LocalPod.Password });
+        Connections = new ClusterConnections(new DirectConnector(), new ClusterAccess { Password = LocalPod.Password });
 
         // 0177 is 127, but as a text it is another name.
         var external = All.Where(_ => isExternal).Select(pod => $"{pod.Address} 0177{pod.Address[3..]}\n");

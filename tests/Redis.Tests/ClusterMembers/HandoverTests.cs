@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Components;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Rebalancing;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing;
 
 namespace Redis.Tests.ClusterMembers;
 

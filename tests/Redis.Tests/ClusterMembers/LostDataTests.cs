@@ -1,6 +1,6 @@
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Servers;

@@ -1,8 +1,8 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Commands;
 
@@ -113,7 +113,7 @@ public sealed class ClusterCommandTests : IAsyncLifetime
         {
             var key = $"key:{i}";
             var owner = (await OwnersAsync()).Single(view => view.Self.Slots.Contains(
-                RedisInfra.Model.Slots.KeySlot.Of(key))).Member;
+                RedisInfra.Model.Cluster.Slots.KeySlot.Of(key))).Member;
             while ((await SendAsync(owner, "SET", key, key)).IsError)
                 await Task.Delay(50, _deadline.Token);
         }

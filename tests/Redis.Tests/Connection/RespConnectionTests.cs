@@ -1,5 +1,5 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 
 namespace Redis.Tests.Connection;
@@ -178,7 +178,7 @@ public sealed class RespConnectionTests : IAsyncLifetime
         RespConnection.ConnectAsync(new RespConnectionOptions
         {
             Name = "the server",
-            Connect = token => new DirectReach().ConnectAsync(new("s", 0, 0, "127.0.0.1", _port), token),
+            Connect = token => new DirectConnector().ConnectAsync(new("s", 0, 0, "127.0.0.1", _port), token),
             User = user,
             Password = password,
             CommandTimeout = command ?? TimeSpan.FromSeconds(20),

@@ -1,7 +1,7 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Discovery;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Diagnostics;
 

@@ -1,7 +1,7 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
-using RedisInfra.Model.Health;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Health;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Formation;

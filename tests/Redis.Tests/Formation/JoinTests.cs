@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Formation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Formation;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Formation;
 
@@ -127,8 +127,8 @@ public sealed class JoinTests : IAsyncLifetime
         }
     }
 
-    private async Task<RedisInfra.Model.Observation.NodeView.Live> ViewAsync(Member member) =>
-        Assert.IsType<RedisInfra.Model.Observation.NodeView.Live>(
+    private async Task<RedisInfra.Model.Cluster.Observation.NodeView.Live> ViewAsync(Member member) =>
+        Assert.IsType<RedisInfra.Model.Cluster.Observation.NodeView.Live>(
             await _connections.ObserveAsync(member, _deadline.Token));
 
     private Task SendAsync(Member member, params string[] words) =>

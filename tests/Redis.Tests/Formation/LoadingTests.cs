@@ -1,6 +1,6 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Diagnostics;
 
@@ -50,7 +50,7 @@ public sealed class LoadingTests
 
     /// <summary>A master refuses writes for its first two seconds.</summary>
     private static async Task FillAsync(
-        ClusterConnections connections, RedisInfra.Model.Topology.Member member,
+        ClusterConnections connections, RedisInfra.Model.Cluster.Topology.Member member,
         CancellationToken cancellationToken)
     {
         var fill = RespCommand.Of("DEBUG", "POPULATE", "2000");

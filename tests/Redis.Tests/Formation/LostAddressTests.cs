@@ -1,12 +1,12 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Discovery;
-using RedisInfra.Admin.Formation;
-using RedisInfra.Admin.Repair;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Cluster.Repair;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Formation;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Formation;
-using RedisInfra.Model.Health;
-using RedisInfra.Model.Topology;
 
 namespace Redis.Tests.Formation;
 

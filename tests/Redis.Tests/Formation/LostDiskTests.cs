@@ -1,8 +1,8 @@
 using System.Net;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Formation;
 

@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Topology;
 
 namespace Redis.Tests.Formation;
 
@@ -133,7 +133,8 @@ public sealed class RefuseTests : IAsyncLifetime
 
         Assert.True(outcome.IsResumed);
         Assert.Equal("0-5460", outcome.Observed.Of(_servers.Members[0])!.Self.Slots.Except(
-            RedisInfra.Model.Slots.SlotSet.Empty).Union(RedisInfra.Model.Slots.SlotSet.Parse("100-199")).ToString());
+            RedisInfra.Model.Cluster.Slots.SlotSet.Empty).Union(
+                RedisInfra.Model.Cluster.Slots.SlotSet.Parse("100-199")).ToString());
         Assert.Contains(outcome.Differences, difference => difference.Code == "RI3031");
     }
 
@@ -146,7 +147,7 @@ public sealed class RefuseTests : IAsyncLifetime
         Assert.All(words, word => Assert.Contains(word, found.ToString()));
     }
 
-    private Task<RedisInfra.Model.Observation.ObservedCluster> ObserveAsync() =>
+    private Task<RedisInfra.Model.Cluster.Observation.ObservedCluster> ObserveAsync() =>
         _connections.ObserveAsync(_servers.Desired, _deadline.Token);
 
     private Task<RespValue[]> SendAsync(Member member, params string[][] commands) =>

@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Formation;
-using RedisInfra.Model.Health;
+using RedisInfra.Model.Cluster.Formation;
+using RedisInfra.Model.Cluster.Health;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Formation;

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Slots;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Kills;
 

@@ -1,9 +1,9 @@
 using Redis.Tests.Migration;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Health;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Slots;
 
 namespace Redis.Tests.Kills;
 

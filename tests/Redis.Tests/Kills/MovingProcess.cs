@@ -8,7 +8,7 @@ namespace Redis.Tests.Kills;
 internal sealed class MovingProcess : IDisposable
 {
     private readonly TaskCompletionSource _moving = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly StringBuilder _said = new();
+    private readonly StringBuilder _output = new();
     private readonly Process _process;
 
     private MovingProcess(string[] arguments)
@@ -23,12 +23,12 @@ internal sealed class MovingProcess : IDisposable
     public bool HasEnded => _process.HasExited;
 
     /// <summary>All that it has written.</summary>
-    public string Said
+    public string Output
     {
         get
         {
-            lock (_said)
-                return $"{_said}";
+            lock (_output)
+                return $"{_output}";
         }
     }
 
@@ -39,8 +39,8 @@ internal sealed class MovingProcess : IDisposable
     {
         using var process = Start(arguments);
         var exit = await process.EndAsync(cancellationToken);
-        Assert.True(exit == 0, $"{string.Join(' ', arguments)}: {exit}\n{process.Said}");
-        return process.Said;
+        Assert.True(exit == 0, $"{string.Join(' ', arguments)}: {exit}\n{process.Output}");
+        return process.Output;
     }
 
     /// <summary>Until it has said that slots move now, or has ended.</summary>
@@ -72,8 +72,8 @@ internal sealed class MovingProcess : IDisposable
     {
         if (line is null)
             return;
-        lock (_said)
-            _said.AppendLine(line);
+        lock (_output)
+            _output.AppendLine(line);
         if (line.StartsWith("moving ", StringComparison.Ordinal)
             || line.StartsWith("finishing ", StringComparison.Ordinal))
         {

@@ -39,10 +39,10 @@ public sealed class ProcessKillTests(ITestOutputHelper output)
             }
             while (isKilled && kills < s_kills && random.Next(3) == 0);
 
-            var said = await MovingProcess.CompleteAsync(arguments, cluster.Token);
+            var printed = await MovingProcess.CompleteAsync(arguments, cluster.Token);
 
             if (isKilled)
-                output.WriteLine($"  then: {Sum(said)}");
+                output.WriteLine($"  then: {Sum(printed)}");
             await run.AssertWellAsync(isOut);
         }
         var report = await load.StopAsync(cluster.Token);
@@ -57,7 +57,7 @@ public sealed class ProcessKillTests(ITestOutputHelper output)
         using var process = MovingProcess.Start(arguments);
         if (!await run.MomentAsync(process, isOut) || !await process.KillAsync(cluster.Token))
         {
-            Assert.True(await process.EndAsync(cluster.Token) == 0, process.Said);
+            Assert.True(await process.EndAsync(cluster.Token) == 0, process.Output);
             return false;
         }
         var observed = await cluster.ObserveAsync();
@@ -67,7 +67,7 @@ public sealed class ProcessKillTests(ITestOutputHelper output)
         return true;
     }
 
-    private static string Sum(string said) =>
-        said.Split('\n').FirstOrDefault(line => line.StartsWith("finishing ", StringComparison.Ordinal))?.Trim()
+    private static string Sum(string output) =>
+        output.Split('\n').FirstOrDefault(line => line.StartsWith("finishing ", StringComparison.Ordinal))?.Trim()
             ?? "nothing was open";
 }

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Redis.Tests.Migration;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Kills;

@@ -1,6 +1,6 @@
 using System.Globalization;
-using RedisInfra.Model.Slots;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Migration;
 

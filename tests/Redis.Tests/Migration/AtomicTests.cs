@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Migration;
@@ -185,13 +185,13 @@ public sealed class AtomicTests(ITestOutputHelper output)
             access: new ClusterAccess { Password = Password }, extra: ["--requirepass", Password]);
         await cluster.Keys.FillAsync(400);
         var nodes = cluster.Watch();
-        var said = new List<string>();
-        var options = new MoveOptions { Method = chosen, Say = said.Add };
+        var output = new List<string>();
+        var options = new MoveOptions { Method = chosen, Say = output.Add };
 
         if (chosen is null)
         {
             await cluster.MoveAsync(cluster.Some, options, nodes);
-            Assert.Contains(said, text => text.EndsWith("so slots now move with MIGRATE, which is slower"));
+            Assert.Contains(output, text => text.EndsWith("so slots now move with MIGRATE, which is slower"));
             await cluster.AssertAtRestAsync();
         }
         else
@@ -212,12 +212,12 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await using var cluster = await MoveCluster.StartAsync(version: version);
         await cluster.Keys.FillAsync(4000);
         await cluster.SendAsync(cluster.Master(0), "DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1");
-        var said = new List<string>();
+        var output = new List<string>();
 
         await cluster.MoveAsync(
-            cluster.Some, new MoveOptions { Say = said.Add, StallTimeout = TimeSpan.FromSeconds(20) });
+            cluster.Some, new MoveOptions { Say = output.Add, StallTimeout = TimeSpan.FromSeconds(20) });
 
-        Assert.Contains(said, text => text.Contains("made no progress") && text.Contains("now move with MIGRATE"));
+        Assert.Contains(output, text => text.Contains("made no progress") && text.Contains("now move with MIGRATE"));
         await cluster.AssertAtRestAsync();
         await cluster.Keys.AssertAllAsync();
     }

@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Migration;
-using RedisInfra.Model.Rebalancing;
-using RedisInfra.Model.Slots;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Slots;
 
 namespace Redis.Tests.Migration;
 

@@ -1,8 +1,9 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Migration;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Servers;
 
 namespace Redis.Tests.Migration;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Slots;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Migration;
 

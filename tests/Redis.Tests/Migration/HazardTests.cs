@@ -1,10 +1,10 @@
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Rebalancing;
-using RedisInfra.Model.Slots;
-using RedisInfra.Model.Topology;
 
 namespace Redis.Tests.Migration;
 
@@ -232,13 +232,13 @@ public sealed class HazardTests
         var commands = Enumerable.Range(0, 3000)
             .Select(i => RespCommand.Of("SET", $"{{{tag}}}:gone:{i}", "v", "PX", $"{100 + (i / 2)}")).ToList();
         await cluster.Nodes.ExecuteAsync(cluster.Master(0), commands, cluster.Token);
-        var said = new List<string>();
+        var output = new List<string>();
 
         await cluster.MoveAsync(new(cluster.Desired(4).WithWeights([0, 1, 1, 1])),
-            new MoveOptions { Say = said.Add, MaxSources = 1 });
+            new MoveOptions { Say = output.Add, MaxSources = 1 });
 
         // The plan, and nothing of keys; a machine that stalls may cost a MIGRATE its time (IOERR).
-        Assert.Single(said, line => !line.Contains("IOERR"));
+        Assert.Single(output, line => !line.Contains("IOERR"));
         var owner = await cluster.OwnerAsync(KeySlot.Of(tag));
         while ((await cluster.SendAsync(owner, "CLUSTER", "COUNTKEYSINSLOT", $"{KeySlot.Of(tag)}")).Integer > 50)
             await Task.Delay(20, cluster.Token);

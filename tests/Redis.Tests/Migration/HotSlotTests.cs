@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Migration;
-using RedisInfra.Model.Observation;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Model.Servers;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Migration;
@@ -29,8 +29,8 @@ public sealed class HotSlotTests(ITestOutputHelper output)
         await using var cluster = await MoveCluster.StartAsync(
             version: version, extra: ["--io-threads", "3", "--save", ""]);
         await cluster.Keys.FillAsync(4000);
-        var said = new List<string>();
-        var options = new MoveOptions { Say = said.Add, StallTimeout = TimeSpan.FromSeconds(30) };
+        var lines = new List<string>();
+        var options = new MoveOptions { Say = lines.Add, StallTimeout = TimeSpan.FromSeconds(30) };
         using var writers = Write(version, cluster.Master(0).Port, cluster.Master(3).Port);
         try
         {
@@ -47,7 +47,7 @@ public sealed class HotSlotTests(ITestOutputHelper output)
             writers.Kill(entireProcessTree: true);
         }
 
-        said.ForEach(output.WriteLine);
+        lines.ForEach(output.WriteLine);
         await cluster.AssertAtRestAsync(5461, 5461, 5461, 0);
         await cluster.Keys.AssertAllAsync();
     }

@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Migration;
-using RedisInfra.Model.Rebalancing;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Model.Cluster.Rebalancing;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Migration;

@@ -1,12 +1,13 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Rebalancing;
-using RedisInfra.Model.Slots;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Servers;
 
 namespace Redis.Tests.Migration;
 

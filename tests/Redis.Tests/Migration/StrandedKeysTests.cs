@@ -1,9 +1,9 @@
-using RedisInfra.Admin.Migration;
-using RedisInfra.Admin.Verification;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Cluster.Verification;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Rebalancing;
-using RedisInfra.Model.Slots;
-using RedisInfra.Model.Topology;
 
 namespace Redis.Tests.Migration;
 

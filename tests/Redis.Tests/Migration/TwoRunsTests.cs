@@ -1,11 +1,11 @@
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Departure;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Cluster.Removal;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Departure;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Rebalancing;
+using RedisInfra.Model.Servers;
 
 namespace Redis.Tests.Migration;
 
@@ -66,7 +66,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
                 return;
             refused = await Assert.ThrowsAsync<DiagnosticException>(
                 () => _cluster.MoveAsync(_cluster.In, s_impatient, others));
-            var leaving = DepartureRequest.Of(
+            var leaving = RemovalRequest.Of(
                 "cache", _cluster.Members, new HashSet<string> { _cluster.Master(2).Name });
             drained = await Assert.ThrowsAsync<DiagnosticException>(
                 () => new ClusterDrainer(others, leaving, new DrainOptions { Moves = s_impatient })
@@ -157,11 +157,12 @@ public sealed class TwoRunsTests : IAsyncLifetime
                 member, "ACL", "SETUSER", "mover", "on", ">secret", "~*", "&*", "+@all", "-client");
         }
         await using var nodes = _cluster.Servers.Connect(new ClusterAccess { User = "mover", Password = "secret" });
-        var said = new List<string>();
+        var output = new List<string>();
 
-        await _cluster.MoveAsync(_cluster.Out, new MoveOptions { Say = said.Add }, nodes);
+        await _cluster.MoveAsync(_cluster.Out, new MoveOptions { Say = output.Add }, nodes);
 
-        Assert.Contains("+client|list", Assert.Single(said, line => line.Contains("can't check whether another run")));
+        Assert.Contains(
+            "+client|list", Assert.Single(output, line => line.Contains("can't check whether another run")));
         await _cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
     }
 

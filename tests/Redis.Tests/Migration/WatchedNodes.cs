@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Migration;
 

@@ -3,9 +3,9 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
 

@@ -1,6 +1,6 @@
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Ring;
-using RedisInfra.Provider.Certificates;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Provider.Tls;
 using StackExchange.Redis;
 
 namespace Redis.Tests.Proxies;
@@ -11,15 +11,15 @@ public sealed partial class ProxyTests
     [Fact]
     public async Task Access_NewPassword_IsTheOnlyOneOfTheRunningProxy()
     {
-        const string Young = "another-password";
+        const string Desired = "another-password";
         await StartShardsAsync(1);
         await StartAsync(Args());
         Assert.Equal("OK", await CliAsync("SET", "a", "1"));
-        Assert.Equal("OK", await ShardAsync(0, "ACL", "SETUSER", "default", $">{Young}"));
+        Assert.Equal("OK", await ShardAsync(0, "ACL", "SETUSER", "default", $">{Desired}"));
 
-        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", Young)));
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", Desired)));
 
-        Assert.Equal("1", await CliWithAsync(Young, "GET", "a"));
+        Assert.Equal("1", await CliWithAsync(Desired, "GET", "a"));
         Assert.NotEqual("1", await CliWithAsync(Password, "GET", "a"));
         await _pod.UntilReadyAsync(true, Token);
 
@@ -34,20 +34,20 @@ public sealed partial class ProxyTests
     [Fact]
     public async Task Access_WithHaProxy_ChangesPasswordsWithoutClosingAConnection()
     {
-        const string Young = "another-password";
+        const string Desired = "another-password";
         await StartShardsAsync(1);
         Mount(("ports", "plain haproxy"));
         await StartAsync(Args());
         await using var client = await ConnectAsync(Password);
-        Assert.Equal("OK", await ShardAsync(0, "ACL", "SETUSER", "default", $">{Young}"));
+        Assert.Equal("OK", await ShardAsync(0, "ACL", "SETUSER", "default", $">{Desired}"));
 
-        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", $"{Young}\n{Password}")));
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", $"{Desired}\n{Password}")));
         await using var another = await ConnectAsync(Password);
-        await using var young = await ConnectAsync(Young);
-        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", Young)));
+        await using var desired = await ConnectAsync(Desired);
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", Desired)));
 
-        await using var late = await ConnectAsync(Young);
-        foreach (var one in new[] { client, another, young, late })
+        await using var late = await ConnectAsync(Desired);
+        foreach (var one in new[] { client, another, desired, late })
             Assert.Equal(1, await one.GetDatabase().StringIncrementAsync($"{one.GetHashCode()}"));
         await Assert.ThrowsAsync<RedisConnectionException>(() => ConnectAsync(Password));
         await _pod.UntilReadyAsync(true, Token);

@@ -3,7 +3,7 @@ using Redis.Tests.Sentinel;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Proxies;
 
@@ -96,7 +96,7 @@ public sealed partial class ProxyTests
         Assert.Equal(1 + 6 + 12, text.Split("\nnutcracker_").Length - 1);
         Assert.Equal(0, Signals.Kill(_pod.Server!.Id, 15));
         await _pod.UntilAsync(
-            async () => (await _pod.GetAsync(PodLayout.MetricsPath, Token)).Said.Contains("_up 0\n"), Token);
+            async () => (await _pod.GetAsync(PodLayout.MetricsPath, Token)).Output.Contains("_up 0\n"), Token);
     }
 
     /// <summary>The Sentinels know their master as "cache".</summary>
@@ -105,7 +105,7 @@ public sealed partial class ProxyTests
     {
         await using var set = await SentinelServers.StartAsync(Token);
         var user = UserLines.Of(
-            OwnUser.Proxy.Name, OwnUser.Proxy.SentinelRules!, AccessFiles.PasswordOf(OwnUser.Proxy))
+            SystemUser.Proxy.Name, SystemUser.Proxy.SentinelRules!, AccessFiles.PasswordOf(SystemUser.Proxy))
             .Trim().Split(' ')[1..];
         foreach (var sentinel in set.Sentinels)
             await RedisCli.RunAsync(Token, ["-p", $"{sentinel.Port}", "ACL", "SETUSER", .. user]);

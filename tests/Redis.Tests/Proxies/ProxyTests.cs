@@ -3,11 +3,11 @@ using System.Text.RegularExpressions;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Ring;
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Proxies;
 
@@ -236,12 +236,12 @@ public sealed partial class ProxyTests : IAsyncLifetime
     {
         for (var shard = 0; shard < count; shard++)
         {
-            var (port, proxy) = (FreePorts.Next(), AccessFiles.PasswordOf(OwnUser.Proxy));
+            var (port, proxy) = (FreePorts.Next(), AccessFiles.PasswordOf(SystemUser.Proxy));
             _servers.Add(RedisServer.Start(
                 _pod.PathOf($"/shard-{shard}"), port,
                 [
                     "--port", $"{port}", "--save", "", "--requirepass", Password, "--loglevel", "warning",
-                    .. $"--{UserLines.Of(OwnUser.Proxy.Name, OwnUser.Proxy.Rules!, proxy)}".Trim().Split(' '),
+                    .. $"--{UserLines.Of(SystemUser.Proxy.Name, SystemUser.Proxy.Rules!, proxy)}".Trim().Split(' '),
                 ]));
         }
 
@@ -283,7 +283,8 @@ public sealed partial class ProxyTests : IAsyncLifetime
         (await _pod.CallAsync(new AgentCall.FollowShards("alpha", isClosed), Token)).Outcome;
 
     private Task UntilSaysAsync(string reason) => _pod.UntilAsync(
-        async () => await _pod.GetAsync(PodLayout.ReadyPath, Token) is (503, var said) && said.Contains(reason), Token);
+        async () =>
+            await _pod.GetAsync(PodLayout.ReadyPath, Token) is (503, var output) && output.Contains(reason), Token);
 
     private Task<string> CliAsync(params string[] command) => CliWithAsync(Password, command);
 

@@ -1,9 +1,9 @@
 using Redis.Tests.Commands;
 using Redis.Tests.Migration;
-using RedisInfra.Admin.Discovery;
-using RedisInfra.Admin.Repair;
-using RedisInfra.Model.Repair;
-using RedisInfra.Model.Slots;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Cluster.Repair;
+using RedisInfra.Model.Cluster.Repair;
+using RedisInfra.Model.Cluster.Slots;
 
 namespace Redis.Tests.Repair;
 

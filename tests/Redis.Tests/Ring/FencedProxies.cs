@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Ring;
-using RedisInfra.Admin.Ring.Serving;
-using RedisInfra.Model.Ring;
+using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 

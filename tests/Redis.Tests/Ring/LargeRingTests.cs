@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Ring.Moving;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Twemproxy.Moving;
 
 namespace Redis.Tests.Ring;
 
@@ -19,7 +19,7 @@ public sealed class LargeRingTests : RingServingScene
 
         foreach (var next in new[] { Large, Small })
         {
-            var outcome = Assert.Single(await RunAsync(next, new DirectReach()));
+            var outcome = Assert.Single(await RunAsync(next, new DirectConnector()));
             Assert.Equal(RingMoveResult.Moved, outcome.Result);
             await AssertServedAsync(next);
         }

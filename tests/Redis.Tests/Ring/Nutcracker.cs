@@ -3,9 +3,9 @@ using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 
@@ -30,10 +30,10 @@ public sealed class Nutcracker : IDisposable
         {
             text.AppendLine(CultureInfo.InvariantCulture, $"{pool.Name}:");
             text.AppendLine(CultureInfo.InvariantCulture, $"  listen: {pool.Listen}");
-            text.AppendLine(CultureInfo.InvariantCulture, $"  hash: {RingWords.Of(pool.Hash)}");
+            text.AppendLine(CultureInfo.InvariantCulture, $"  hash: {RingNames.Of(pool.Hash)}");
             if (pool.HashTag.Length > 0)
                 text.AppendLine(CultureInfo.InvariantCulture, $"  hash_tag: \"{pool.HashTag}\"");
-            text.AppendLine(CultureInfo.InvariantCulture, $"  distribution: {RingWords.Of(pool.Distribution)}");
+            text.AppendLine(CultureInfo.InvariantCulture, $"  distribution: {RingNames.Of(pool.Distribution)}");
             text.AppendLine(CultureInfo.InvariantCulture, $"  timeout: {pool.TimeoutMs}");
             if (pool.HasPassword)
                 text.AppendLine(CultureInfo.InvariantCulture, $"  redis_auth: \"{Password}\"");
@@ -72,8 +72,8 @@ public sealed class Nutcracker : IDisposable
         {
             Name = $"proxy at {pool.Listen}",
             Password = pool.HasPassword ? Password : null,
-            Connect = token => new DirectReach().ConnectAsync(
-                new RedisInfra.Model.Topology.Member("proxy", 0, 0, "127.0.0.1", Port(pool)), token),
+            Connect = token => new DirectConnector().ConnectAsync(
+                new RedisInfra.Model.Cluster.Topology.Member("proxy", 0, 0, "127.0.0.1", Port(pool)), token),
         }, cancellationToken);
 
     public void Dispose()

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using RedisInfra.Admin.Ring.Files;
+using RedisInfra.Admin.Twemproxy.Files;
 using RedisInfra.Model.Diagnostics;
 
 namespace Redis.Tests.Ring;
@@ -45,10 +45,10 @@ public sealed class NutcrackerFileProofTests : IDisposable
         {
             RedirectStandardError = true,
         })!;
-        var said = await process.StandardError.ReadToEndAsync(_deadline.Token);
+        var output = await process.StandardError.ReadToEndAsync(_deadline.Token);
         await process.WaitForExitAsync(_deadline.Token);
 
-        Assert.True((process.ExitCode == 0) == IsRead(text), $"nutcracker ends with {process.ExitCode}: {said}");
+        Assert.True((process.ExitCode == 0) == IsRead(text), $"nutcracker ends with {process.ExitCode}: {output}");
     }
 
     public void Dispose()

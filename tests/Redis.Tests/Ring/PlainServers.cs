@@ -1,8 +1,8 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Ring;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 
@@ -56,7 +56,7 @@ public sealed class PlainServers : IAsyncDisposable
     }
 
     /// <summary>Connections of somebody else.</summary>
-    public ClusterConnections Connect(IMemberReach? reach = null) => new(reach ?? new DirectReach(), Access);
+    public ClusterConnections Connect(IMemberConnector? reach = null) => new(reach ?? new DirectConnector(), Access);
 
     /// <summary>A change as the mover sees it, whose servers may be at other ports than the proxy knows.</summary>
     public RingChange Change(RingPool from, RingPool to) => RingChange.Of(Reached(from), Reached(to));

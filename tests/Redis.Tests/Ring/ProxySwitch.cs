@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Ring.Moving;
-using RedisInfra.Model.Ring;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 
@@ -7,7 +7,7 @@ namespace Redis.Tests.Ring;
 public sealed class ProxySwitch(string folder) : IRingSwitch, IDisposable
 {
     private Nutcracker? _old;
-    private Nutcracker? _young;
+    private Nutcracker? _desired;
     private RingPool? _next;
     private Task _returning = Task.CompletedTask;
 
@@ -27,10 +27,10 @@ public sealed class ProxySwitch(string folder) : IRingSwitch, IDisposable
 
     /// <summary>The next ring's proxy is ready before anything moves.</summary>
     public async Task PrepareAsync(RingPool next, CancellationToken cancellationToken) =>
-        (_young, _next) = (await Nutcracker.StartAsync(folder, cancellationToken, next), next);
+        (_desired, _next) = (await Nutcracker.StartAsync(folder, cancellationToken, next), next);
 
     /// <summary>The move is over.</summary>
-    public void Settle() => (_old, _young, _next) = (_young, null, null);
+    public void Settle() => (_old, _desired, _next) = (_desired, null, null);
 
     /// <summary>A proxy that serves dies, and comes back; whoever stops it waits for that.</summary>
     public void KillOld(CancellationToken cancellationToken)
@@ -58,6 +58,6 @@ public sealed class ProxySwitch(string folder) : IRingSwitch, IDisposable
     public void Dispose()
     {
         _old?.Dispose();
-        _young?.Dispose();
+        _desired?.Dispose();
     }
 }

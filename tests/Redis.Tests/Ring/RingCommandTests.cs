@@ -1,5 +1,5 @@
 using Redis.Tests.Commands;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 
@@ -10,15 +10,15 @@ public sealed class RingCommandTests : IAsyncLifetime
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(180));
     private PlainServers _servers = null!;
     private RingPool _old = null!;
-    private RingPool _young = null!;
+    private RingPool _desired = null!;
     private string _from = "";
     private string _to = "";
 
     public async Task InitializeAsync()
     {
         _servers = await PlainServers.StartAsync(3, _deadline.Token);
-        (_old, _young) = (_servers.Pool(2), _servers.Pool(3));
-        (_from, _to) = (await WriteAsync("old.yml", _old), await WriteAsync("new.yml", _young));
+        (_old, _desired) = (_servers.Pool(2), _servers.Pool(3));
+        (_from, _to) = (await WriteAsync("old.yml", _old), await WriteAsync("new.yml", _desired));
         var ring = new KeyRing(_old);
         foreach (var key in Enumerable.Range(0, Keys).Select(i => $"user:{i}"))
         {
@@ -87,10 +87,10 @@ public sealed class RingCommandTests : IAsyncLifetime
         var old = await RunAsync("verify", "--to", _from);
         var moved = await RunAsync([.. move, "--stop-old", "true"]);
         var again = await RunAsync([.. move, "--stop-old", "false"]);
-        var young = await RunAsync("verify", "--from", _from, "--to", _to);
+        var desired = await RunAsync("verify", "--from", _from, "--to", _to);
 
         Assert.Equal((1, 0, 0, 0, 0, 0), (failed.ExitCode, undone.ExitCode, old.ExitCode, moved.ExitCode,
-            again.ExitCode, young.ExitCode));
+            again.ExitCode, desired.ExitCode));
         Assert.Contains("RI3450 the move stopped: RI3452 --stop-old: the command ended with 3 (no)", failed.Error);
         Assert.True(moved.Json.GetProperty("outcome").GetProperty("keys").GetInt64() > 0, moved.Out);
         Assert.Equal("alreadydone", again.Json.GetProperty("outcome").GetProperty("result").GetString());

@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Ring.Moving;
+using RedisInfra.Admin.Twemproxy.Moving;
 
 namespace Redis.Tests.Ring;
 
@@ -45,7 +45,7 @@ public sealed class RingKillTests : RingScene
         await Proxies.PrepareAsync(next, Token);
         var phase = "checking";
         string? hit = null;
-        var reach = new CutReach(target == phase ? writes : int.MaxValue) { Cut = () => hit = phase };
+        var reach = new CutConnector(target == phase ? writes : int.MaxValue) { Cut = () => hit = phase };
         void Enter(string now)
         {
             if (now == phase)

@@ -1,8 +1,8 @@
 using System.Text;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring.Moving;
-using RedisInfra.Model.Ring;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 

@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Ring;
-using RedisInfra.Admin.Ring.Moving;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 
@@ -38,7 +38,7 @@ public sealed class RingMoveTests : RingScene
         {
             var next = kill % 2 == 0 ? Six : Four;
             await Proxies.PrepareAsync(next, Token);
-            await BrokenAsync(next, new CutReach(random.Next(20, 300)));
+            await BrokenAsync(next, new CutConnector(random.Next(20, 300)));
             await FinishAsync(next);
         }
         await Writers.StopAsync(Token);
@@ -52,7 +52,7 @@ public sealed class RingMoveTests : RingScene
     {
         Writers.Start();
         await Proxies.PrepareAsync(Six, Token);
-        await BrokenAsync(Six, new DirectReach(), new RingMoveOptions
+        await BrokenAsync(Six, new DirectConnector(), new RingMoveOptions
         {
             Progress = progress =>
             {
@@ -109,7 +109,7 @@ public sealed class RingMoveTests : RingScene
         }
         // The snapshots have the notes of the move as well, which is over.
         Assert.Equal(RingMoveResult.AlreadyDone,
-            (await Mover(Servers.Nodes, new DirectReach(), Six, from: Four).RunAsync(Token)).Result);
+            (await Mover(Servers.Nodes, new DirectConnector(), Six, from: Four).RunAsync(Token)).Result);
         await AssertAllAsync();
     }
 
@@ -122,12 +122,12 @@ public sealed class RingMoveTests : RingScene
     [InlineData("switched")]
     public async Task RunAsync_ANoteOfLongAgo_DeletesNothing(string phase)
     {
-        var fingerprint = Mover(Servers.Nodes, new DirectReach(), Six, Four).Fingerprint;
+        var fingerprint = Mover(Servers.Nodes, new DirectConnector(), Six, Four).Fingerprint;
         var note = ServerNote.Move.Write($"{fingerprint}\n{phase}\nlong ago");
         await MoveAsync(Six);
         await Servers.SendAsync(5, note, Token);
 
-        var again = await Mover(Servers.Nodes, new DirectReach(), Six, from: Four).RunAsync(Token);
+        var again = await Mover(Servers.Nodes, new DirectConnector(), Six, from: Four).RunAsync(Token);
 
         Assert.Equal(RingMoveResult.AlreadyDone, again.Result);
         await AssertAllAsync();
@@ -139,7 +139,7 @@ public sealed class RingMoveTests : RingScene
         await Servers.SendAsync(5, note, Token);
         foreach (var isUndo in new[] { true, false })
         {
-            var mover = Mover(Servers.Nodes, new DirectReach(), Six, from: Four);
+            var mover = Mover(Servers.Nodes, new DirectConnector(), Six, from: Four);
             if (isUndo && phase == "switched")
                 continue;
             var refused = await Assert.ThrowsAsync<DiagnosticException>(
@@ -204,9 +204,9 @@ public sealed class RingMoveTests : RingScene
     public async Task UndoAsync_CopiedAndNotSwitched_LeavesTheOldRing()
     {
         await Proxies.PrepareAsync(Six, Token);
-        await BrokenAsync(Six, new CutReach(90));
+        await BrokenAsync(Six, new CutConnector(90));
 
-        var outcome = await Mover(Servers.Nodes, new DirectReach(), Six).UndoAsync(Token);
+        var outcome = await Mover(Servers.Nodes, new DirectConnector(), Six).UndoAsync(Token);
 
         Assert.Equal(RingMoveResult.Undone, outcome.Result);
         await AssertAllAsync();
@@ -219,7 +219,7 @@ public sealed class RingMoveTests : RingScene
         await MoveAsync(Six);
         var stops = Proxies.Stops;
 
-        var again = await Mover(Servers.Nodes, new DirectReach(), Six, from: Four).RunAsync(Token);
+        var again = await Mover(Servers.Nodes, new DirectConnector(), Six, from: Four).RunAsync(Token);
 
         Assert.Equal((RingMoveResult.AlreadyDone, stops), (again.Result, Proxies.Stops));
     }
@@ -260,7 +260,7 @@ public sealed class RingMoveTests : RingScene
         await Servers.SendAsync(2, ServerNote.Move.Write("another\ncopying\nrun"), Token);
         await AssertRefusedAsync("RI3444");
         await Servers.SendAsync(2, ServerNote.Move.Delete, Token);
-        await using var other = new ClusterConnections(new DirectReach(), new ClusterAccess());
+        await using var other = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         await other.NameAsync(Servers.Member(3), "redisinfra-ring:other", Token);
         await AssertRefusedAsync("RI3445");
         Assert.Equal(0, Proxies.Stops);
@@ -269,7 +269,7 @@ public sealed class RingMoveTests : RingScene
     [Fact]
     public async Task UndoAsync_Switched_Refuses()
     {
-        var mover = Mover(Servers.Nodes, new DirectReach(), Six);
+        var mover = Mover(Servers.Nodes, new DirectConnector(), Six);
         await Servers.SendAsync(2, ServerNote.Move.Write($"{mover.Fingerprint}\nswitched\nrun"), Token);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => mover.UndoAsync(Token));

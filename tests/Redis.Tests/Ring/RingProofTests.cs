@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Ring;
@@ -33,7 +33,7 @@ public sealed class RingProofTests(ITestOutputHelper output) : IAsyncLifetime
     public async Task KeyRing_EveryHashAndDistribution_PutsKeysWhereNutcrackerDoes()
     {
         var pools = new List<RingPool>();
-        foreach (var (name, hash) in RingWords.Hashes)
+        foreach (var (name, hash) in RingNames.Hashes)
         {
             // Names of different lengths, and without any: the order of servers counts.
             ImmutableArray<RingServer> even =

@@ -1,9 +1,9 @@
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring;
-using RedisInfra.Admin.Ring.Moving;
+using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 
@@ -38,10 +38,10 @@ public abstract class RingScene : IAsyncLifetime
     }
 
     protected async Task BeginAsync(
-        PlainServerOptions options, Func<RingPool, RingPool>? old = null, Func<RingPool, RingPool>? young = null)
+        PlainServerOptions options, Func<RingPool, RingPool>? old = null, Func<RingPool, RingPool>? desired = null)
     {
         Servers = await PlainServers.StartAsync(6, Token, options);
-        (Four, Six) = ((old ?? (pool => pool))(Servers.Pool(4)), (young ?? (pool => pool))(Servers.Pool(6)));
+        (Four, Six) = ((old ?? (pool => pool))(Servers.Pool(4)), (desired ?? (pool => pool))(Servers.Pool(6)));
         Proxies = new ProxySwitch(Servers.Folder);
         await Proxies.ServeAsync(Four, Token);
         await FillAsync();
@@ -88,7 +88,7 @@ public abstract class RingScene : IAsyncLifetime
     }
 
     /// <summary>A run that breaks off, or comes to its end before.</summary>
-    protected async Task BrokenAsync(RingPool next, IMemberReach reach, RingMoveOptions? options = null)
+    protected async Task BrokenAsync(RingPool next, IMemberConnector reach, RingMoveOptions? options = null)
     {
         await using var nodes = Servers.Connect(reach);
         try
@@ -116,7 +116,7 @@ public abstract class RingScene : IAsyncLifetime
     }
 
     protected RingMover Mover(
-        INodes nodes, IMemberReach reach, RingPool next, RingPool? from = null, RingMoveOptions? options = null) =>
+        INodes nodes, IMemberConnector reach, RingPool next, RingPool? from = null, RingMoveOptions? options = null) =>
         new(nodes, reach, Servers.Change(from ?? Proxies.Current, next), Proxies, options);
 
     protected async Task AssertRefusedAsync(params string[] codes)

@@ -1,9 +1,9 @@
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Ring;
-using RedisInfra.Admin.Ring.Moving;
-using RedisInfra.Admin.Ring.Serving;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 
@@ -44,7 +44,7 @@ public abstract class RingServingScene : IAsyncLifetime
         Servers = await PlainServers.StartAsync(large, Token, new PlainServerOptions { KeepsKeys = keepsKeys });
         (Small, Large) = (Servers.Pool(small), Servers.Pool(large));
         Proxies = new FencedProxies(Servers, Small);
-        await RunAsync(Small, new DirectReach());
+        await RunAsync(Small, new DirectConnector());
         await Proxies.StartAsync(Token);
         Writers = new RingWriters(() => Proxies.Current);
     }
@@ -53,7 +53,7 @@ public abstract class RingServingScene : IAsyncLifetime
     {
         try
         {
-            await RunAsync(next, new CutReach(writes));
+            await RunAsync(next, new CutConnector(writes));
         }
         catch (Exception exception) when (exception is IOException or RingMoveStoppedException
             or RedisInfra.Admin.Resp.RedisConnectionException or OperationCanceledException
@@ -65,16 +65,16 @@ public abstract class RingServingScene : IAsyncLifetime
 
     protected async Task<RingView> LookAsync(RingPool target)
     {
-        await using var nodes = new ClusterConnections(new DirectReach(), new ClusterAccess());
-        return await new RingServing(nodes, nodes.Reach, "pool \"cache\"", target)
+        await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
+        return await new RingSwitchover(nodes, nodes.Reach, "pool \"cache\"", target)
             .LookAsync(Large.Servers, null, Token);
     }
 
     protected async Task<IReadOnlyList<RingMoveOutcome>> RunAsync(
-        RingPool target, IMemberReach reach, RingPool? assumed = null, string? expected = null)
+        RingPool target, IMemberConnector reach, RingPool? assumed = null, string? expected = null)
     {
         await using var nodes = new ClusterConnections(reach, new ClusterAccess());
-        var serving = new RingServing(nodes, reach, "pool \"cache\"", target);
+        var serving = new RingSwitchover(nodes, reach, "pool \"cache\"", target);
         var view = await serving.LookAsync(Large.Servers, assumed, Token);
         return await serving.RunAsync(view, Proxies, new RingMoveOptions { ExpectedFingerprint = expected }, Token);
     }
@@ -82,7 +82,7 @@ public abstract class RingServingScene : IAsyncLifetime
     protected async Task AssertServedAsync(RingPool ring)
     {
         var fence = await Proxies.ReadAsync(Token);
-        Assert.True(fence is { IsClosed: false, Other: null } && RingCourse.Same(fence.Ring, ring), $"{fence}");
+        Assert.True(fence is { IsClosed: false, Other: null } && RingChangePlanner.Same(fence.Ring, ring), $"{fence}");
         Assert.True(Proxies.Serves);
         Assert.Empty((await LookAsync(ring)).Steps);
     }

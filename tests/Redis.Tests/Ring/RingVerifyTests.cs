@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Ring;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 
@@ -11,12 +11,12 @@ public sealed class RingVerifyTests : IAsyncLifetime
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(240));
     private PlainServers _servers = null!;
     private RingPool _old = null!;
-    private RingPool _young = null!;
+    private RingPool _desired = null!;
 
     public async Task InitializeAsync()
     {
         _servers = await PlainServers.StartAsync(3, _deadline.Token);
-        (_old, _young) = (_servers.Pool(2), _servers.Pool(3));
+        (_old, _desired) = (_servers.Pool(2), _servers.Pool(3));
         using var proxy = await Nutcracker.StartAsync(_servers.Folder, _deadline.Token, _old);
         await using var client = await Nutcracker.ConnectAsync(_old, _deadline.Token);
         for (var i = 0; i < Keys; i++)
@@ -60,7 +60,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
     {
         await _servers.SendAsync(2, _deadline.Token, "SET", "left", "x");
 
-        var reports = await VerifyAsync(_young, _old);
+        var reports = await VerifyAsync(_desired, _old);
 
         Assert.Equal((1, 1, 0), (reports[2].Keys, reports[2].Wrong, reports[2].Twice));
         Assert.Equal("left", Assert.Single(reports[2].Samples).Key);
@@ -70,18 +70,18 @@ public sealed class RingVerifyTests : IAsyncLifetime
     [Fact]
     public async Task Read_AServerThatJoins_CountsExactlyTheKeysThatTheNewRingHasElsewhere()
     {
-        var change = RingChange.Of(_old, _young);
-        var (old, young) = (new KeyRing(_old), new KeyRing(_young));
+        var change = RingChange.Of(_old, _desired);
+        var (old, desired) = (new KeyRing(_old), new KeyRing(_desired));
         var keys = Enumerable.Range(0, Keys).Select(i => $"user:{i}").ToList();
 
         var load = await RingReader.ReadAsync(_servers.Nodes, change, _deadline.Token);
-        var reports = await VerifyAsync(_old, _young);
+        var reports = await VerifyAsync(_old, _desired);
 
         Assert.Equal(Keys, load.TotalKeys);
         Assert.All(load.Strays, strays => Assert.Equal(0, strays));
         for (var from = 0; from < 2; from++)
         {
-            var moving = keys.Count(key => old.Of(key).Name == $"cache-{from}" && young.Of(key).Name == "cache-2");
+            var moving = keys.Count(key => old.Of(key).Name == $"cache-{from}" && desired.Of(key).Name == "cache-2");
             Assert.Equal(moving, load.Moves.GetValueOrDefault((from, 2)));
             Assert.Equal(moving, reports[from].Wrong);
         }

@@ -1,6 +1,6 @@
 using System.Globalization;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 

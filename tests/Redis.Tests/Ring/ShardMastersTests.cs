@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using Redis.Tests.Sentinel;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Ring.Serving;
+using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Sentinel;
-using RedisInfra.Model.Topology;
 
 namespace Redis.Tests.Ring;
 
@@ -32,7 +32,7 @@ public sealed class ShardMastersTests : IAsyncLifetime
         await using var masters = Masters();
         await using (var nodes = new ClusterConnections(masters, new ClusterAccess()))
             Assert.Equal("OK", await SendAsync(nodes, "SET", "a", "1"));
-        await using var servers = new ClusterConnections(new DirectReach(), new ClusterAccess());
+        await using var servers = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         var old = await RunIdAsync(servers, Member(0));
 
         await RedisCli("SENTINEL", "FAILOVER", SentinelServers.Name);
@@ -57,7 +57,7 @@ public sealed class ShardMastersTests : IAsyncLifetime
         Assert.Contains("cache-1: slave", failed.Message);
     }
 
-    private ShardMasters Masters() => new(new DirectReach(), new ClusterAccess(),
+    private ShardMasters Masters() => new(new DirectConnector(), new ClusterAccess(),
         new Dictionary<string, ImmutableArray<Member>> { [Shard] = [Member(0), Member(1), Member(2)] });
 
     private Member Member(int i) => new($"cache-{i}", 0, i, "127.0.0.1", _set.Servers[i].Port);

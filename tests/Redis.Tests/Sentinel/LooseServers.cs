@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi.Experimental;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Model.Sentinel;
@@ -17,9 +17,9 @@ public sealed class LooseServers : IAsyncDisposable
 
     public string Folder { get; } = ServerFolder.Create("redisinfra-loose-");
     private readonly ClusterConnections _servers =
-        new(new DirectReach(), new ClusterAccess { Password = Password });
+        new(new DirectConnector(), new ClusterAccess { Password = Password });
     private readonly ClusterConnections _sentinels =
-        new(new DirectReach(), new ClusterAccess { Password = SentinelPassword });
+        new(new DirectConnector(), new ClusterAccess { Password = SentinelPassword });
 
     public LooseServers() => Nodes = new SentinelNodes(_servers, _sentinels);
 
@@ -31,14 +31,14 @@ public sealed class LooseServers : IAsyncDisposable
 
     public async Task StartAsync(int servers, int sentinels, CancellationToken cancellationToken)
     {
-        var young = new List<RedisServer>();
+        var desired = new List<RedisServer>();
         for (var i = 0; i < servers; i++)
         {
             var port = FreePorts.Next();
-            young.Add(RedisServer.Start(Path.Combine(Folder, $"{port}"), port, "--port", $"{port}", "--bind",
+            desired.Add(RedisServer.Start(Path.Combine(Folder, $"{port}"), port, "--port", $"{port}", "--bind",
                 "127.0.0.1", "--save", "", "--logfile", "log", "--repl-diskless-sync-delay", "0", "--requirepass",
                 Password, "--masterauth", Password));
-            Servers.Add(young[^1]);
+            Servers.Add(desired[^1]);
         }
         for (var i = 0; i < sentinels; i++)
         {
@@ -52,10 +52,10 @@ public sealed class LooseServers : IAsyncDisposable
                 sentinel sentinel-pass {SentinelPassword}
 
                 """, cancellationToken);
-            young.Add(RedisServer.Start(folder, port, "sentinel.conf", "--sentinel"));
-            Sentinels.Add(young[^1]);
+            desired.Add(RedisServer.Start(folder, port, "sentinel.conf", "--sentinel"));
+            Sentinels.Add(desired[^1]);
         }
-        foreach (var server in young)
+        foreach (var server in desired)
             await server.WaitUntilListeningAsync(cancellationToken);
     }
 
@@ -78,8 +78,8 @@ public sealed class LooseServers : IAsyncDisposable
         }.ToImmutableDictionary();
 
     /// <summary>As all that ever were started say it.</summary>
-    public Task<ObservedSet> LookAsync(CancellationToken cancellationToken) => SetReader.ReadAsync(
-        Nodes, Name, [], Sentinels.Select(one => new RedisInfra.Model.Sentinel.Declared.SetMember("", At(one))),
+    public Task<ObservedSet> LookAsync(CancellationToken cancellationToken) => SentinelSetReader.ReadAsync(
+        Nodes, Name, [], Sentinels.Select(one => new RedisInfra.Model.Sentinel.Declared.DeclaredMember("", At(one))),
         cancellationToken);
 
     public Task AskAsync(RedisServer server, CancellationToken cancellationToken, params string[] words) =>

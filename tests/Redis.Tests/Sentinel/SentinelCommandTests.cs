@@ -1,6 +1,6 @@
 using System.Globalization;
 using Redis.Tests.Commands;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Model.Sentinel;
@@ -111,7 +111,7 @@ public sealed class SentinelCommandTests : IAsyncLifetime
     private async Task<int> WriteAsync(string endpoint, CancellationToken cancellationToken)
     {
         // Connections of its own: whoever writes waits while writes are held back.
-        await using var connections = new ClusterConnections(new DirectReach(), new ClusterAccess());
+        await using var connections = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         var nodes = new SentinelNodes(connections, connections);
         for (var written = 0; ; written++)
         {

@@ -1,5 +1,5 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Model.Sentinel;
@@ -18,8 +18,8 @@ public sealed class SentinelServers : IAsyncDisposable
     private SentinelServers(string? password)
     {
         _password = password;
-        _servers = new ClusterConnections(new DirectReach(), new ClusterAccess { Password = password });
-        _sentinels = new ClusterConnections(new DirectReach(), new ClusterAccess { Password = SentinelPassword });
+        _servers = new ClusterConnections(new DirectConnector(), new ClusterAccess { Password = password });
+        _sentinels = new ClusterConnections(new DirectConnector(), new ClusterAccess { Password = SentinelPassword });
         Nodes = new SentinelNodes(_servers, _sentinels);
     }
 

@@ -173,8 +173,8 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
         new CreateRequest(s_topology, inputs, TimeSpan.Zero, preview), _deadline.Token);
 
     private Task<UpdateResponse> UpdateAsync(Urn urn, ImmutableDictionary<string, PropertyValue> old,
-        ImmutableDictionary<string, PropertyValue> young, bool preview = false) => _provider.Update(
-        new UpdateRequest(urn, "cache", old, young, TimeSpan.Zero, [], preview, old), _deadline.Token);
+        ImmutableDictionary<string, PropertyValue> desired, bool preview = false) => _provider.Update(
+        new UpdateRequest(urn, "cache", old, desired, TimeSpan.Zero, [], preview, old), _deadline.Token);
 
     private async Task<bool> DiffersAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
         (await _provider.Diff(

@@ -1,5 +1,5 @@
 using System.Globalization;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Sentinel;
 
@@ -18,9 +18,9 @@ internal sealed class SetWriter(LooseServers set)
     public async Task<(int Acknowledged, string? Failed, TimeSpan Slowest)> RunAsync(CancellationToken stop)
     {
         await using var servers = new ClusterConnections(
-            new DirectReach(), new ClusterAccess { Password = LooseServers.Password });
+            new DirectConnector(), new ClusterAccess { Password = LooseServers.Password });
         await using var sentinels = new ClusterConnections(
-            new DirectReach(), new ClusterAccess { Password = LooseServers.SentinelPassword });
+            new DirectConnector(), new ClusterAccess { Password = LooseServers.SentinelPassword });
         var nodes = new SentinelNodes(servers, sentinels);
         var slowest = TimeSpan.Zero;
         string? master = null;

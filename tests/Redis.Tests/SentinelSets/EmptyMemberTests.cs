@@ -1,6 +1,6 @@
 using Redis.Tests.Agents;
 using RedisInfra.Components;
-using RedisInfra.Model.SentinelSets;
+using RedisInfra.Model.Sentinel.Failover;
 
 namespace Redis.Tests.SentinelSets;
 
@@ -13,7 +13,7 @@ public sealed class EmptyMemberTests : SetTest
         "FUNCTION|LOAD|#!lua name=app\nredis.register_function('one', function() return 1 end)";
 
     private static readonly (string, string) s_sentinel =
-        (OwnUser.Sentinel.Name, AccessFiles.PasswordOf(OwnUser.Sentinel));
+        (SystemUser.Sentinel.Name, AccessFiles.PasswordOf(SystemUser.Sentinel));
 
     private LocalPod First => Set.Members[0];
 

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
-using RedisInfra.Model.SentinelSets;
+using RedisInfra.Model.Sentinel.Failover;
 
 namespace Redis.Tests.SentinelSets;
 

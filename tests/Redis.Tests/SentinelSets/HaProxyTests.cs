@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.SentinelSets;
+using RedisInfra.Model.Sentinel.Failover;
 
 namespace Redis.Tests.SentinelSets;
 

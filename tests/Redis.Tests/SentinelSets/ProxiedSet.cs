@@ -4,7 +4,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
-using RedisInfra.Provider.Certificates;
+using RedisInfra.Provider.Tls;
 
 namespace Redis.Tests.SentinelSets;
 

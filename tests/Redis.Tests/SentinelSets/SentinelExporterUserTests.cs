@@ -35,20 +35,21 @@ public sealed class SentinelExporterUserTests : SetTest
     }
 
     private Task<string> AskAsExporterAsync(params string[] command) =>
-        Set.AskAsync(Set.Sentinels[0], (OwnUser.Exporter.Name, AccessFiles.PasswordOf(OwnUser.Exporter)), command);
+        Set.AskAsync(
+            Set.Sentinels[0], (SystemUser.Exporter.Name, AccessFiles.PasswordOf(SystemUser.Exporter)), command);
 
     /// <summary>A dry run takes the right number of arguments only, so it is given more and more.</summary>
     private async Task<bool> MayAsync(string name)
     {
-        List<string> command = ["ACL", "DRYRUN", OwnUser.Exporter.Name, .. name.Split('|')];
+        List<string> command = ["ACL", "DRYRUN", SystemUser.Exporter.Name, .. name.Split('|')];
         for (var arguments = 0; arguments < 8; arguments++)
         {
-            var said = await Set.AskAsync(Set.Sentinels[0], [.. command]);
-            if (said == "OK")
+            var output = await Set.AskAsync(Set.Sentinels[0], [.. command]);
+            if (output == "OK")
                 return true;
-            if (said.Contains("no permissions", StringComparison.Ordinal))
+            if (output.Contains("no permissions", StringComparison.Ordinal))
                 return false;
-            Assert.Contains("wrong number of arguments", said);
+            Assert.Contains("wrong number of arguments", output);
             command.Add("x");
         }
 

@@ -38,16 +38,17 @@ public sealed class SentinelUserTests : SetTest
     public async Task Users_ChangedWhileServersRun_AreTakenByMastersReplicasAndSentinels()
     {
         const string Ask = "+sentinel|get-master-addr-by-name";
-        var young = (s_app.Name, Password: "a-new-password-of-the-app");
-        var (old, lines) = (UserLines.Of("app", "~*", s_app.Password), UserLines.Of("app", "~* +get", young.Password));
-        var (oldAsk, ask) = (UserLines.Of("app", Ask, s_app.Password), UserLines.Of("app", Ask, young.Password));
+        var desired = (s_app.Name, Password: "a-new-password-of-the-app");
+        var (old, lines) =
+            (UserLines.Of("app", "~*", s_app.Password), UserLines.Of("app", "~* +get", desired.Password));
+        var (oldAsk, ask) = (UserLines.Of("app", Ask, s_app.Password), UserLines.Of("app", Ask, desired.Password));
         await Set.FormAsync();
 
         await TakeUsersAsync(AclLines.Both(old, lines), AclLines.Both(oldAsk, ask));
         await AcceptAsync(s_app);
-        await AcceptAsync(young);
+        await AcceptAsync(desired);
         await TakeUsersAsync(lines, ask);
-        await AcceptAsync(young);
+        await AcceptAsync(desired);
 
         for (var index = 0; index < SetServers.Size; index++)
         {

@@ -3,7 +3,7 @@ using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.SentinelSets;
+using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
 
 namespace Redis.Tests.SentinelSets;

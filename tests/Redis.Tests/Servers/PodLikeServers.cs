@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Servers;
 
@@ -8,7 +8,7 @@ namespace Redis.Tests.Servers;
 /// Masters as pods are seen from outside of Kubernetes: their names don't resolve, nobody listens at the addresses that
 /// they announce, and a tunnel to a member is asked for by its name.
 /// </summary>
-internal sealed class PodLikeServers : IMemberReach, IAsyncDisposable
+internal sealed class PodLikeServers : IMemberConnector, IAsyncDisposable
 {
     private readonly RedisServers _servers;
 
@@ -58,7 +58,7 @@ internal sealed class PodLikeServers : IMemberReach, IAsyncDisposable
     }
 
     public ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken) =>
-        new DirectReach().ConnectAsync(Real(member), cancellationToken);
+        new DirectConnector().ConnectAsync(Real(member), cancellationToken);
 
     public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) => new("127.0.0.1");
 

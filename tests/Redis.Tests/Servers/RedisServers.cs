@@ -1,9 +1,9 @@
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Health;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
 
 namespace Redis.Tests.Servers;
 
@@ -85,7 +85,7 @@ public sealed class RedisServers : IAsyncDisposable
     public RedisServer Of(Member member) => Servers.Single(server => server.Port == member.Port);
 
     public ClusterConnections Connect(ClusterAccess? access = null) =>
-        new(new DirectReach(), access ?? new ClusterAccess());
+        new(new DirectConnector(), access ?? new ClusterAccess());
 
     /// <summary>Waits until no node's view has an error.</summary>
     public async Task SettleAsync(CancellationToken cancellationToken)

@@ -49,7 +49,7 @@ public sealed class ExporterUserTests : IDisposable
         }
 
         Assert.Equal(s_wanted, allowed.Except(["auth", "hello", "quit", "reset"]).Order(StringComparer.Ordinal));
-        string[] login = ["--user", OwnUser.Exporter.Name, "--pass", Password];
+        string[] login = ["--user", SystemUser.Exporter.Name, "--pass", Password];
         Assert.Contains("# Server", await CliAsync([.. login, "INFO"]));
         Assert.StartsWith("NOPERM", await CliAsync([.. login, "CONFIG", "GET", "requirepass"]));
     }
@@ -60,7 +60,7 @@ public sealed class ExporterUserTests : IDisposable
         var command = name.Replace('|', ' ');
         for (var arguments = 0; arguments < 8; arguments++)
         {
-            await writer.WriteAsync($"ACL DRYRUN {OwnUser.Exporter.Name} {command}\r\n");
+            await writer.WriteAsync($"ACL DRYRUN {SystemUser.Exporter.Name} {command}\r\n");
             var line = await reader.ReadLineAsync(_deadline.Token);
             if (line?.StartsWith('$') is true)
                 line = await reader.ReadLineAsync(_deadline.Token);
@@ -78,7 +78,7 @@ public sealed class ExporterUserTests : IDisposable
     private Task WriteAsync() => File.WriteAllTextAsync(
         Path.Combine(_folder, "node.conf"),
         $"port {_port}\nbind 127.0.0.1\nsave \"\"\n"
-        + UserLines.Of(OwnUser.Exporter.Name, OwnUser.Exporter.Rules!, Password),
+        + UserLines.Of(SystemUser.Exporter.Name, SystemUser.Exporter.Rules!, Password),
         _deadline.Token);
 
     private Task<string> CliAsync(params string[] arguments) =>

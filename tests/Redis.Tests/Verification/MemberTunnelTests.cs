@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using System.Net;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Cluster.Verification;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Verification;
 using StackExchange.Redis;
 
 namespace Redis.Tests.Verification;

@@ -1,8 +1,8 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Formation;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Cluster.Verification;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Verification;
 using RedisInfra.Model.Diagnostics;
 using Xunit.Abstractions;
 

@@ -1,9 +1,9 @@
 using System.Text;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Versions;
 
@@ -38,7 +38,7 @@ public sealed class AclTableTests : IAsyncLifetime
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(60));
     private readonly string _folder = ServerFolder.Create("redisinfra-acl-");
     private readonly List<RedisServer> _servers = [];
-    private readonly ClusterConnections _connections = new(new DirectReach(), new ClusterAccess());
+    private readonly ClusterConnections _connections = new(new DirectConnector(), new ClusterAccess());
 
     public Task InitializeAsync() => Task.CompletedTask;
 

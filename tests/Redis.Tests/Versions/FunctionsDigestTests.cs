@@ -1,7 +1,7 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Observation;
+using RedisInfra.Model.Cluster.Observation;
 
 namespace Redis.Tests.Versions;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Formation;
-using RedisInfra.Admin.Verification;
-using RedisInfra.Model.Health;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Cluster.Verification;
+using RedisInfra.Model.Cluster.Health;
 
 namespace Redis.Tests.Versions;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 
 namespace RedisInfra.Admin.Tests.Cluster;

@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Discovery;
+using RedisInfra.Admin.Cluster.Discovery;
 
 namespace RedisInfra.Admin.Tests.Discovery;
 

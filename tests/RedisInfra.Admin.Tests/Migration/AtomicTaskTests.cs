@@ -1,10 +1,10 @@
 using Moq;
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Commands;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Tests.Migration;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Resp;
 
 namespace RedisInfra.Admin.Tests.Migration;

@@ -1,8 +1,8 @@
 using System.Text;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Tests.Migration;
 

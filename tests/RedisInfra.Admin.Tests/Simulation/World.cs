@@ -2,7 +2,7 @@ using RedisInfra.Admin.Tests.Simulation.Data;
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Admin.Tests.Simulation.Faults;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Tests.Simulation;
 

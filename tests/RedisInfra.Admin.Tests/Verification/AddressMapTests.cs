@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Verification;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Admin.Cluster.Verification;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Tests.Verification;
 

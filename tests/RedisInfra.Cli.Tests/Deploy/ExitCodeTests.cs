@@ -53,7 +53,7 @@ public sealed class ExitCodeTests : IDisposable
         _path = $"{_folder}:{_path}";
 
         Assert.Equal(0, (await RunAsync("config", "set", "--", "note", "-@1")).Exit);
-        Assert.Contains("-@1", (await RunAsync("config", "get", "note")).Said.Split('\n'));
+        Assert.Contains("-@1", (await RunAsync("config", "get", "note")).Output.Split('\n'));
         var (exit, text) = await RunAsync("status", "--json");
 
         Assert.True(exit == 0, text);
@@ -72,10 +72,10 @@ public sealed class ExitCodeTests : IDisposable
         await File.WriteAllTextAsync(Path.Combine(_folder, name), text.Replace($"context: {stack}", "context: closed")
             .Replace("config:\n", $"config:\n  kubernetes:kubeconfig: {Path.Combine(_folder, "closed")}\n"));
 
-        var (exit, said) = await RunAsync("preview", "--stack", stack);
+        var (exit, output) = await RunAsync("preview", "--stack", stack);
 
-        Assert.True(exit == 0, said);
-        Assert.Contains("Effects: no data moves", said);
+        Assert.True(exit == 0, output);
+        Assert.Contains("Effects: no data moves", output);
     }
 
     [Theory]
@@ -117,7 +117,7 @@ public sealed class ExitCodeTests : IDisposable
               storage: { claims: { size: 1Gi } }
         """ + "\n");
 
-    private Task<(int Exit, string Said)> RunAsync(string verb, params string[] more) => CommandLine.RunAsync(
+    private Task<(int Exit, string Output)> RunAsync(string verb, params string[] more) => CommandLine.RunAsync(
         Path.GetTempPath(),
         [
             "PULUMI_CONFIG_PASSPHRASE=test", $"PULUMI_BACKEND_URL=file://{_folder}", $"PATH={_path}",

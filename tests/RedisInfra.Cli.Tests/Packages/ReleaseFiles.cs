@@ -13,10 +13,10 @@ public sealed class ReleaseFiles : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        var (exit, said) = await CommandLine.RunAsync(
+        var (exit, output) = await CommandLine.RunAsync(
             Repository.Root, "PLATFORMS=linux-x64 osx-arm64 win-x64",
             Path.Combine(Repository.Root, ".ci", "release"), _folder);
-        Assert.True(exit == 0, said);
+        Assert.True(exit == 0, output);
         await File.WriteAllTextAsync(Path.Combine(_folder, "closed"), ClosedCluster.Kubeconfig);
     }
 
@@ -40,14 +40,14 @@ public sealed class ReleaseFiles : IAsyncLifetime
     }
 
     /// <summary>Runs <c>redisinfra</c> in a project, where no Kubernetes answers.</summary>
-    public Task<(int Exit, string Said)> RedisInfraAsync(string project, params string[] arguments) =>
+    public Task<(int Exit, string Output)> RedisInfraAsync(string project, params string[] arguments) =>
         RunAsync(project, [.. CommandLine.RedisInfra, .. arguments]);
 
-    public Task<(int Exit, string Said)> DotNetAsync(string project, params string[] arguments) =>
+    public Task<(int Exit, string Output)> DotNetAsync(string project, params string[] arguments) =>
         RunAsync(project, [DotNet.Program, .. arguments]);
 
     /// <summary>With an empty cache, and with a package source that has these packages.</summary>
-    private Task<(int Exit, string Said)> RunAsync(string project, string[] command) => CommandLine.RunAsync(
+    private Task<(int Exit, string Output)> RunAsync(string project, string[] command) => CommandLine.RunAsync(
         project,
         [
             $"NUGET_PACKAGES={_folder}/cache", $"RestoreAdditionalProjectSources={Packages}",

@@ -68,9 +68,9 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
         var project = release.NewProject(example, example);
 
         await SucceedsAsync(release.RedisInfraAsync(project, "stack", "init", "dev"));
-        var said = await SucceedsAsync(release.RedisInfraAsync(project, "preview"));
+        var output = await SucceedsAsync(release.RedisInfraAsync(project, "preview"));
 
-        Assert.Contains($"{component} create", said);
+        Assert.Contains($"{component} create", output);
     }
 
     [Fact]
@@ -94,10 +94,10 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
         Assert.Contains("RedisCluster orders create", await SucceedsAsync(release.RedisInfraAsync(project, "preview")));
     }
 
-    private static async Task<string> SucceedsAsync(Task<(int Exit, string Said)> run)
+    private static async Task<string> SucceedsAsync(Task<(int Exit, string Output)> run)
     {
-        var (exit, said) = await run;
-        Assert.True(exit == 0, said);
-        return said;
+        var (exit, output) = await run;
+        Assert.True(exit == 0, output);
+        return output;
     }
 }

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Rings;
+using RedisInfra.Cli.Twemproxy;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Rings;
@@ -16,7 +16,7 @@ public sealed class RingPlanCommandTests : IDisposable
     [Fact]
     public async Task PlanOffline_AServerJoins_SaysWhichPartMoves()
     {
-        var (exit, said) = await RunAsync(
+        var (exit, output) = await RunAsync(
             "plan", "--from", Pool("old.yml", 3), "--to", Pool("new.yml", 4), "--offline");
 
         Assert.Equal(ExitCodes.Done, exit);
@@ -27,32 +27,32 @@ public sealed class RingPlanCommandTests : IDisposable
               b -> d    8.8%  d joins the ring
               c -> d    7.5%  d joins the ring
 
-            """, said, ignoreLineEndingDifferences: true);
+            """, output, ignoreLineEndingDifferences: true);
     }
 
     [Fact]
     public async Task PlanOffline_Json_HasNoNumbersThatNobodyCounted()
     {
-        var (exit, said) = await RunAsync(
+        var (exit, output) = await RunAsync(
             "plan", "--from", Pool("old.yml", 3), "--to", Pool("new.yml", 4), "--offline", "--json");
 
         Assert.Equal(ExitCodes.Done, exit);
-        var document = JsonDocument.Parse(said).RootElement;
+        var document = JsonDocument.Parse(output).RootElement;
         Assert.Equal("steps", document.GetProperty("kind").GetString());
         Assert.Equal(0.223226, document.GetProperty("share").GetDouble());
         Assert.Equal(3, document.GetProperty("moves").GetArrayLength());
-        Assert.True(!document.TryGetProperty("keys", out var keys) || keys.ValueKind == JsonValueKind.Null, said);
+        Assert.True(!document.TryGetProperty("keys", out var keys) || keys.ValueKind == JsonValueKind.Null, output);
     }
 
     [Fact]
     public async Task PlanOffline_Markdown_IsATable()
     {
-        var (exit, said) = await RunAsync(
+        var (exit, output) = await RunAsync(
             "plan", "--from", Pool("old.yml", 3), "--to", Pool("new.yml", 4), "--offline", "--markdown");
 
         Assert.Equal(ExitCodes.Done, exit);
-        Assert.Contains("| from | to | share | why |", said);
-        Assert.Contains("| a | d | 6.0% | d joins the ring |", said);
+        Assert.Contains("| from | to | share | why |", output);
+        Assert.Contains("| a | d | 6.0% | d joins the ring |", output);
     }
 
     [Fact]
@@ -60,10 +60,10 @@ public sealed class RingPlanCommandTests : IDisposable
     {
         var file = Pool("same.yml", 3);
 
-        var (exit, said) = await RunAsync("plan", "--from", file, "--to", file, "--offline");
+        var (exit, output) = await RunAsync("plan", "--from", file, "--to", file, "--offline");
 
         Assert.Equal(ExitCodes.Done, exit);
-        Assert.Equal("same: both rings place every key at the same server, nothing needs to move", said.TrimEnd());
+        Assert.Equal("same: both rings place every key at the same server, nothing needs to move", output.TrimEnd());
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public sealed class RingPlanCommandTests : IDisposable
         return path;
     }
 
-    private static async Task<(int Exit, string Said)> RunAsync(params string[] arguments)
+    private static async Task<(int Exit, string Output)> RunAsync(params string[] arguments)
     {
         var output = new StringWriter();
         var command = RingCommands.Create(Terminal.Plain(output), _ => null);

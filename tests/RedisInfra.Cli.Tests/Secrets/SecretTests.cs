@@ -98,9 +98,9 @@ public sealed class SecretTests : IDisposable
         }
 
         Write(deployments);
-        var said = await RunAsync(ExitCodes.Refused, "preview");
+        var output = await RunAsync(ExitCodes.Refused, "preview");
 
-        Assert.All(["RI1102", "RI1110", "RI2011", "RI2012", "RI2015", "RI2315"], code => Assert.Contains(code, said));
+        Assert.All(["RI1102", "RI1110", "RI2011", "RI2012", "RI2015", "RI2315"], code => Assert.Contains(code, output));
         _marks.AssertHidden();
     }
 
@@ -118,15 +118,15 @@ public sealed class SecretTests : IDisposable
 
     private async Task<string> RunAsync(int expected, params string[] arguments)
     {
-        var (exit, said) = await CommandLine.RunAsync(
+        var (exit, output) = await CommandLine.RunAsync(
             _folder,
             [
                 $"PULUMI_CONFIG_PASSPHRASE={_passphrase}", $"KUBECONFIG={_folder}/kubeconfig",
                 $"PULUMI_BACKEND_URL=file://{_folder}", $"TMPDIR={_folder}",
                 .. CommandLine.RedisInfra, .. arguments, "--stack", "dev",
             ]);
-        _marks.Check(string.Join(' ', arguments), said);
-        Assert.True(exit == expected, $"{string.Join(' ', arguments)}: exit code {exit}\n{said}");
-        return said;
+        _marks.Check(string.Join(' ', arguments), output);
+        Assert.True(exit == expected, $"{string.Join(' ', arguments)}: exit code {exit}\n{output}");
+        return output;
     }
 }

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Servers;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Cli.Tests.Status;
 
@@ -79,7 +79,7 @@ public class PoolStatusTests
     [InlineData("aof_enabled:0", "", true, "none")]
     [InlineData("loading:1\nloading_loaded_perc:40.5", "900 1", false, "loading, 40.5 %")]
     public void Persistence_AsInfoSays(string info, string save, bool ok, string text) =>
-        Assert.Equal(new PersistenceWords(ok, text), PersistenceWords.Of(InfoText.Parse(info), save));
+        Assert.Equal(new PersistenceState(ok, text), PersistenceState.Of(InfoText.Parse(info), save));
 
     [Fact]
     public void Show_ServersAndPools_AreTables()
@@ -112,6 +112,6 @@ public class PoolStatusTests
     }
 
     private static ServerAnswers Says(RingFence? fence) => new(
-        InfoText.Parse("used_memory:2048\ndb0:keys=7,expires=0"), new PersistenceWords(true, "append-only ok"),
+        InfoText.Parse("used_memory:2048\ndb0:keys=7,expires=0"), new PersistenceState(true, "append-only ok"),
         fence is null ? "" : RingFenceText.Of(fence), "");
 }

@@ -22,7 +22,7 @@ public class SentinelStatusTests
     public void Parse_AllInputs_AreRead()
     {
         Assert.Equal(("cache", 2), (s_record.Set.MasterName, s_record.Set.Quorum));
-        Assert.Equal(new SetMember("cache-1", "cache-1.n:6379"), s_record.Set.Members[1]);
+        Assert.Equal(new DeclaredMember("cache-1", "cache-1.n:6379"), s_record.Set.Members[1]);
         Assert.Equal(("admin", "sesame", "poppy"),
             (s_record.Servers.User, s_record.Servers.Password, s_record.Sentinels.Password));
         Assert.Equal(new PodPlace("shop", "lab", null), s_record.Pods);

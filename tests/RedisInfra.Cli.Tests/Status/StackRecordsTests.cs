@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Status;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Cli.Tests.Status;
 

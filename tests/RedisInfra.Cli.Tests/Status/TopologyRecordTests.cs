@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Status;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Cli.Tests.Status;
 

@@ -1,14 +1,14 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Moq;
-using RedisInfra.Admin.Cluster;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Repairs;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Tests.Secrets;
-using RedisInfra.Model.Observation;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Cli.Tests.Status;
 
@@ -64,7 +64,7 @@ public sealed class UncheckedTests
         var records = ClusterNodesText.Parse(
             $"{new string('a', 40)} 127.0.0.1:1@2 myself,master - 0 0 1 connected 0-16383\n");
         var observed = new ObservedCluster([new NodeView.Live(s_member, records, true, 0, true, "7.4.2", 15000, 0)]);
-        await using var nodes = new ClusterConnections(new DirectReach(), new ClusterAccess());
+        await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
 
         var status = await ClusterStatusReader.DescribeAsync("cache", nodes, observed, default);
 

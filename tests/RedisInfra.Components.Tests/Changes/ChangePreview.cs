@@ -9,7 +9,7 @@ using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Volumes;
+using RedisInfra.Provider.Storage;
 
 namespace RedisInfra.Components.Tests.Changes;
 
@@ -26,40 +26,42 @@ internal static class ChangePreview
         var kinds = before.Mocks.Requests.Count == now.Count ? ChangeKind.Nothing : ChangeKind.Live;
         foreach (var old in before.Mocks.Requests)
         {
-            var young = now.GetValueOrDefault((old.Type, old.Name));
-            if (young is not null && Same(old.Inputs, young.Inputs))
+            var desired = now.GetValueOrDefault((old.Type, old.Name));
+            if (desired is not null && Same(old.Inputs, desired.Inputs))
                 continue;
-            if (young is not null && await IsRefusedAsync(old, young))
+            if (desired is not null && await IsRefusedAsync(old, desired))
                 return ChangeKind.Refused;
-            kinds |= Of(old, young);
+            kinds |= Of(old, desired);
         }
 
         var heavy = kinds & ~(ChangeKind.Nothing | ChangeKind.Live);
         return heavy != 0 ? heavy : kinds.HasFlag(ChangeKind.Live) ? ChangeKind.Live : ChangeKind.Nothing;
     }
 
-    private static ChangeKind Of(MockResourceArgs old, MockResourceArgs? young) => (KindOf(old), young) switch
+    private static ChangeKind Of(MockResourceArgs old, MockResourceArgs? desired) => (KindOf(old), desired) switch
     {
         ("RingDrain", null) => ChangeKind.LosesData,
         (_, null) => ChangeKind.Live,
         ("StatefulSet" or "Deployment", _)
-            when !Same(At(old, "spec", "template"), At(young, "spec", "template")) => ChangeKind.Restart,
-        ("RingDrain", _) when Ring(old) != Ring(young) =>
-            At(young, "onChange") is "remap" ? ChangeKind.LosesData : ChangeKind.MovesData,
-        ("ClusterDrain", _) when Shards(old) != Shards(young) => ChangeKind.MovesData,
-        ("DataCheck", _) when MaxMemory(young) < MaxMemory(old)
-            || (At(old, "persists"), At(young, "persists")) is (true, false) => ChangeKind.LosesData,
+            when !Same(At(old, "spec", "template"), At(desired, "spec", "template")) => ChangeKind.Restart,
+        ("RingDrain", _) when Ring(old) != Ring(desired) =>
+            At(desired, "onChange") is "remap" ? ChangeKind.LosesData : ChangeKind.MovesData,
+        ("ClusterDrain", _) when Shards(old) != Shards(desired) => ChangeKind.MovesData,
+        ("DataCheck", _) when MaxMemory(desired) < MaxMemory(old)
+            || (At(old, "persists"), At(desired, "persists")) is (true, false) => ChangeKind.LosesData,
         // The input "kubernetes" only says how the provider gets there.
-        _ => s_passive.Contains(KindOf(old)) || Same(old.Inputs.Remove("kubernetes"), young.Inputs.Remove("kubernetes"))
+        _ => s_passive.Contains(KindOf(old))
+            || Same(old.Inputs.Remove("kubernetes"), desired.Inputs.Remove("kubernetes"))
             ? ChangeKind.Nothing : ChangeKind.Live,
     };
 
-    private static async Task<bool> IsRefusedAsync(MockResourceArgs old, MockResourceArgs young)
+    private static async Task<bool> IsRefusedAsync(MockResourceArgs old, MockResourceArgs desired)
     {
         if (KindOf(old) is not ("Preflight" or "VolumeExpansion") && !KindOf(old).EndsWith("Drain"))
             return false;
         var urn = new Urn($"urn:pulumi:dev::shop::{old.Type}::{old.Name}");
-        var answer = await Provider(old).Check(new CheckRequest(urn, Bag(old.Inputs), Bag(young.Inputs), []), default);
+        var answer =
+            await Provider(old).Check(new CheckRequest(urn, Bag(old.Inputs), Bag(desired.Inputs), []), default);
         return answer.Failures is { Count: > 0 };
     }
 

@@ -73,7 +73,7 @@ internal static class ArgsChanges
         ["DefaultUser"] = args => (args.DefaultUser, args.Users) =
             (false, [new RedisUserArgs { Name = "app", Rules = "~* +@read" }]),
         ["Users"] = args => args.Users = [new RedisUserArgs { Name = "app", Rules = "~* +@read" }],
-        ["OwnUsersRevision"] = args => args.OwnUsersRevision = "2",
+        ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
         ["Config"] = args => args.Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
         ["Modules"] = args => args.Modules = [new RedisModule("/modules/a.so")],
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),

@@ -33,9 +33,9 @@ internal static partial class PromQl
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             })!;
-            var said = await promtool.StandardOutput.ReadToEndAsync() + await promtool.StandardError.ReadToEndAsync();
+            var output = await promtool.StandardOutput.ReadToEndAsync() + await promtool.StandardError.ReadToEndAsync();
             await promtool.WaitForExitAsync();
-            Assert.True(promtool.ExitCode == 0, said);
+            Assert.True(promtool.ExitCode == 0, output);
         }
         catch (System.ComponentModel.Win32Exception)
         {

@@ -19,7 +19,7 @@ public sealed class RedisAlertsTests
     [Fact]
     public void Dashboard_Everything_UsesFiguresThatAnExporterTells()
     {
-        var watched = Watched.Servers("cache", s_all, route: null!);
+        var watched = MonitoringSpec.Servers("cache", s_all, route: null!);
         var panels = JsonNode.Parse(Dashboard.Render("cache", "prod", watched))!["panels"]!
             .AsArray();
 

@@ -53,7 +53,7 @@ public sealed class ArgsTests
         ["Pool.Replicas"] = args => args.Pools[0].Replicas = 1,
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
-        ["OwnUsersRevision"] = args => args.OwnUsersRevision = "2",
+        ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),
         ["ClusterDomain"] = args => args.ClusterDomain = "example.internal",

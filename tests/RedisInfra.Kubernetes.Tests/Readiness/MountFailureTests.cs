@@ -28,14 +28,14 @@ public sealed class MountFailureTests
     [InlineData(Node + "mount: /x: bad option; for several filesystems (e.g. nfs, cifs) you might need a "
         + "/sbin/mount.<type> helper program.", "the node has no NFS client")]
     [InlineData(Node + "mount.nfs: Protocol not supported", "the NFS server doesn't support the requested version")]
-    public void MeaningOf_KubeletsWords_SayWhatToSeeTo(string said, string means) =>
-        Assert.StartsWith(means, MountFailure.MeaningOf(said));
+    public void MeaningOf_KubeletsWords_SayWhatToSeeTo(string output, string means) =>
+        Assert.StartsWith(means, MountFailure.MeaningOf(output));
 
     [Theory]
     [InlineData("MountVolume.SetUp failed for volume \"config\" : configmap \"x\" not found")]
     [InlineData("Unable to attach or mount volumes: unmounted volumes=[data]: timed out waiting for the condition")]
     [InlineData("mount failed: exit status 32 Mounting arguments: -t ext4 /dev/sdb /x Output: Permission denied")]
-    public void MeaningOf_OtherMounts_IsNone(string said) => Assert.Null(MountFailure.MeaningOf(said));
+    public void MeaningOf_OtherMounts_IsNone(string output) => Assert.Null(MountFailure.MeaningOf(output));
 
     [Fact]
     public void SourceOf_KubeletsWords_IsServerAndPath()

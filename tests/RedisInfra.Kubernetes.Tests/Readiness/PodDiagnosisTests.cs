@@ -50,10 +50,10 @@ public sealed class PodDiagnosisTests
         recorded.Pod["status"]!["containerStatuses"]![0]!["state"]!["waiting"] =
             new JsonObject { ["reason"] = "ContainerCreating" };
         var events = new[] { "Unable to attach or mount volumes: timed out", Mount }
-            .Select(said => new JsonObject
+            .Select(output => new JsonObject
             {
                 ["reason"] = "FailedMount",
-                ["message"] = said,
+                ["message"] = output,
                 ["involvedObject"] = new JsonObject { ["kind"] = "Pod", ["name"] = recorded.Pod.Name() },
             }).ToList();
 

@@ -1,5 +1,5 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.ClusterMembers;
+using RedisInfra.Model.Cluster.Members;
 
 namespace RedisInfra.Model.Tests.Backups;
 

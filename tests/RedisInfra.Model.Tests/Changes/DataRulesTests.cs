@@ -1,7 +1,8 @@
 using RedisInfra.Model.Changes;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Observation;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Tests.Changes;
 

@@ -1,6 +1,6 @@
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Slots;
 using static RedisInfra.Model.Rollout.ServerData;
 
 namespace RedisInfra.Model.Tests.Rollout;

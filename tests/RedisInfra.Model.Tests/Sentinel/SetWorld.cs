@@ -8,8 +8,8 @@ namespace RedisInfra.Model.Tests.Sentinel;
 internal static class SetWorld
 {
     public static DeclaredSet Declared(int members = 3, int sentinels = 3, int quorum = 2) => new("cache",
-        [.. Enumerable.Range(0, members).Select(i => new SetMember($"data-{i}", $"d{i}:1"))],
-        [.. Enumerable.Range(0, sentinels).Select(i => new SetMember($"sentinel-{i}", $"s{i}:2"))], quorum);
+        [.. Enumerable.Range(0, members).Select(i => new DeclaredMember($"data-{i}", $"d{i}:1"))],
+        [.. Enumerable.Range(0, sentinels).Select(i => new DeclaredMember($"sentinel-{i}", $"s{i}:2"))], quorum);
 
     /// <summary>All of them agree; the first is the master.</summary>
     public static ObservedSet Running(int members = 3, int sentinels = 3, int quorum = 2, int master = 0) => new(

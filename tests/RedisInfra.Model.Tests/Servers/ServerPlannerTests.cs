@@ -1,4 +1,5 @@
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Tls;
 
 namespace RedisInfra.Model.Tests.Servers;
 
@@ -17,7 +18,7 @@ public sealed class ServerPlannerTests
         var planner = new ServerPlanner(declared is { } limit ? TimeSpan.FromSeconds(limit) : null);
 
         var decision = planner.Next(
-            new ServerSighting.Silent(TimeSpan.FromSeconds(seconds), isSaving, HasLogOpen: isLogged),
+            new ServerObservation.Silent(TimeSpan.FromSeconds(seconds), isSaving, HasLogOpen: isLogged),
             new ServerState("") { HasLoaded = true, IsLogged = true }, null, () => throw new IOException());
 
         Assert.Equal((step, false), (decision.Step, decision.IsReady));

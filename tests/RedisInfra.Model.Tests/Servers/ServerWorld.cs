@@ -1,4 +1,3 @@
-using RedisInfra.Model.Observation;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Tests.Servers;
@@ -28,14 +27,14 @@ internal sealed class ServerWorld(int seed, Func<ServerState, ServerState>? brea
     public void Tick(bool hasFaults)
     {
         _server ??= _random.Next(2) == 0 ? null : new Server(new(7, ++_starts));
-        var sighting = Look();
-        if (sighting is ServerSighting.Answering answering)
+        var observed = Look();
+        if (observed is ServerObservation.Answering answering)
             _state = ServerPlanner.Seen(_state, answering.Persistence);
-        var decision = new ServerPlanner().Next(sighting, _state, _check, Files);
+        var decision = new ServerPlanner().Next(observed, _state, _check, Files);
         // The server may end between a look and the step.
         if (hasFaults && _random.Next(25) == 0)
             Crash();
-        Do(decision.Step, sighting);
+        Do(decision.Step, observed);
         if (_server is { SilentFor: null, Data: not null } open)
             open.IsOpen = _state.Conversion == Conversion.None;
         Run();
@@ -47,12 +46,12 @@ internal sealed class ServerWorld(int seed, Func<ServerState, ServerState>? brea
 
     private DataFiles Files() => new(_files.Snapshot is not null, _files.Log is not null);
 
-    private ServerSighting Look() => _server switch
+    private ServerObservation Look() => _server switch
     {
-        null => new ServerSighting.Absent(),
-        { HasStarted: false } => new ServerSighting.Waiting(_server.Process),
-        { SilentFor: { } time } => new ServerSighting.Silent(time, IsSaving: false, _server.IsLogging),
-        var one => new ServerSighting.Answering(InfoText.Parse($"""
+        null => new ServerObservation.Absent(),
+        { HasStarted: false } => new ServerObservation.Waiting(_server.Process),
+        { SilentFor: { } time } => new ServerObservation.Silent(time, IsSaving: false, _server.IsLogging),
+        var one => new ServerObservation.Answering(InfoText.Parse($"""
             loading:{(one.Data is null ? 1 : 0)}
             aof_enabled:{(one.IsLogging ? 1 : 0)}
             aof_last_write_status:ok
@@ -64,7 +63,7 @@ internal sealed class ServerWorld(int seed, Func<ServerState, ServerState>? brea
             """)),
     };
 
-    private void Do(ServerStep step, ServerSighting sighting)
+    private void Do(ServerStep step, ServerObservation observed)
     {
         switch (step, _server)
         {
@@ -72,7 +71,7 @@ internal sealed class ServerWorld(int seed, Func<ServerState, ServerState>? brea
                 _check = FileCheck.Intact;
                 break;
             case (ServerStep.Prepare, _):
-                var process = ((ServerSighting.Waiting)sighting).Process;
+                var process = ((ServerObservation.Waiting)observed).Process;
                 (_state, _check) = (ServerPlanner.Prepared(_state, process, Files(), _isLogDeclared), null);
                 _state = breakRule?.Invoke(_state) ?? _state;
                 break;

@@ -21,12 +21,12 @@ public sealed class AclLinesTests
     [InlineData("user a reset off\n", "user a reset off\n", "user a reset off\n")]
     [InlineData("user a reset off\n", "user a reset on #1 +get\n", "user a reset on #1 +get\n")]
     [InlineData("user a reset on #1 +get\n", "", "user a reset on #1 +get\n")]
-    public void Both_AcceptsThePasswordsOfBoth(string old, string young, string expected)
+    public void Both_AcceptsThePasswordsOfBoth(string old, string desired, string expected)
     {
-        Assert.Equal(expected, AclLines.Both(old, young));
-        Assert.Equal(Other + expected, AclLines.Both(old + Other, Other + young));
+        Assert.Equal(expected, AclLines.Both(old, desired));
+        Assert.Equal(Other + expected, AclLines.Both(old + Other, Other + desired));
         // A change that starts again finds nothing else to do.
-        Assert.Equal(expected, AclLines.Both(expected, young));
+        Assert.Equal(expected, AclLines.Both(expected, desired));
     }
 
     [Theory]
@@ -34,6 +34,6 @@ public sealed class AclLinesTests
     [InlineData("user a reset on #1 +get\n", "user a reset on #2 #1 +get\n", "")]
     [InlineData("user a reset on #1 +get\n", "user a reset on #2 +get +set\n", "user a reset on +get +set\n")]
     [InlineData("user a reset on #1 +get\n", "", "")]
-    public void NewRules_AreThoseThatAServerHasNotSeen_WithoutPasswords(string old, string young, string expected) =>
-        Assert.Equal(expected, AclLines.NewRules(old + Other, Other + young));
+    public void NewRules_AreThoseThatAServerHasNotSeen_WithoutPasswords(string old, string desired, string expected) =>
+        Assert.Equal(expected, AclLines.NewRules(old + Other, Other + desired));
 }

@@ -37,14 +37,14 @@ public sealed class RestoreTests
     private string Jobs =>
         string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.Settings!.Restore!.Backup}"));
 
-    private string Said => string.Join('\n', _engine.Lines.Select(line => line.Message));
+    private string Output => string.Join('\n', _engine.Lines.Select(line => line.Message));
 
     [Fact]
     public async Task Preview_NothingExistsYet_ShowsThePlanAndWritesNothing()
     {
         await CheckAsync(s_latest, preview: true);
 
-        Assert.Equal("restores backup one: 5 keys in 1 KiB, in about 9 s [effect: data]", Said);
+        Assert.Equal("restores backup one: 5 keys in 1 KiB, in about 9 s [effect: data]", Output);
         var job = Assert.Single(_cluster.Jobs).Job;
         Assert.NotNull(job.AgentFiles);
         Assert.DoesNotContain("serviceAccountName", $"{job.Spec}");
@@ -166,7 +166,7 @@ public sealed class RestoreTests
         await _cluster.Provider(_engine).Delete(new(s_check, "id", inputs, default, inputs), default);
 
         Assert.Empty(_cluster.Standing);
-        Assert.Equal(!isFinished, Said.Contains("RI7032"));
+        Assert.Equal(!isFinished, Output.Contains("RI7032"));
     }
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(BackupSettings settings)

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Cluster;
 
 namespace RedisInfra.Provider.Tests.Cluster;

@@ -158,8 +158,8 @@ public sealed class PodFilesTests
             new CreateRequest(s_urn, Inputs(content), TimeSpan.Zero, preview: false), CancellationToken.None);
     }
 
-    private Task UpdateAsync(string old, string young) => _provider.Update(
-        new UpdateRequest(s_urn, "prod/cache", Inputs(old), Inputs(young), TimeSpan.Zero, [], false, Inputs(old)),
+    private Task UpdateAsync(string old, string desired) => _provider.Update(
+        new UpdateRequest(s_urn, "prod/cache", Inputs(old), Inputs(desired), TimeSpan.Zero, [], false, Inputs(old)),
         CancellationToken.None);
 
     private Task DeleteAsync() => _provider.Delete(

@@ -64,10 +64,10 @@ public sealed class MonitoringObjectsTests
         Assert.False((await DiffAsync(old, outputs, await CheckAsync(old, Inputs()))).Changes);
         _cluster.Served.UnionWith([Monitor, Rule]);
 
-        var young = await CheckAsync(old, Inputs());
-        var diff = await DiffAsync(old, outputs, young);
+        var desired = await CheckAsync(old, Inputs());
+        var diff = await DiffAsync(old, outputs, desired);
         Assert.Equal(["served"], diff.Diffs);
-        await UpdateAsync(old, outputs, young);
+        await UpdateAsync(old, outputs, desired);
 
         Assert.Equal(2, _cluster.Standing.Count);
     }

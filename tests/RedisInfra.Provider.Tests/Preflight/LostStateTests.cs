@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Topology;
 
 namespace RedisInfra.Provider.Tests.Preflight;
 
@@ -109,13 +109,13 @@ public sealed class LostStateTests
     {
         _cluster.Add("Secret", $"{Adopted}-generated", Adopted);
         _cluster.Add("ConfigMap", $"{Adopted}-mark", Adopted)["metadata"]!["annotations"] =
-            new JsonObject { [LastingAnnotation.Key] = $"Name: {Adopted}\nStorage: claims" };
+            new JsonObject { [ImmutableAnnotation.Key] = $"Name: {Adopted}\nStorage: claims" };
         foreach (var name in sets)
             _cluster.Add("StatefulSet", name, Adopted)["spec"]!["replicas"] = 2;
     }
 
     private static ImmutableDictionary<string, PropertyValue> Declared(string sizes, string storage) =>
-        Bags.Preflight(Adopted).Add("lasting", Bags.Map(("Storage", new(storage)))).Add(
+        Bags.Preflight(Adopted).Add("immutable", Bags.Map(("Storage", new(storage)))).Add(
             "sizes", Bags.Map([.. sizes.Split(' ').Select(size => (size[..1], new PropertyValue(size[2..])))]));
 
     private async Task<IEnumerable<string>> CheckAsync(

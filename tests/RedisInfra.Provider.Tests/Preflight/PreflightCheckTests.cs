@@ -207,10 +207,10 @@ public sealed class PreflightCheckTests
     public async Task Check_OtherPlaceOfData_IsRefusedUnlessNothingStands(bool? stands, int refused)
     {
         _answer = () => new PreflightFacts { Namespace = new("Active", null), Stands = stands };
-        var young = Lasting(("Namespace", "prod"), ("Storage", "ephemeral"), ("Workload", "Deployment"));
+        var desired = Immutable(("Namespace", "prod"), ("Storage", "ephemeral"), ("Workload", "Deployment"));
 
         var failures = await CheckAsync(
-            young, Lasting(("Namespace", "prod"), ("Storage", "claims"), ("Workload", "StatefulSet")));
+            desired, Immutable(("Namespace", "prod"), ("Storage", "claims"), ("Workload", "StatefulSet")));
 
         Assert.Equal(refused, failures.Count);
         Assert.All(failures, failure => Assert.StartsWith("RI4607 RedisCluster \"cache\": ", failure.Reason));
@@ -223,8 +223,8 @@ public sealed class PreflightCheckTests
                 + "first.", failures[0].Reason);
         }
 
-        Assert.Empty(await CheckAsync(young, young));
-        Assert.Empty(await CheckAsync(young, Needs()));
+        Assert.Empty(await CheckAsync(desired, desired));
+        Assert.Empty(await CheckAsync(desired, Needs()));
     }
 
     [Theory]
@@ -240,14 +240,14 @@ public sealed class PreflightCheckTests
             """)!.AsObject();
 
         var failures = await CheckAsync(
-            Lasting(("Name", "queue")), Lasting(("Name", "cache")).SetItem("pods", new PropertyValue("of=cache")));
+            Immutable(("Name", "queue")), Immutable(("Name", "cache")).SetItem("pods", new PropertyValue("of=cache")));
 
         Assert.Equal(refused, failures.Count(failure => failure.Reason.Contains("Name would change from cache")));
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Lasting(params (string, string)[] entries) =>
+    private static ImmutableDictionary<string, PropertyValue> Immutable(params (string, string)[] entries) =>
         Needs().SetItem(
-            "lasting", Bags.Map([.. entries.Select(entry => (entry.Item1, new PropertyValue(entry.Item2)))]));
+            "immutable", Bags.Map([.. entries.Select(entry => (entry.Item1, new PropertyValue(entry.Item2)))]));
 
     private static ImmutableDictionary<string, PropertyValue> Needs(string image = "redis:7.0") => Bags.Of(
         ("subject", new PropertyValue("RedisCluster \"cache\"")),

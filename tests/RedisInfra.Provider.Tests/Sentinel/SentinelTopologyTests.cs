@@ -129,9 +129,9 @@ public sealed class SentinelTopologyTests : IDisposable
             ("port", new PropertyValue(port)))),
     ]);
 
-    private async Task<List<string>> ReplacesAsync(ImmutableDictionary<string, PropertyValue> young)
+    private async Task<List<string>> ReplacesAsync(ImmutableDictionary<string, PropertyValue> desired)
     {
-        var response = await _provider.Diff(new DiffRequest(s_topology, "prod/cache", Set(), young, [], Set()),
+        var response = await _provider.Diff(new DiffRequest(s_topology, "prod/cache", Set(), desired, [], Set()),
             CancellationToken.None);
         Assert.True(response.Changes);
         return [.. response.Replaces ?? []];

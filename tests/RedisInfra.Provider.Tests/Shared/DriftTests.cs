@@ -82,8 +82,8 @@ public sealed class DriftTests
 
     private Task<DiffResponse> DiffAsync(
         string kind, Func<IKubernetesPods> open, ImmutableDictionary<string, PropertyValue> old,
-        ImmutableDictionary<string, PropertyValue> young) =>
-        Provider(open).Diff(new DiffRequest(UrnOf(kind), "prod/cache", old, young, [], old), CancellationToken.None);
+        ImmutableDictionary<string, PropertyValue> desired) =>
+        Provider(open).Diff(new DiffRequest(UrnOf(kind), "prod/cache", old, desired, [], old), CancellationToken.None);
 
     private RedisInfraProvider Provider(Func<IKubernetesPods> open) => new(_engine, new ProviderEnvironment(
         TimeProvider.System, (_, _) => Task.FromResult(open()), CancellationToken.None));

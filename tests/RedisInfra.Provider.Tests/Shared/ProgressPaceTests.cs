@@ -13,10 +13,10 @@ public sealed class ProgressPaceTests
         var time = Mock.Of<TimeProvider>(clock => clock.TimestampFrequency == 4);
         Mock.Get(time).Setup(clock => clock.GetTimestamp()).Returns(() => quarters);
         var pace = new ProgressPace(time);
-        var said = 0;
+        var output = 0;
         for (; quarters <= 4 * 3600; quarters++)
-            said += pace.IsDue() ? 1 : 0;
+            output += pace.IsDue() ? 1 : 0;
 
-        Assert.InRange(said, 100, 300);
+        Assert.InRange(output, 100, 300);
     }
 }

@@ -54,9 +54,9 @@ public sealed class ZookeeperTests
     }
 
     private Task<UpdateResponse> UpdateAsync(
-        Urn urn, ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> young,
+        Urn urn, ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> desired,
         bool preview) => _provider.Update(
-        new UpdateRequest(urn, "zk", old, young, TimeSpan.Zero, [], preview, old), CancellationToken.None);
+        new UpdateRequest(urn, "zk", old, desired, TimeSpan.Zero, [], preview, old), CancellationToken.None);
 
     private static double SizeOf(IDictionary<string, PropertyValue> outputs) =>
         outputs["size"].TryGetNumber(out var size) ? size : 0;

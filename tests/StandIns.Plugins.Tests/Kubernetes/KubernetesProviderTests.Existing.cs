@@ -35,10 +35,10 @@ public sealed partial class KubernetesProviderTests
     {
         _cluster["PersistentVolumeClaim ns/a"] = Live("{metadata: {name: a, namespace: ns}}");
 
-        var said = await RefusalAsync(Claim);
+        var output = await RefusalAsync(Claim);
 
-        Assert.StartsWith("RI4502 PersistentVolumeClaim \"ns/a\": it should be created", said);
-        Assert.Contains("run up once with PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true: it takes them over", said);
+        Assert.StartsWith("RI4502 PersistentVolumeClaim \"ns/a\": it should be created", output);
+        Assert.Contains("run up once with PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true: it takes them over", output);
     }
 
     [Fact]
@@ -103,9 +103,9 @@ public sealed partial class KubernetesProviderTests
         _cluster["PersistentVolumeClaim ns/a"] = Live("{metadata: {name: a}, status: {phase: Bound}}");
         _cluster["StorageClass c"] = Live($"{{volumeBindingMode: {mode}}}");
 
-        var said = await RefusalAsync(Claim.Replace("ns}", $"ns, annotations: {annotations}}}"), settings: Upsert);
+        var output = await RefusalAsync(Claim.Replace("ns}", $"ns, annotations: {annotations}}}"), settings: Upsert);
 
-        Assert.Equal(fails ? "RI4506" : null, said?[..6]);
+        Assert.Equal(fails ? "RI4506" : null, output?[..6]);
     }
 
     [Theory]

@@ -9,7 +9,7 @@ namespace RedisInfra.Model.Sentinel.Declared;
 /// <param name="Sentinels">The Sentinels.</param>
 /// <param name="Quorum">Number of Sentinels that must agree that the master is down.</param>
 public sealed record DeclaredSet(
-    string MasterName, ImmutableArray<SetMember> Members, ImmutableArray<SetMember> Sentinels, int Quorum)
+    string MasterName, ImmutableArray<DeclaredMember> Members, ImmutableArray<DeclaredMember> Sentinels, int Quorum)
 {
     /// <summary>
     /// Time in milliseconds without an answer after which a server counts as down; null for no change.

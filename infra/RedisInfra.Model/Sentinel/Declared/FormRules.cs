@@ -8,12 +8,12 @@ internal static class FormRules
     /// <summary>
     /// Chooses a master; all servers must answer. A server with keys never becomes a replica of one without these keys.
     /// </summary>
-    public static SetPlan Plan(SetView view)
+    public static SentinelSetPlan Plan(SentinelSetView view)
     {
         var heads = view.Members.Where(one => one.IsMaster).ToList();
         if (heads.Count == 0)
         {
-            return new SetPlan.NotReady([new Diagnostic(
+            return new SentinelSetPlan.NotReady([new Diagnostic(
                 "RI3504", view.Declared.Where, "none of its servers is a master",
                 "it isn't known which one has the newest data",
                 "Find the last master in their logs, and run REPLICAOF NO ONE there")]);
@@ -26,22 +26,22 @@ internal static class FormRules
         if (master.Keys == 0)
             lost = [.. view.Members.Where(one => one.Keys > 0)];
         if (lost.Count > 0)
-            return new SetPlan.Refused([.. lost.Select(one => Loss(one, master))]);
-        return new SetPlan.Steps(
+            return new SentinelSetPlan.Refused([.. lost.Select(one => Loss(one, master))]);
+        return new SentinelSetPlan.Steps(
         [
-            .. others.Select(one => new SetStep.Follow(one.Endpoint, master.Endpoint)),
+            .. others.Select(one => new SentinelSetStep.Follow(one.Endpoint, master.Endpoint)),
             .. view.Sentinels.SelectMany(one => Watch(view.Declared, one.Endpoint, master.Endpoint)),
-            .. SetPlanner.ServerOptions(view),
+            .. SentinelSetPlanner.ServerOptions(view),
         ]);
     }
 
     /// <summary>The steps that make a Sentinel watch the master.</summary>
-    public static IEnumerable<SetStep> Watch(DeclaredSet declared, string sentinel, string master) =>
+    public static IEnumerable<SentinelSetStep> Watch(DeclaredSet declared, string sentinel, string master) =>
     [
-        new SetStep.Monitor(sentinel, master, declared.Quorum),
-        .. declared.SignsIn ? (SetStep[])[new SetStep.SignIn(sentinel)] : [],
+        new SentinelSetStep.Monitor(sentinel, master, declared.Quorum),
+        .. declared.SignsIn ? (SentinelSetStep[])[new SentinelSetStep.SignIn(sentinel)] : [],
         .. declared.SentinelOptions.Where(one => one.Option != "quorum")
-            .Select(one => new SetStep.Set(sentinel, one.Option, one.Value, "")),
+            .Select(one => new SentinelSetStep.Set(sentinel, one.Option, one.Value, "")),
     ];
 
     private static Diagnostic Loss(ObservedServer one, ObservedServer master) => new("RI3542",

@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Ring.Files;
+using RedisInfra.Admin.Twemproxy.Files;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Ring;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Admin.Tests.Ring.Files;
 

@@ -3,7 +3,7 @@ using RedisInfra.Admin.Tests.Simulation.Atomic;
 using RedisInfra.Admin.Tests.Simulation.Bus;
 using RedisInfra.Admin.Tests.Simulation.Data;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
 
 namespace RedisInfra.Admin.Tests.Simulation.Commands;
 

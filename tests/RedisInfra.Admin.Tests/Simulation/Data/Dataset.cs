@@ -1,5 +1,5 @@
 using System.Numerics;
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
 
 namespace RedisInfra.Admin.Tests.Simulation.Data;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Slots;
+using RedisInfra.Model.Cluster.Slots;
 
 namespace RedisInfra.Admin.Tests.Simulation.Nodes;
 

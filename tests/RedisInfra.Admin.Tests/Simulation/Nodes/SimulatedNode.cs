@@ -1,7 +1,7 @@
 using RedisInfra.Admin.Tests.Simulation.Bus;
 using RedisInfra.Admin.Tests.Simulation.Data;
 using RedisInfra.Admin.Tests.Simulation.Processes;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Tests.Simulation.Nodes;
 

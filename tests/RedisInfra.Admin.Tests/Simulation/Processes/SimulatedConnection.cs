@@ -165,9 +165,9 @@ internal sealed class SimulatedConnection(SimulatedProcess process, SimulatedNod
                 _words.Read(command);
                 if (_world.Trace.IsOn && process.IsAlive)
                     _world.Trace.Say($"{node} <- {_words}");
-                var said = command.Name.StartsWith("CLIENT", StringComparison.Ordinal) ? Client()
+                var output = command.Name.StartsWith("CLIENT", StringComparison.Ordinal) ? Client()
                     : CommandTable.Execute(node, _words, reply => Continued(batch, reply));
-                if (said is not { } reply)
+                if (output is not { } reply)
                     return;
                 answer = reply;
             }

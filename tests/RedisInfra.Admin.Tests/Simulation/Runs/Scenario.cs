@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Tests.Simulation.Faults;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
-using RedisInfra.Model.Rebalancing;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Tests.Simulation.Runs;
 

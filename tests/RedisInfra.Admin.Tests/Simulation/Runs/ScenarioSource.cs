@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Admin.Tests.Simulation.Faults;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
-using RedisInfra.Model.Departure;
-using RedisInfra.Model.Rebalancing;
-using RedisInfra.Model.Topology;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Tests.Simulation.Runs;
 
@@ -107,7 +107,7 @@ internal sealed class ScenarioSource(SeededRandom random)
                 break;
             leaving.Add(random.Pick(shard.Members).Name);
         }
-        var request = DepartureRequest.Of("sim", scenario.Members, leaving);
+        var request = RemovalRequest.Of("sim", scenario.Members, leaving);
         return scenario with { Desired = request.Staying, Leaving = request.Leaving };
     }
 

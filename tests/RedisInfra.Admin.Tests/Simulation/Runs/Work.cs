@@ -1,9 +1,9 @@
-using RedisInfra.Admin.Cluster;
-using RedisInfra.Admin.Departure;
-using RedisInfra.Admin.Formation;
-using RedisInfra.Admin.Migration;
+using RedisInfra.Admin.Cluster.Formation;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Cluster.Removal;
+using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Tests.Simulation.Engine;
-using RedisInfra.Model.Departure;
+using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Admin.Tests.Simulation.Runs;
@@ -26,7 +26,7 @@ internal static class Work
                 StepDone = trace.IsOn ? step => trace.Say($"done: {step}") : null,
                 Waiting = trace.IsOn ? trace.Say : null,
             }).FormAsync(cancellationToken),
-            ScenarioKind.Drain => new ClusterDrainer(nodes, Departure(scenario), new DrainOptions
+            ScenarioKind.Drain => new ClusterDrainer(nodes, Removal(scenario), new DrainOptions
             {
                 Moves = moves,
                 Poll = s_poll,
@@ -49,5 +49,5 @@ internal static class Work
         var other => new Attempt(AttemptEnd.Broken, other.ToString()),
     };
 
-    private static DepartureRequest Departure(Scenario scenario) => new(scenario.Desired, scenario.Leaving);
+    private static RemovalRequest Removal(Scenario scenario) => new(scenario.Desired, scenario.Leaving);
 }

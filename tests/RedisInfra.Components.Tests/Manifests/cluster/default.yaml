@@ -48,7 +48,7 @@ metadata:
   namespace: default
   annotations:
     pulumi.com/patchManager: pulumi-redisinfra
-    redisinfra.io/lasting: |-
+    redisinfra.io/immutable: |-
       Name: cache
       Namespace: default
       Storage: claims

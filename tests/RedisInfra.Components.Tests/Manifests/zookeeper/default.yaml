@@ -32,7 +32,7 @@ metadata:
   namespace: default
   annotations:
     pulumi.com/patchManager: pulumi-redisinfra
-    redisinfra.io/lasting: |-
+    redisinfra.io/immutable: |-
       ClusterDomain: cluster.local
       LogStorage: claims
       Name: zk

@@ -1,0 +1,34 @@
+using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// The ConfigMap with the list of members, with a line "SHARD HOST" for each. A member that has lost its disk asks the
+/// others for its identity.
+/// </summary>
+internal static class ClusterMemberList
+{
+    public static ConfigMap Of(ClusterScope scope, ClusterDrain drain) => new(
+        scope.ChildName("set"),
+        new ConfigMapArgs
+        {
+            Metadata = scope.Meta(scope.Layout.SetName, "set"),
+            Data = { ["members"] = Members(scope, drain) },
+        },
+        scope.Child());
+
+    private static Output<string> Members(ClusterScope scope, ClusterDrain drain)
+    {
+        var declared = scope.Domain.Apply(domain => string.Concat(
+            scope.Layout.Members.Select(member => Line(member.Shard, $"{member.Pod}.{domain}"))));
+        if (scope.Spec.Workload != RedisWorkload.Single)
+            return declared;
+        // With a single StatefulSet, the drain knows the shards. In unit tests of a program, it has no outputs.
+        return Output.Tuple(declared, drain.Members).Apply(pair => pair.Item2.IsDefault ? pair.Item1
+            : string.Concat(pair.Item2.Select(member => Line(member.Shard, member.Host))));
+    }
+
+    private static string Line(int shard, string host) => FormattableString.Invariant($"{shard} {host}\n");
+}

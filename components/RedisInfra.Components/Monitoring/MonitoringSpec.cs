@@ -1,0 +1,28 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Components;
+
+/// <summary>The metrics, alerts and dashboard panels of a component. Some depend on its namespace.</summary>
+/// <param name="Product">The name of the product, for the title of the dashboard.</param>
+/// <param name="LabelsOf">The labels of the component's objects, by their role.</param>
+/// <param name="Sources">The pods with metrics.</param>
+/// <param name="Alerts">The alerts, by namespace.</param>
+/// <param name="Panels">The panels, by namespace.</param>
+internal sealed record MonitoringSpec(
+    string Product, Func<string, Dictionary<string, string>> LabelsOf, ImmutableArray<MetricsSource> Sources,
+    Func<string, ImmutableArray<AlertRule>> Alerts, Func<string, ImmutableArray<Panel>> Panels)
+{
+    /// <summary>Redis servers, with the route to their exporter.</summary>
+    public static MonitoringSpec Servers(string name, Monitored monitored, ExporterRoute route) => new(
+        "Redis", what => Labels.Of(name, what), [MetricsSource.Servers(name) with { Route = route }],
+        ns => RedisAlerts.Of(name, ns, monitored),
+        ns => RedisPanels.Of(MetricsSource.Servers(name).Series(name, ns), monitored));
+
+    /// <summary>Adds other pods of the same component.</summary>
+    public MonitoringSpec And(MonitoringSpec other) => this with
+    {
+        Sources = Sources.AddRange(other.Sources),
+        Alerts = ns => Alerts(ns).AddRange(other.Alerts(ns)),
+        Panels = ns => Panels(ns).AddRange(other.Panels(ns)),
+    };
+}

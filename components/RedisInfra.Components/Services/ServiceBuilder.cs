@@ -1,0 +1,99 @@
+using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+
+namespace RedisInfra.Components;
+
+/// <summary>Creates the arguments of Services for all components.</summary>
+internal static class ServiceBuilder
+{
+    private const string PodName = "statefulset.kubernetes.io/pod-name";
+    private static readonly Dictionary<string, string> s_skipAwait = new() { ["pulumi.com/skipAwait"] = "true" };
+
+    /// <summary>
+    /// A TCP port. The protocol is set because old API servers refuse a server-side apply without it.
+    /// </summary>
+    /// <param name="name">The name of the port.</param>
+    /// <param name="number">The port of the Service.</param>
+    /// <param name="target">The port of the pods; the same unless set.</param>
+    public static ServicePortArgs Port(string name, int number, int? target = null) =>
+        new() { Name = name, Port = number, TargetPort = target ?? number, Protocol = "TCP" };
+
+    /// <summary>A headless Service. It gives pods stable DNS names, even while they aren't ready.</summary>
+    /// <param name="metadata">The metadata of the Service.</param>
+    /// <param name="selector">The selector of the pods.</param>
+    /// <param name="policy">The policy of the Service whose clients use these names; null for the default of
+    /// Kubernetes.</param>
+    /// <param name="ports">The ports of the pods.</param>
+    public static ServiceArgs Names(
+        ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector, RedisIpFamilyPolicy? policy,
+        params IEnumerable<ServicePortArgs> ports)
+    {
+        var spec = new ServiceSpecArgs
+        {
+            ClusterIP = "None",
+            PublishNotReadyAddresses = true,
+            Selector = Inputs.Map(selector),
+        };
+        if (policy is { } families)
+            spec.IpFamilyPolicy = families.ToString();
+        foreach (var port in ports)
+            spec.Ports.Add(port);
+        return new ServiceArgs { Metadata = metadata, Spec = spec };
+    }
+
+    /// <summary>Tells Pulumi not to wait until an object is ready.</summary>
+    public static ObjectMetaArgs NotAwaited(this ObjectMetaArgs metadata)
+    {
+        metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, Inputs.Map(s_skipAwait));
+        return metadata;
+    }
+
+    /// <summary>A selector that only selects one pod of a StatefulSet.</summary>
+    public static Dictionary<string, string> SelectPod(Dictionary<string, string> selector, string pod) =>
+        new(selector, StringComparer.Ordinal) { [PodName] = pod };
+
+    /// <summary>The Service for clients. It leads to the pods that are ready.</summary>
+    public static ServiceArgs Client(
+        RedisServiceArgs args, ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector,
+        params IEnumerable<ServicePortArgs> ports) => Client(args, metadata, selector, ports, isAlwaysOpen: false);
+
+    /// <summary>The same, but with <paramref name="isAlwaysOpen"/> it also leads to pods that aren't ready.</summary>
+    public static ServiceArgs Client(
+        RedisServiceArgs args, ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector,
+        IEnumerable<ServicePortArgs> ports, bool isAlwaysOpen)
+    {
+        if (LoadBalancerBuilder.Annotations(args) is { } annotations)
+            metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, annotations);
+        var spec = new ServiceSpecArgs { Type = args.Type.ToString(), Selector = Inputs.Map(selector) };
+        if (args.IpFamilyPolicy is { } families)
+            spec.IpFamilyPolicy = families.ToString();
+        if (isAlwaysOpen)
+            spec.PublishNotReadyAddresses = true;
+        if (args.IsEarly)
+        {
+            metadata.NotAwaited();
+            // The Service of a single pod is its address, like its DNS name.
+            spec.PublishNotReadyAddresses = selector.Any(label => label.Key == PodName);
+        }
+
+        foreach (var (index, port) in ports.Index())
+        {
+            // A node port only leads to one port: with TLS and without it, to the one with TLS.
+            if (args.NodePort is not null && index == 0)
+                port.NodePort = args.NodePort;
+            spec.Ports.Add(port);
+        }
+
+        if (args.ClientAffinity is { } affinity)
+        {
+            spec.SessionAffinity = "ClientIP";
+            spec.SessionAffinityConfig = new SessionAffinityConfigArgs
+            {
+                ClientIP = new ClientIPConfigArgs { TimeoutSeconds = affinity.Apply(time => (int)time.TotalSeconds) },
+            };
+        }
+
+        return new ServiceArgs { Metadata = metadata, Spec = spec };
+    }
+}

@@ -1,0 +1,24 @@
+using Pulumi;
+
+namespace RedisInfra.Components;
+
+/// <summary>The random secret from which the passwords of a component's own users are derived.</summary>
+internal sealed record SystemSeed(Output<string> Secret)
+{
+    private const int Length = 64, RevisionLength = 16;
+
+    /// <summary>
+    /// Each revision has a resource of its own, not a replacement of the same one. Pulumi deletes the old one only at
+    /// the end of a successful update, so a change that failed can be set back to the passwords that pods still have.
+    /// </summary>
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="revision">The declared revision; null for none.</param>
+    public static SystemSeed Of(ComponentScope scope, string? revision) => new(Output.CreateSecret(RedisAuth.Generated(
+        scope, string.IsNullOrEmpty(revision) ? "own" : $"own-{Naming.Digest(revision, RevisionLength)}")));
+
+    /// <summary>A text that differs between deployments and revisions, and reveals nothing.</summary>
+    public Output<string> Deployment => Secret.Apply(secret => Naming.Digest($"deployment\n{secret}", Length));
+
+    public Output<string> PasswordOf(SystemUser user) =>
+        Secret.Apply(secret => Naming.Digest($"{user.Name}\n{secret}", Length));
+}

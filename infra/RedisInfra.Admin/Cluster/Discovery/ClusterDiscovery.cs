@@ -1,0 +1,101 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Discovery;
+
+/// <summary>
+/// Finds all members of a cluster from any of them: it asks the given nodes, then the nodes that they know, until there
+/// are no new ones. Compares all views instead of trusting a single node.
+/// </summary>
+public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<NodeAddress> seeds)
+{
+    private readonly Dictionary<NodeId, NodeView.Live> _live = [];
+    private readonly Dictionary<NodeId, NodeView.Silent> _silent = [];
+    private readonly List<NodeView.Silent> _silentSeeds = [];
+
+    /// <summary>Nodes that are down for good and should be ignored; none by default.</summary>
+    public IReadOnlyList<NodeAddress> Without { get; init; } = [];
+
+    /// <summary>Finds the cluster.</summary>
+    /// <exception cref="DiagnosticException">None of the given nodes answered usefully; the message has the reason for
+    /// each.</exception>
+    public async Task<DiscoveredCluster> FindAsync(CancellationToken cancellationToken)
+    {
+        await AskSeedsAsync(cancellationToken);
+        for (var count = -1; count != _live.Count;)
+        {
+            count = _live.Count;
+            await AskOthersAsync(cancellationToken);
+        }
+        var known = KnownNode.Gather(_live.Values);
+        var gone = known.Where(node => IsGone(node, known)).ToList();
+        var layout = MemberLayout.Of([.. known.Except(gone)], _live);
+        var views = layout.Members.Select(entry => View(entry.Id, entry.Member)).ToList();
+        foreach (var seed in _silentSeeds)
+        {
+            // A silent node that no other node knows at this address. It may be known by another address.
+            if (views.Any(view => NodeAddress.Of(view.Member) == NodeAddress.Of(seed.Member)))
+                continue;
+            views.Add(seed with { Member = seed.Member with { Shard = layout.Shards, Index = views.Count } });
+        }
+        var observed = new ObservedCluster([.. views]);
+        return new DiscoveredCluster($"{seeds[0]}", [.. views.Select(view => view.Member)], observed,
+            [.. gone.Select(node => node.Record)], DiscoveryProblems.Of($"{seeds[0]}", observed));
+    }
+
+    private async Task AskSeedsAsync(CancellationToken cancellationToken)
+    {
+        var members = seeds.Distinct().Select((seed, i) => new Member($"{seed}", 0, i, seed.Host, seed.Port));
+        var observed = await nodes.ObserveAsync(members, cancellationToken);
+        // Two names for the same node count once.
+        foreach (var view in observed.Live)
+            _live.TryAdd(view.Self.Id, view);
+        _silentSeeds.AddRange(observed.Silent);
+        if (_live.Count > 0)
+            return;
+        throw new DiagnosticException(
+            [.. observed.Silent.Select(view => DiscoveryProblems.Silence($"{seeds[0]}", view))]);
+    }
+
+    private async Task AskOthersAsync(CancellationToken cancellationToken)
+    {
+        var unasked = KnownNode.Gather(_live.Values)
+            .Where(node => !_live.ContainsKey(node.Id) && !_silent.ContainsKey(node.Id) && node.HasAddress
+                && !Without.Contains(node.Address))
+            .ToList();
+        var answers = await Task.WhenAll(unasked.Select(async node =>
+        {
+            var member = new Member($"{node.Address}", 0, 0, node.Address.Host, node.Address.Port);
+            return (node.Id, View: await nodes.ObserveAsync(member, cancellationToken));
+        }));
+        foreach (var (id, view) in answers)
+        {
+            if (view is NodeView.Live live && live.Self.Id == id)
+                _live.TryAdd(id, live);
+            else
+                _silent.Add(id, view as NodeView.Silent ?? Replaced(view.Member));
+        }
+    }
+
+    /// <summary>Another node answers at the address, so the expected one is missing.</summary>
+    private static NodeView.Silent Replaced(Member member) =>
+        new(member, SilentReason.Unreachable, "another node answers at its address");
+
+    private NodeView View(NodeId id, Member member) =>
+        _live.TryGetValue(id, out var live) ? live with { Member = member }
+            : _silent.TryGetValue(id, out var silent) ? silent with { Member = member }
+            : new NodeView.Silent(member, SilentReason.Unreachable, "no node knows its address");
+
+    /// <summary>
+    /// Whether a node is gone: it doesn't answer, owns nothing, has no replicas, isn't part of an open slot, and either
+    /// has no address any more or should be ignored. A node that is only down still counts, because it may come back.
+    /// </summary>
+    private bool IsGone(KnownNode node, IReadOnlyList<KnownNode> known) =>
+        !_live.ContainsKey(node.Id) && node.Record.Slots.IsEmpty
+        && (!node.HasAddress || Without.Contains(node.Address))
+        && known.All(other => other.Record.Master != node.Id)
+        && _live.Values.All(view => view.Self.OpenSlots.All(open => open.Peer != node.Id));
+}

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Discovery;
+
+/// <summary>A cluster that was found from some of its nodes.</summary>
+/// <param name="Name">Its name in messages: the first given node.</param>
+/// <param name="Members">All nodes: masters in the order of their first slot, each followed by its replicas. A member's
+/// name is its address among the nodes, "ip:port", no matter from which node it was found.</param>
+/// <param name="Observed">Their own views, in that order.</param>
+/// <param name="Gone">Nodes that have no address any more or are ignored by the caller; they own nothing.</param>
+/// <param name="Problems">Members that don't answer, don't know each other or belong to different clusters. Nothing
+/// should be moved while there are any.</param>
+public sealed record DiscoveredCluster(
+    string Name, ImmutableArray<Member> Members, ObservedCluster Observed, ImmutableArray<NodeRecord> Gone,
+    ImmutableArray<Diagnostic> Problems)
+{
+    /// <summary>The least number of digits that identify a node.</summary>
+    private const int MinIdDigits = 4;
+
+    /// <summary>The members by shard: each master with its replicas.</summary>
+    public IEnumerable<IGrouping<int, Member>> Shards => Members.GroupBy(member => member.Shard);
+
+    /// <summary>Finds members by "host:port" or by the first 4 or more digits of a node's id.</summary>
+    public ImmutableArray<Member> Find(string text) =>
+        [.. Members.Where(member => member.Name == text || NodeAddress.Of(member).ToString() == text
+            || (text.Length >= MinIdDigits && Observed.Of(member) is { } view
+                && view.Self.Id.Value.StartsWith(text, StringComparison.Ordinal)))];
+}

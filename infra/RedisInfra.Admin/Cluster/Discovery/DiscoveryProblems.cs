@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Discovery;
+
+/// <summary>Checks whether all views belong to one cluster.</summary>
+internal static class DiscoveryProblems
+{
+    public static ImmutableArray<Diagnostic> Of(string cluster, ObservedCluster observed)
+    {
+        var found = observed.Silent.Select(view => Silence(cluster, view)).ToList();
+        var live = observed.Live.ToList();
+        if (live.Count == 0)
+            return [.. found];
+        var parts = Parts(live);
+        if (parts.Count > 1)
+        {
+            var names = string.Join(" and ", parts.Select(part => part[0].Member.Name));
+            found.Add(new Diagnostic("RI6041", Where(cluster), $"{names} don't know each other",
+                "they are nodes of different clusters", "Give nodes of a single cluster"));
+            return [.. found];
+        }
+        found.AddRange(Strangers(cluster, live));
+        return [.. found];
+    }
+
+    /// <summary>The finding for a node that doesn't answer usefully.</summary>
+    public static Diagnostic Silence(string cluster, NodeView.Silent view)
+    {
+        var where = $"{Where(cluster)}, node {view.Member.Name}";
+        return view.Reason switch
+        {
+            SilentReason.AccessDenied => new Diagnostic("RI3002", where, $"it answers {view.Detail}",
+                "every node must accept the configured user and password",
+                "Set the password in REDISINFRA_PASSWORD, and the user with --user"),
+            SilentReason.NotClustered => new Diagnostic("RI3003", where, "cluster support is off",
+                "only servers started with cluster-enabled yes are nodes of a Redis Cluster",
+                "Give nodes of a Redis Cluster"),
+            SilentReason.TlsFailed => new Diagnostic("RI3004", where, $"TLS failed: {view.Detail}",
+                "the server's certificate must be trusted and contain the given host name",
+                "Give the CA that signed it with --ca, or use --skip-name-check if only the name differs"),
+            _ => new Diagnostic("RI6043", where, $"it {ClusterHealth.Words(view.Reason)} ({view.Detail})",
+                "every node must answer",
+                "Start it, or give its new address in --nodes if it has moved; if it is down for good and owns no "
+                + "slots, leave it out with --without"),
+        };
+    }
+
+    /// <summary>Reports members that don't know others; those that lack the same nodes are grouped.</summary>
+    private static IEnumerable<Diagnostic> Strangers(string cluster, List<NodeView.Live> live)
+    {
+        var lacking = live.Select(view => (view.Member.Name, Unknown: string.Join(", ",
+                live.Where(other => !view.Knows(other.Self.Id)).Select(other => other.Member.Name))))
+            .Where(pair => pair.Unknown.Length > 0).GroupBy(pair => pair.Unknown, pair => pair.Name);
+        return lacking.Select(group => new Diagnostic("RI6042", Where(cluster),
+            $"{string.Join(", ", group)} {(group.Count() == 1 ? "doesn't" : "don't")} know {group.Key}",
+            "other nodes do, so they disagree about the members of the cluster",
+            "Wait until they agree, or run `redisinfra cluster repair`"));
+    }
+
+    /// <summary>Groups connected views: one knows the other, or both know a third.</summary>
+    private static List<List<NodeView.Live>> Parts(List<NodeView.Live> live)
+    {
+        var parts = new List<List<NodeView.Live>>();
+        foreach (var view in live)
+        {
+            var same = parts.Where(part => part.Any(other => Related(view, other))).ToList();
+            foreach (var part in same)
+                parts.Remove(part);
+            // In the order of the views.
+            parts.Add([.. live.Where(other => other == view || same.Any(part => part.Contains(other)))]);
+        }
+        return [.. parts.OrderBy(part => live.IndexOf(part[0]))];
+    }
+
+    private static bool Related(NodeView.Live one, NodeView.Live other) =>
+        one.Records.Any(record => !record.IsHandshake && other.Knows(record.Id));
+
+    private static string Where(string cluster) => $"Redis Cluster at {cluster}";
+}

@@ -1,0 +1,34 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Discovery;
+
+/// <summary>A node according to all views.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="Record">Its own record if it answered; else the record with the newest epoch.</param>
+/// <param name="Address">The address at which other nodes reach it; without a host if unknown.</param>
+/// <param name="IsAddressSure">Whether a peer is connected to it there.</param>
+internal sealed record KnownNode(NodeId Id, NodeRecord Record, NodeAddress Address, bool IsAddressSure)
+{
+    public bool HasAddress => !string.IsNullOrEmpty(Address.Host);
+
+    /// <summary>Collects all nodes in the views, by id.</summary>
+    public static IReadOnlyList<KnownNode> Gather(IEnumerable<NodeView.Live> views) =>
+    [
+        .. views.SelectMany(view => view.Records).Where(record => !record.IsHandshake)
+            .GroupBy(record => record.Id).OrderBy(group => group.Key).Select(Of),
+    ];
+
+    private static KnownNode Of(IGrouping<NodeId, NodeRecord> group)
+    {
+        var own = group.FirstOrDefault(record => record.IsMyself)
+            ?? group.OrderByDescending(record => record.ConfigEpoch).ThenBy(record => record.IsFailing).First();
+        // After a node has moved, others know its old address until they meet it again.
+        var placed = group.Where(record => record.Ip.Length > 0 && !record.Flags.HasFlag(NodeFlags.NoAddress))
+            .OrderByDescending(IsSure).ThenByDescending(record => record.IsMyself).FirstOrDefault();
+        return new KnownNode(group.Key, own, placed is null ? default : new NodeAddress(placed.Ip, placed.Port),
+            placed is not null && IsSure(placed));
+    }
+
+    private static bool IsSure(NodeRecord record) => record is { IsConnected: true, IsMyself: false, IsFailing: false };
+}

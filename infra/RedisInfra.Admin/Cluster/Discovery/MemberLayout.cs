@@ -1,0 +1,61 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Discovery;
+
+/// <summary>Nodes as members of shards: masters in the order of their first slot, then those without slots.</summary>
+/// <param name="Members">The members in order, with their nodes' ids.</param>
+/// <param name="Shards">Number of shards.</param>
+internal sealed record MemberLayout(IReadOnlyList<(NodeId Id, Member Member)> Members, int Shards)
+{
+    /// <param name="known">The nodes.</param>
+    /// <param name="live">The nodes that answered, as the members that were asked.</param>
+    public static MemberLayout Of(
+        IReadOnlyList<KnownNode> known, IReadOnlyDictionary<NodeId, NodeView.Live> live)
+    {
+        var named = known.Select(node => (Node: node, Member: Name(node, live)))
+            .OrderBy(pair => FirstSlot(pair.Node)).ThenBy(pair => pair.Member.Host, StringComparer.Ordinal)
+            .ThenBy(pair => pair.Member.Port).ToList();
+        var masters = named.Where(pair => pair.Node.Record.IsMaster).Select(pair => pair.Node.Id).ToList();
+        var shards = Math.Max(1, masters.Count);
+        var byShard = named.GroupBy(pair => ShardOf(pair.Node, known, masters)).OrderBy(group => group.Key);
+        var members = byShard.SelectMany(group => group.OrderBy(pair => pair.Node.Record.IsMaster ? 0 : 1)
+            .Select((pair, i) => (pair.Node.Id, pair.Member with { Shard = group.Key, Index = i })));
+        return new MemberLayout([.. members], shards);
+    }
+
+    /// <summary>
+    /// Creates a member. Its name is its address among the nodes. It is reached at the address that the caller gave, if
+    /// any: that one is known to work, and certificates contain it.
+    /// </summary>
+    private static Member Name(KnownNode node, IReadOnlyDictionary<NodeId, NodeView.Live> live)
+    {
+        var asked = live.TryGetValue(node.Id, out var view) ? NodeAddress.Of(view.Member) : node.Address;
+        var known = node.HasAddress && (node.IsAddressSure || view is null) ? node.Address : asked;
+        var host = string.IsNullOrEmpty(asked.Host) ? node.Id.Short : asked.Host;
+        var name = string.IsNullOrEmpty(known.Host) ? node.Id.Short : $"{known}";
+        return new Member(name, 0, 0, host, asked.Port)
+        {
+            GossipIp = node.IsAddressSure ? known.Host : null,
+        };
+    }
+
+    private static int FirstSlot(KnownNode node) =>
+        node.Record.Slots.IsEmpty ? SlotRange.SlotCount : node.Record.Slots.First();
+
+    /// <summary>Follows the chain of masters; a replica whose master is missing belongs to the last shard.</summary>
+    private static int ShardOf(KnownNode node, IReadOnlyList<KnownNode> known, List<NodeId> masters)
+    {
+        const int MaxChain = 10;
+        var at = node;
+        for (var i = 0; i < MaxChain && at is not null; i++)
+        {
+            var shard = masters.IndexOf(at.Id);
+            if (shard >= 0)
+                return shard;
+            at = at.Record.Master is { } master ? known.FirstOrDefault(other => other.Id == master) : null;
+        }
+        return Math.Max(0, masters.Count - 1);
+    }
+}

@@ -1,0 +1,128 @@
+using System.Collections.Immutable;
+using System.Net.Sockets;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Formation;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Formation;
+
+/// <summary>
+/// Forms the declared cluster, finishes an interrupted run, or adopts an existing cluster: it observes, plans and acts
+/// until the cluster is formed. It may be killed at any point; the next run continues.
+/// </summary>
+public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOptions? options = null)
+{
+    private readonly FormerOptions _options = options ?? new FormerOptions();
+    private readonly List<FormationStep> _done = [];
+
+    /// <summary>Plans without changing anything.</summary>
+    public async Task<FormationResult> PlanAsync(CancellationToken cancellationToken) =>
+        FormationPlan.Plan(await nodes.ObserveAsync(desired, cancellationToken), desired);
+
+    /// <summary>Forms the cluster.</summary>
+    /// <exception cref="DiagnosticException">Forming is refused; nothing was changed after the reason was
+    /// found.</exception>
+    /// <exception cref="FormationFailedException">It didn't finish in time.</exception>
+    public async Task<FormationOutcome> FormAsync(CancellationToken cancellationToken)
+    {
+        var start = nodes.Time.GetTimestamp();
+        long? formingSince = null;
+        var resumed = false;
+        var reason = "";
+        while (true)
+        {
+            var observed = await nodes.ObserveAsync(desired, cancellationToken);
+            if (formingSince is null && !observed.Silent.Any())
+                formingSince = nodes.Time.GetTimestamp();
+            switch (FormationPlan.Plan(observed, desired))
+            {
+                case FormationResult.Refused refused:
+                    throw new DiagnosticException(refused.Diagnostics);
+                case FormationResult.Formed:
+                    return Outcome(observed, resumed, [], formingSince);
+                case FormationResult.Adopt adopt:
+                    return Outcome(observed, resumed, adopt.Differences, formingSince);
+                case FormationResult.NotReady wait:
+                    if (wait.Reason != reason)
+                        _options.Waiting?.Invoke(wait.Reason);
+                    reason = wait.Reason;
+                    break;
+                case FormationResult.Steps plan:
+                    resumed |= plan.IsResumed && _done.Count == 0;
+                    if (await TryAsync(observed, plan, cancellationToken) is not { } failure)
+                        continue;
+                    _options.Waiting?.Invoke(failure);
+                    reason = failure;
+                    break;
+            }
+            if (nodes.Time.GetElapsedTime(start) > _options.Timeout)
+                throw new FormationFailedException(desired.Name, reason, [.. _done]);
+            await Task.Delay(_options.RetryPause, nodes.Time, cancellationToken);
+        }
+    }
+
+    private FormationOutcome Outcome(
+        ObservedCluster observed, bool resumed, ImmutableArray<Diagnostic> differences, long? since) =>
+        new(observed, [.. _done], resumed, differences, nodes.Time.GetElapsedTime(since ?? 0));
+
+    /// <summary>
+    /// Carries out a plan. Returns the error if a server or the network fails; the next plan starts from the new state.
+    /// </summary>
+    private async Task<string?> TryAsync(
+        ObservedCluster observed, FormationResult.Steps plan, CancellationToken cancellationToken)
+    {
+        var executor = new FormationExecutor(nodes, desired, _options);
+        var finished = false;
+        try
+        {
+            foreach (var phase in plan.Items.GroupBy(step => step.Phase))
+                await executor.RunPhaseAsync(observed, phase, Done, cancellationToken);
+            finished = true;
+            return null;
+        }
+        catch (Exception exception) when (IsTransient(exception))
+        {
+            return exception.Message;
+        }
+        finally
+        {
+            if (!finished)
+                await RestoreAsync(executor, observed, plan);
+        }
+    }
+
+    /// <summary>
+    /// Restores the node timeout after any failure: with the short one, a short delay causes a failover. A cancelled
+    /// run has no time to observe again, so it uses the last phase of its plan.
+    /// </summary>
+    private async Task RestoreAsync(FormationExecutor executor, ObservedCluster observed, FormationResult.Steps plan)
+    {
+        using var deadline = new CancellationTokenSource(_options.RestoreTimeout, nodes.Time);
+        var restores = plan.Items.Where(step => step.Phase == FormationPhase.Restore).Select(async step =>
+        {
+            try
+            {
+                await executor.RunPhaseAsync(observed, [step], _ => { }, deadline.Token);
+            }
+            catch (Exception exception) when (IsTransient(exception) || exception is OperationCanceledException)
+            {
+                // The member can't be reached now; the next plan will see and correct its timeout.
+            }
+        });
+        await Task.WhenAll(restores);
+    }
+
+    private void Done(FormationStep step)
+    {
+        lock (_done)
+            _done.Add(step);
+        _options.StepDone?.Invoke(step);
+    }
+
+    private static bool IsTransient(Exception exception) =>
+        exception is RedisErrorException or RedisConnectionException or TimeoutException or IOException
+            or SocketException;
+}

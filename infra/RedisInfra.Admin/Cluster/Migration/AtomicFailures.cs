@@ -1,0 +1,24 @@
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// What went wrong with the atomic migrations of a run. In some versions of Valkey, they always fail or hang under
+/// heavy writes to the moving slots.
+/// </summary>
+internal sealed class AtomicFailures
+{
+    private const int Limit = 4;
+    private int _inARow;
+
+    /// <summary>The state in which a migration made no progress; null if none has hung.</summary>
+    public string? HungIn { get; set; }
+
+    /// <summary>Why windows of slots should be used instead; null if there is no reason.</summary>
+    public string? ReasonToGiveUp => HungIn is { } state ? $"made no progress in the state {state}"
+        : Volatile.Read(ref _inARow) >= Limit ? $"failed {Limit} times" : null;
+
+    /// <summary>Adds a failure, and returns how many there were in a row.</summary>
+    public int Add() => Interlocked.Increment(ref _inARow);
+
+    /// <summary>Resets that number after a success.</summary>
+    public void Clear() => Interlocked.Exchange(ref _inARow, 0);
+}

@@ -1,0 +1,284 @@
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Carries out one atomic migration: checks both nodes, starts it, waits for it, and reads the result from the masters.
+/// It is asynchronous and may fail without an error, so only the masters' slots are trusted.
+/// </summary>
+internal sealed class AtomicTask(
+    MoveContext context, ClusterMasters masters, SlotWindow window, SlotTaskDialect dialect)
+{
+    private const int PollsBetweenCounts = 10;
+    private const int MaxFailures = 10;
+    private static readonly TimeSpan s_finishWithin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_trimWithin = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_cancelWithin = TimeSpan.FromSeconds(5);
+    private long _counted;
+    private long _mostCounted;
+    private long _lastProgress;
+
+    /// <summary>Whether it made no progress for so long that the whole move is about to stop.</summary>
+    private bool Hangs => context.Nodes.Time.GetElapsedTime(_lastProgress) > context.Options.StallTimeout * 0.75;
+
+    public async Task RunAsync()
+    {
+        await EpochIsKnownAsync();
+        var keys = await LookAsync();
+        var id = await StartAsync();
+        try
+        {
+            await FollowAsync(id, keys);
+            await MastersAgreement.WaitAsync(context, masters, window);
+        }
+        catch
+        {
+            Count(0);
+            throw;
+        }
+        Count(keys);
+        context.Failures.Clear();
+        context.Tally.Slots(window.From, window.To, window.Slots, keys, (long)(keys * window.BytesPerKey),
+            isResumed: false);
+    }
+
+    /// <summary>Checks both nodes' views; returns the number of keys to move.</summary>
+    private async Task<long> LookAsync()
+    {
+        List<RespCommand> questions = [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys)];
+        var atSource = context.SendAsync(window.From, questions);
+        var atDestination = context.SendAsync(window.To, questions);
+        await Task.WhenAll(atSource, atDestination);
+        var (source, destination) = (await atSource, await atDestination);
+        var problem = WindowRoles.SourceProblem(WindowRoles.Read(window.From, source[0]), window, isOpen: false)
+            ?? WindowRoles.DestinationProblem(WindowRoles.Read(window.To, destination[0]), window, isOpen: false);
+        if (problem is not null)
+            throw new MoveTroubleException(problem);
+        // A failed migration leaves keys, which the server deletes in the background.
+        var left = destination.Skip(1).Sum(count => count.Integer);
+        if (left > 0)
+        {
+            await TrimmedAsync(left);
+            throw new MoveTroubleException($"{window.To.Name} held key(s) of slots that it doesn't own");
+        }
+        return source.Skip(1).Sum(count => count.Integer);
+    }
+
+    /// <summary>
+    /// Waits until the keys are deleted. A replica that took over keeps the keys that its master was about to delete.
+    /// </summary>
+    private async Task TrimmedAsync(long left)
+    {
+        var since = context.Nodes.Time.GetTimestamp();
+        while (left > 0)
+        {
+            context.Stop.ThrowIfCancellationRequested();
+            context.Tally.Waiting = $"{window.To.Name} still holds {left} key(s) of slots that it doesn't own";
+            if (context.Nodes.Time.GetElapsedTime(since) > s_trimWithin)
+            {
+                throw new DiagnosticException(new Diagnostic("RI3251", window.ToString(),
+                    $"{window.To.Name} holds {left} key(s) of them although it doesn't own them, and doesn't delete "
+                        + "them",
+                    "it isn't known whether these keys or the owner's are right",
+                    $"List them with CLUSTER GETKEYSINSLOT at {window.To.Name}, and delete them there if the "
+                        + "owner's are right (each DEL after ASKING)"));
+            }
+            await context.DelayAsync(context.Options.SettlePoll);
+            var counts = await context.SendAsync(window.To, [.. window.Slots.Select(SlotCommands.CountKeys)]);
+            var now = counts.Sum(count => count.Integer);
+            if (now != left)
+                since = context.Nodes.Time.GetTimestamp();
+            left = now;
+        }
+    }
+
+    /// <summary>
+    /// Waits until all masters know the source's epoch. A destination chooses an epoch above all that it knows. If
+    /// another move that ends at the same time chooses the source's epoch, the source takes a higher one, perhaps
+    /// higher than this destination's. Then it would take the slots back, and new writes would be lost (hazard 8).
+    /// </summary>
+    private async Task EpochIsKnownAsync()
+    {
+        while (await UnawareAsync() is { } problem)
+        {
+            context.Tally.Waiting = problem;
+            await context.DelayAsync(context.Options.SettlePoll);
+        }
+    }
+
+    private async Task<string?> UnawareAsync()
+    {
+        var asked = masters.All.Select(view => view.Member).Append(window.From).DistinctBy(member => member.Name);
+        var answers = await MastersAgreement.AskAsync(asked, async member =>
+            (member, Records: WindowRoles.Read(member, (await context.ExecuteAsync(member, [SlotCommands.Nodes]))[0])));
+        var own = answers.SelectMany(answer => answer.Records)
+            .FirstOrDefault(record => record.IsMyself && record.Id == window.FromId);
+        if (own is null)
+            throw new MoveTroubleException($"{window.From.Name} is a different node now");
+        var unaware = answers.FirstOrDefault(answer => answer.Records.All(
+            record => record.Id != window.FromId || record.ConfigEpoch < own.ConfigEpoch));
+        return unaware.member is null ? null
+            : $"{unaware.member.Name} hasn't heard of {window.From.Name}'s config epoch {own.ConfigEpoch}";
+    }
+
+    /// <summary>Starts the migration and finds its id in the server's list.</summary>
+    private async Task<string> StartAsync()
+    {
+        context.Tally.Touch();
+        var asked = dialect.Asked(window);
+        var replies = await context.SendAsync(asked, [dialect.List, dialect.Start(window), dialect.List]);
+        if (replies[1].IsError)
+            throw Failed($"{asked.Name}: {replies[1].Text}");
+        var before = dialect.Read(replies[0]).Select(task => task.Id).ToHashSet(StringComparer.Ordinal);
+        var slots = SlotSet.OfSlots(window.Slots);
+        var begun = dialect.Read(replies[2])
+            .FirstOrDefault(task => !before.Contains(task.Id) && SlotSet.Parse(task.Slots).Equals(slots));
+        return begun?.Id ?? throw new MoveTroubleException($"{asked.Name} doesn't list the migration that it started");
+    }
+
+    private async Task FollowAsync(string id, long keys)
+    {
+        var state = "";
+        long? stopping = null;
+        for (var poll = 1; ; poll++)
+        {
+            var task = await AskAsync(id);
+            if (task is null)
+                return; // A restarted server has forgotten it; the masters show the result.
+            if (task.IsDone)
+                return;
+            if (task.State != state)
+                Progressed();
+            if (task.HasEnded)
+                throw Ended(task);
+            state = task.State;
+            context.Tally.Waiting = $"{window.From.Name} to {window.To.Name}: {state}";
+            if (poll % PollsBetweenCounts == 0)
+                await CountAsync(keys);
+            if (context.IsStopping)
+            {
+                stopping ??= context.Nodes.Time.GetTimestamp();
+                if (context.Nodes.Time.GetElapsedTime(stopping.Value) > s_finishWithin)
+                    await CancelAsync(id);
+            }
+            else if (Hangs && context.Options.Method is null)
+            {
+                context.Failures.HungIn = state;
+                await CancelAsync(id);
+            }
+            await DelayAsync(id);
+        }
+    }
+
+    /// <summary>Reads the migration's state; null if the server doesn't know it.</summary>
+    private async Task<SlotTaskState?> AskAsync(string id)
+    {
+        var asked = dialect.Asked(window);
+        RespValue[] replies;
+        try
+        {
+            replies = await context.SendAsync(asked, [dialect.Status(id)]);
+        }
+        catch (OperationCanceledException)
+        {
+            await CancelAsync(id);
+            throw;
+        }
+        if (replies[0].IsError)
+            throw new MoveTroubleException($"{asked.Name}: {replies[0].Text}");
+        return dialect.Read(replies[0]).FirstOrDefault(task => task.Id == id)
+            ?? (await OwnsAsync() ? null : throw new MoveTroubleException($"{asked.Name} has forgotten the migration"));
+    }
+
+    private async Task DelayAsync(string id)
+    {
+        try
+        {
+            await context.DelayAsync(context.Options.SettlePoll);
+        }
+        catch (OperationCanceledException)
+        {
+            await CancelAsync(id);
+            throw;
+        }
+    }
+
+    /// <summary>Whether the destination reports that it owns all slots.</summary>
+    private async Task<bool> OwnsAsync()
+    {
+        var replies = await context.ExecuteAsync(window.To, [SlotCommands.Nodes]);
+        var self = WindowRoles.Read(window.To, replies[0]).First(record => record.IsMyself);
+        return SlotSet.OfSlots(window.Slots).Except(self.Slots).IsEmpty;
+    }
+
+    /// <summary>
+    /// Cancels the migration: all slots and keys stay at the source. One that can't be cancelled any more is about to
+    /// end, which is awaited. If the ACL forbids EVAL, the server finishes the migration by itself.
+    /// </summary>
+    private async Task CancelAsync(string id)
+    {
+        using var deadline = new CancellationTokenSource(s_cancelWithin, context.Nodes.Time);
+        try
+        {
+            while (true)
+            {
+                var replies = await context.Nodes.SendAsync(
+                    dialect.Asked(window), [dialect.Cancel(id), dialect.Status(id)], default, deadline.Token);
+                if (replies[1].IsError)
+                    return;
+                var task = dialect.Read(replies[1]).FirstOrDefault(task => task.Id == id);
+                if (task is null or { HasEnded: true })
+                    return;
+                await Task.Delay(context.Options.SettlePoll, context.Nodes.Time, deadline.Token);
+            }
+        }
+        catch (Exception exception)
+            when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+        {
+            // The next run will find the migration, or its result.
+        }
+    }
+
+    private Exception Ended(SlotTaskState task)
+    {
+        if (context.IsStopping)
+            return new OperationCanceledException(context.Stop);
+        var error = task.Error.Trim().TrimEnd('.');
+        var why = error.Length > 0 ? $": {error}" : "";
+        return Failed($"{window.From.Name} to {window.To.Name}: the migration {task.State}{why}");
+    }
+
+    /// <summary>
+    /// The error for a failed migration. It is repeated a few times, because a node may be about to be failed over.
+    /// Then <see cref="Rebalancer"/> uses windows, unless the user has chosen this method and must learn why it fails.
+    /// </summary>
+    private MoveTroubleException Failed(string why) =>
+        new(why, isFinal: context.Failures.Add() >= MaxFailures && context.Options.Method is not null);
+
+    /// <summary>Counts the keys that have arrived, for progress.</summary>
+    private async Task CountAsync(long keys)
+    {
+        var counts = await context.SendAsync(window.To, [.. window.Slots.Select(SlotCommands.CountKeys)]);
+        Count(Math.Min(keys, counts.Sum(count => count.Integer)));
+    }
+
+    private void Progressed()
+    {
+        context.Tally.Step();
+        _lastProgress = context.Nodes.Time.GetTimestamp();
+    }
+
+    private void Count(long keys)
+    {
+        if (keys > _mostCounted)
+        {
+            _mostCounted = keys;
+            Progressed();
+        }
+        context.Tally.Keys(keys - _counted, (keys - _counted) * window.BytesPerKey);
+        _counted = keys;
+    }
+}

@@ -1,0 +1,63 @@
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Checks whether another client is moving slots. Open slots alone don't prove it, because a killed run leaves them,
+/// too; but the servers' command counters only rise while commands are sent.
+/// </summary>
+internal static class ForeignMoveCheck
+{
+    private static readonly TimeSpan s_betweenLooks = TimeSpan.FromMilliseconds(600);
+
+    /// <summary>The counters of commands that only move slots.</summary>
+    private static readonly string[] s_calls = ["cmdstat_migrate", "cmdstat_cluster|setslot"];
+
+    /// <summary>Compares the counters twice, but only if a slot is open.</summary>
+    /// <exception cref="DiagnosticException">Another client is moving slots.</exception>
+    public static async Task RefuseAsync(
+        INodes nodes, string cluster, ObservedCluster observed, CancellationToken cancellationToken)
+    {
+        var masters = observed.Live.Where(view => view.Self.IsMaster).ToList();
+        if (masters.All(view => view.Self.OpenSlots.IsEmpty))
+            return;
+        var before = await CallsAsync(nodes, masters, cancellationToken);
+        await Task.Delay(s_betweenLooks, nodes.Time, cancellationToken);
+        var after = await CallsAsync(nodes, masters, cancellationToken);
+        for (var i = 0; i < masters.Count; i++)
+        {
+            if (after[i] <= before[i])
+                continue;
+            var slots = string.Join(", ", masters.SelectMany(view => view.Self.OpenSlots)
+                .Select(open => open.Slot).Distinct().Order().Take(5));
+            throw new DiagnosticException(new Diagnostic("RI3252", $"Redis Cluster \"{cluster}\"",
+                $"slots are open ({slots}) and another client is moving some at {masters[i].Member.Name}",
+                "two clients that move slots at the same time can lose keys",
+                "Wait until the other one has finished, or stop it, and run again"));
+        }
+    }
+
+    private static async Task<long[]> CallsAsync(
+        INodes nodes, IEnumerable<NodeView.Live> masters, CancellationToken cancellationToken) =>
+        await Task.WhenAll(masters.Select(async view =>
+        {
+            var replies = await nodes.ExecuteAsync(
+                view.Member, [RespCommand.Of("INFO", "commandstats")], cancellationToken);
+            var info = InfoText.Parse(replies[0].Text);
+            return s_calls.Sum(name => Calls(info.Text(name)));
+        }));
+
+    private static long Calls(string text)
+    {
+        const string Start = "calls=";
+        if (!text.StartsWith(Start, StringComparison.Ordinal))
+            return 0;
+        var comma = text.IndexOf(',');
+        return long.TryParse(text.AsSpan(Start.Length, (comma < 0 ? text.Length : comma) - Start.Length),
+            System.Globalization.CultureInfo.InvariantCulture, out var calls) ? calls : 0;
+    }
+}

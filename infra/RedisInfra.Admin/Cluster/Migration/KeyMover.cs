@@ -1,0 +1,137 @@
+using RedisInfra.Admin.Resp;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Moves the keys of an open window in batches of MIGRATE. The size of a batch is adapted so that it blocks the source
+/// for about the budget; the same pipeline lists the keys of the next batch.
+/// </summary>
+internal sealed class KeyMover(MoveContext context, SlotWindow window, NodeAddress destination, SourcePace source)
+{
+    private const int MaxTries = 4;
+    private static readonly TimeSpan s_finishWithin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>Number of keys that have moved.</summary>
+    public long Moved { get; private set; }
+
+    /// <summary>Moves the keys of slots.</summary>
+    /// <param name="slots">Slots with keys, with their estimated number.</param>
+    /// <param name="opening">Commands to send before the first list; each must reply OK.</param>
+    public async Task MoveAsync(IEnumerable<(int Slot, long Keys)> slots, IReadOnlyList<RespCommand> opening)
+    {
+        var listing = new KeyListing(slots);
+        List<RespCommand> first = [.. opening, .. listing.Ask(source.Pace.Keys)];
+        if (first.Count == 0)
+            return;
+        context.Latency.Watch(window.From, window.To);
+        source.Pace.Expect(window.BytesPerKey);
+        var replies = await context.ExecuteAsync(window.From, first);
+        var batch = listing.Read(replies.AsSpan(opening.Count));
+        while (true)
+        {
+            if (batch.Count == 0)
+            {
+                // A slot that was listed completely has no more keys; others may.
+                var further = listing.Ask(source.Pace.Keys);
+                if (further.Count == 0)
+                    return;
+                batch = listing.Read(await context.ExecuteAsync(window.From, further));
+                continue;
+            }
+            await context.PauseAsync();
+            LeaveIfLong(listing);
+            var next = await MoveBatchAsync(batch, listing);
+            if (next is null)
+                return; // Some keys failed; the check for an empty slot lists the remaining ones.
+            batch = next;
+        }
+    }
+
+    /// <summary>
+    /// Stops if asked to, unless the window is nearly finished. The next run finishes a window that stays open.
+    /// </summary>
+    private void LeaveIfLong(KeyListing listing)
+    {
+        if (context.IsStopping && listing.Left / source.Pace.KeysPerSecond > s_finishWithin.TotalSeconds)
+            throw new OperationCanceledException(context.Stop);
+    }
+
+    private async Task<List<KeyGroup>?> MoveBatchAsync(List<KeyGroup> batch, KeyListing listing)
+    {
+        var commands = batch.Select(group => Migrate(group, replaces: false)).ToList();
+        commands.AddRange(listing.Ask(source.Pace.Keys));
+        var start = context.Nodes.Time.GetTimestamp();
+        var replies = await context.SendAsync(window.From, commands, source.ReplyTimeout);
+        var took = context.Nodes.Time.GetElapsedTime(start);
+        var keys = batch.Sum(group => group.Keys.Count);
+        source.Pace.Took(keys, took, source.RoundTrip);
+        var failed = Failed(batch, replies, isRetry: false);
+        Count(keys - failed.Sum(group => group.Keys.Count));
+        if (failed.Count > 0)
+        {
+            await RetryAsync(failed);
+            return null;
+        }
+        if (context.Options.Gentle)
+            await context.DelayAsync(took * (MoveOptions.GentleParts - 1));
+        await context.Latency.YieldAsync(window, source.Pace.Share, took, context.Abort);
+        return listing.Read(replies.AsSpan(batch.Count));
+    }
+
+    /// <summary>
+    /// Repeats MIGRATEs whose keys may now be at both nodes, with REPLACE and for exactly these keys: the slot is
+    /// MIGRATING, so the source has the right values (hazard 2). Only this migration can have copied them to the
+    /// destination, which was empty when the slot was opened.
+    /// </summary>
+    private async Task RetryAsync(List<KeyGroup> failed)
+    {
+        for (var tries = 1; failed.Count > 0; tries++)
+        {
+            if (tries == MaxTries)
+                throw new MoveTroubleException($"MIGRATE to {window.To.Name} failed {tries} times: {source.LastError}");
+            context.Options.Say?.Invoke(
+                $"MIGRATE from {window.From.Name} to {window.To.Name}: {source.LastError}; trying again");
+            await context.DelayAsync(s_retryPause * tries);
+            // When it answers, it has processed everything that a broken link left in its buffers.
+            await context.ExecuteAsync(window.To, [SlotCommands.Ping]);
+            source.Pace.Halve();
+            var commands = failed.Select(group => Migrate(group, replaces: true)).ToList();
+            var replies = await context.SendAsync(window.From, commands, source.ReplyTimeout);
+            var keys = failed.Sum(group => group.Keys.Count);
+            failed = Failed(failed, replies, isRetry: true);
+            Count(keys - failed.Sum(group => group.Keys.Count));
+        }
+    }
+
+    /// <summary>Returns the groups to repeat; throws for errors that repeating can't fix.</summary>
+    private List<KeyGroup> Failed(List<KeyGroup> batch, RespValue[] replies, bool isRetry)
+    {
+        var failed = new List<KeyGroup>();
+        for (var i = 0; i < batch.Count; i++)
+        {
+            var verdict = MigrateReplies.Judge(replies[i]);
+            if (verdict == MigrateVerdict.Done)
+                continue;
+            source.LastError = replies[i].Text;
+            var where = $"slot {batch[i].Slot}, {window.From.Name} to {window.To.Name}: {replies[i].Text}";
+            var mayReplace = isRetry || window.IsResumed;
+            if (verdict == MigrateVerdict.Later)
+                throw new MoveTroubleException(where);
+            if (verdict == MigrateVerdict.Never || (verdict == MigrateVerdict.Busy && !mayReplace))
+                throw new MoveTroubleException(where, isFinal: true);
+            failed.Add(batch[i]);
+        }
+        return failed;
+    }
+
+    private RespCommand Migrate(KeyGroup group, bool replaces) => SlotCommands.Migrate(
+        destination.Host, destination.Port, source.MigrateTimeout, replaces, context.Nodes.Access,
+        group.Keys.Select(key => key.Bytes));
+
+    private void Count(long keys)
+    {
+        Moved += keys;
+        context.Tally.Keys(keys, keys * window.BytesPerKey);
+    }
+}

@@ -1,0 +1,136 @@
+using System.Collections.Concurrent;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Measures the latency for clients: sends a PING every few milliseconds, over a separate connection, to the source and
+/// the destination of a move. Does nothing without a limit.
+/// </summary>
+internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limit) : IAsyncDisposable
+{
+    private static readonly TimeSpan s_between = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan s_calmPoll = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_restAtMost = TimeSpan.FromSeconds(1);
+    private readonly ConcurrentDictionary<string, Probe> _probes = new();
+    private readonly CancellationTokenSource _end = new();
+
+    /// <summary>Starts measuring members, if that hasn't started yet.</summary>
+    public void Watch(params ReadOnlySpan<Member> members)
+    {
+        if (limit is null)
+            return;
+        foreach (var member in members)
+        {
+            var probe = new Probe(nodes, member);
+            if (_probes.TryAdd(member.Name, probe))
+                probe.Run(s_between, _end.Token);
+        }
+    }
+
+    /// <summary>Adapts the speed after work of this duration between two members, and pauses.</summary>
+    public async Task YieldAsync(SlotWindow window, LatencyShare share, TimeSpan took, CancellationToken abort)
+    {
+        if (limit is not { } most)
+            return;
+        share.Seen(Worst(window), most);
+        var rest = share.Rest(took);
+        if (rest > TimeSpan.Zero)
+            await Task.Delay(rest < s_restAtMost ? rest : s_restAtMost, nodes.Time, abort);
+    }
+
+    /// <summary>
+    /// Waits until both nodes are within the limit; for work that can't be slowed down while it runs.
+    /// </summary>
+    public async Task CalmAsync(SlotWindow window, CancellationToken stop)
+    {
+        if (limit is not { } most)
+            return;
+        Watch(window.From, window.To);
+        while (!stop.IsCancellationRequested)
+        {
+            await Task.Delay(s_calmPoll, nodes.Time, CancellationToken.None);
+            var worst = Worst(window);
+            if (worst <= most)
+                return;
+            tally.Waiting = $"a PING takes {worst.TotalMilliseconds:0.#} ms at {window.From.Name} or {window.To.Name}, "
+                + $"and the limit is {most.TotalMilliseconds:0.#} ms";
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _end.CancelAsync();
+        await Task.WhenAll(_probes.Values.Select(probe => probe.Running));
+        _end.Dispose();
+    }
+
+    /// <summary>The worst latency at both nodes since the last call.</summary>
+    private TimeSpan Worst(SlotWindow window)
+    {
+        var (from, to) = (_probes[window.From.Name].Take(), _probes[window.To.Name].Take());
+        return from > to ? from : to;
+    }
+
+    /// <summary>Measures one member.</summary>
+    private sealed class Probe(INodes nodes, Member member)
+    {
+        private readonly Lock _lock = new();
+        private TimeSpan _worst;
+        private long? _sent;
+
+        public Task Running { get; private set; } = Task.CompletedTask;
+
+        public void Run(TimeSpan between, CancellationToken end) => Running = RunAsync(between, end);
+
+        public TimeSpan Take()
+        {
+            lock (_lock)
+            {
+                var worst = _worst;
+                _worst = TimeSpan.Zero;
+                // A PING without a reply has taken at least this long.
+                if (_sent is { } sent && nodes.Time.GetElapsedTime(sent) is var open && open > worst)
+                    worst = open;
+                return worst;
+            }
+        }
+
+        private async Task RunAsync(TimeSpan between, CancellationToken end)
+        {
+            while (!end.IsCancellationRequested)
+            {
+                try
+                {
+                    await OnceAsync(end);
+                    await Task.Delay(between, nodes.Time, end);
+                }
+                catch (Exception exception)
+                    when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+                {
+                    // The mover notices a node that doesn't answer.
+                    lock (_lock)
+                        _sent = null;
+                    if (!end.IsCancellationRequested)
+                        await Task.Delay(s_calmPoll, nodes.Time, CancellationToken.None);
+                }
+            }
+        }
+
+        private async Task OnceAsync(CancellationToken end)
+        {
+            var sent = nodes.Time.GetTimestamp();
+            lock (_lock)
+                _sent = sent;
+            await nodes.SendAsync(member, [SlotCommands.Ping], new SendOptions(Aside: true), end);
+            var took = nodes.Time.GetElapsedTime(sent);
+            lock (_lock)
+            {
+                _sent = null;
+                if (took > _worst)
+                    _worst = took;
+            }
+        }
+    }
+}

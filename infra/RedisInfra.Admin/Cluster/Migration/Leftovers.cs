@@ -1,0 +1,61 @@
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>A key at a node.</summary>
+/// <param name="Slot">Its slot.</param>
+/// <param name="Name">Its name.</param>
+internal readonly record struct HeldKey(int Slot, ReadOnlyMemory<byte> Name);
+
+/// <summary>
+/// Finds keys of slots that a node neither owns nor imports. A replica has them if it took over before it learned of
+/// its master's move, and so has a node that lost its last second in a crash. No client reads them there. If the owner
+/// has the key, too, the copy is outdated, because all writes since the move went to the owner. If the owner lacks the
+/// key, it may have been deleted, or this may be the last copy: that can't be known.
+/// </summary>
+internal static class Leftovers
+{
+    /// <summary>The limit up to which keys are compared one by one.</summary>
+    public const int MostKeys = 10_000;
+
+    private const int AtOnce = 500;
+    private const int SlotsAtOnce = 1024;
+
+    /// <summary>Lists a member's keys of some slots; stops soon after <see cref="MostKeys"/>.</summary>
+    public static async Task<List<HeldKey>> ListAsync(
+        INodes nodes, Member member, IEnumerable<int> slots, CancellationToken cancellationToken)
+    {
+        var keys = new List<HeldKey>();
+        foreach (var some in slots.Chunk(SlotsAtOnce))
+        {
+            var counts = await nodes.ExecuteAsync(
+                member, [.. some.Select(SlotCommands.CountKeys)], cancellationToken);
+            var filled = some.Where((_, i) => counts[i].Integer > 0).ToList();
+            if (filled.Count == 0)
+                continue;
+            var lists = await nodes.ExecuteAsync(
+                member, [.. filled.Select(slot => SlotCommands.ListKeys(slot, MostKeys + 1))], cancellationToken);
+            for (var i = 0; i < filled.Count; i++)
+                keys.AddRange(lists[i].Items.Select(key => new HeldKey(filled[i], key.Bytes)));
+            if (keys.Count > MostKeys)
+                break;
+        }
+        return keys;
+    }
+
+    /// <summary>Returns the keys that the owner of their slot lacks, or doesn't report.</summary>
+    public static async Task<List<HeldKey>> MissingAsync(
+        INodes nodes, Member owner, IEnumerable<HeldKey> keys, CancellationToken cancellationToken)
+    {
+        var missing = new List<HeldKey>();
+        foreach (var some in keys.Chunk(AtOnce))
+        {
+            var replies = await nodes.SendAsync(owner,
+                [.. some.Select(key => RespCommand.OfBinary(["EXISTS"], key.Name))], default, cancellationToken);
+            missing.AddRange(some.Where((_, i) => replies[i].IsError || replies[i].Integer == 0));
+        }
+        return missing;
+    }
+}

@@ -1,0 +1,245 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Security.Cryptography;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Gives one run exclusive access to the nodes, because two that change a cluster at once can lose keys. A run first
+/// names its connection to every member, and then checks every member for other connections with such a name
+/// (<c>CLIENT LIST</c>). So at least one of two simultaneous runs sees the other, and does nothing. A lost connection
+/// is treated the same way when it is opened again: all connections are named and checked before anything is sent.
+/// Servers forget a name with its connection, so a killed run needs no cleanup.
+/// </summary>
+internal sealed class MigrationLock : INodes
+{
+    private const string Prefix = "redisinfra-move:";
+    private static readonly TimeSpan s_leaveWithin = TimeSpan.FromSeconds(2);
+    private readonly INodes _nodes;
+    private readonly MoveOptions _options;
+    private readonly Action<string>? _say;
+    private readonly ConcurrentDictionary<(string Member, long Number), bool> _admitted = new();
+    private readonly CommitGate _looking = new();
+    private readonly string _name;
+    private readonly Random _random;
+    private bool _isBlind;
+
+    /// <param name="nodes">The nodes.</param>
+    /// <param name="where">The cluster, for messages.</param>
+    /// <param name="members">All nodes of the cluster.</param>
+    /// <param name="options">The name of this run, and how long to wait for others.</param>
+    /// <param name="say">Reports waiting and checks that aren't possible.</param>
+    public MigrationLock(
+        INodes nodes, string where, IEnumerable<Member> members, MoveOptions? options, Action<string>? say)
+    {
+        (_nodes, Where, Members, _say) = (nodes, where, [.. members], say);
+        _options = options ?? new MoveOptions();
+        var id = _options.RunId ?? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
+        _name = Prefix + id;
+        _random = new Random(id.Aggregate(17, (sum, c) => unchecked(sum * 31 + c)));
+    }
+
+    public TimeProvider Time => _nodes.Time;
+
+    public ClusterAccess Access => _nodes.Access;
+
+    /// <summary>The cluster, for messages.</summary>
+    public string Where { get; set; }
+
+    /// <summary>All nodes of the cluster.</summary>
+    public ImmutableArray<Member> Members { get; set; }
+
+    /// <summary>Whether this run has exclusive access.</summary>
+    public bool IsHeld { get; private set; }
+
+    /// <summary>Gets exclusive access.</summary>
+    /// <exception cref="DiagnosticException">Another run has it and doesn't finish soon.</exception>
+    public async Task EnterAsync(CancellationToken cancellationToken)
+    {
+        var start = Time.GetTimestamp();
+        while (await LookAsync(Members, cancellationToken) is { IsEmpty: false } others)
+        {
+            // Two runs that have seen each other both step back, and try again at different times.
+            await LeaveAsync();
+            if (Time.GetElapsedTime(start) > _options.WaitForOthers)
+                throw Refusal(others);
+            _say?.Invoke($"another run is changing this cluster ({others[0]}): trying again soon");
+            await Task.Delay(TimeSpan.FromMilliseconds(_random.Next(200, 1500)), Time, cancellationToken);
+        }
+        IsHeld = true;
+    }
+
+    /// <summary>Gives up exclusive access by removing the names of the connections.</summary>
+    public async Task LeaveAsync()
+    {
+        IsHeld = false;
+        _admitted.Clear();
+        using var deadline = new CancellationTokenSource(s_leaveWithin, Time);
+        await MastersAgreement.AskAsync(Members, async member =>
+        {
+            try
+            {
+                await _nodes.UnnameAsync(member, _name, deadline.Token);
+            }
+            catch (Exception exception)
+                when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+            {
+                // A connection that doesn't answer is closed, and its name is removed with it.
+            }
+            return true;
+        });
+    }
+
+    /// <inheritdoc/>
+    /// <exception cref="DiagnosticException">A connection was lost, and another run has started since.</exception>
+    public async Task<RespValue[]> SendAsync(
+        Member member, IReadOnlyList<RespCommand> commands, SendOptions options, CancellationToken cancellationToken)
+    {
+        // Commands that change nothing don't need access.
+        if (!IsHeld || options.Aside)
+            return await _nodes.SendAsync(member, commands, options, cancellationToken);
+        var connection = await _nodes.NameAsync(member, _name, cancellationToken);
+        if (!_admitted.ContainsKey((member.Name, connection.Number)))
+            connection = await AdmitAsync(member, cancellationToken);
+        return await _nodes.SendAsync(
+            member, commands, options with { Connection = connection.Number }, cancellationToken);
+    }
+
+    public Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken) =>
+        _nodes.NameAsync(member, name, cancellationToken);
+
+    public Task UnnameAsync(Member member, string name, CancellationToken cancellationToken) =>
+        _nodes.UnnameAsync(member, name, cancellationToken);
+
+    public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
+        _nodes.GossipIpAsync(member, cancellationToken);
+
+    /// <summary>Returns the member's connection. If it is new, all members are checked first.</summary>
+    private async Task<NamedConnection> AdmitAsync(Member member, CancellationToken cancellationToken)
+    {
+        await _looking.EnterAsync();
+        try
+        {
+            while (true)
+            {
+                var connection = await _nodes.NameAsync(member, _name, cancellationToken);
+                if (_admitted.ContainsKey((member.Name, connection.Number)))
+                    return connection;
+                var all = Members.Any(other => other.Name == member.Name) ? Members : Members.Add(member);
+                if (await LookAsync(all, cancellationToken) is { IsEmpty: false } others)
+                    throw Refusal(others);
+            }
+        }
+        finally
+        {
+            _looking.Leave();
+        }
+    }
+
+    /// <summary>
+    /// Names all connections that answer, then checks all members. If there is no other run, the connections are
+    /// accepted and the result is empty.
+    /// </summary>
+    private async Task<ImmutableArray<OtherRun>> LookAsync(
+        ImmutableArray<Member> members, CancellationToken cancellationToken)
+    {
+        var named = await MastersAgreement.AskAsync(members, member => TryAsync(
+            async () => (member, Connection: await _nodes.NameAsync(member, _name, cancellationToken))));
+        var looks = await MastersAgreement.AskAsync(named.Where(one => one.HasValue).Select(one => one!.Value.member),
+            member => TryAsync(() => LookAsync(
+                member, named.First(one => one?.member == member)!.Value.Connection, cancellationToken)));
+        var answers = looks.Where(look => look.HasValue).Select(look => look!.Value).ToList();
+        ImmutableArray<OtherRun> others = [.. answers.SelectMany(look => look.Others)];
+        if (!others.IsEmpty)
+            return others;
+        foreach (var look in answers)
+            _admitted[look.Connection] = true;
+        return others;
+    }
+
+    private async Task<((string, long) Connection, ImmutableArray<OtherRun> Others)> LookAsync(
+        Member member, NamedConnection connection, CancellationToken cancellationToken)
+    {
+        var key = (member.Name, connection.Number);
+        if (connection.Name != _name)
+            return (key, [new OtherRun(member, new("…", "of this process", connection.Name, "0"))]);
+        var over = new SendOptions(Connection: connection.Number);
+        var replies = await _nodes.SendAsync(
+            member, [RespCommand.Of("CLIENT", "LIST"), RespCommand.Of("CLIENT", "ID")], over, cancellationToken);
+        if (replies[0].IsError || connection.Refusal is not null)
+            Blind(member, connection.Refusal ?? replies[0].Text);
+        if (replies[0].IsError)
+            return (key, []);
+        var clients = NamedClient.Read(replies[0].Text, Prefix);
+        if (!replies[1].IsError)
+        {
+            await EndOwnAsync(member, [.. clients.Where(client => client.Name == _name
+                && client.Id != replies[1].Integer.ToString(CultureInfo.InvariantCulture))], over, cancellationToken);
+        }
+        return (key, [.. clients.Where(client => client.Name != _name).Select(client => new OtherRun(member, client))]);
+    }
+
+    /// <summary>
+    /// Ends former connections of this run. The server may still receive commands that were sent over them, when they
+    /// are outdated: a late SETSLOT would take a slot from its present owner.
+    /// </summary>
+    private async Task EndOwnAsync(
+        Member member, ImmutableArray<NamedClient> own, SendOptions over, CancellationToken cancellationToken)
+    {
+        if (own.IsEmpty)
+            return;
+        var replies = await _nodes.SendAsync(
+            member, [.. own.Select(client => RespCommand.Of("CLIENT", "KILL", "ID", client.Id))], over,
+            cancellationToken);
+        if (replies.FirstOrDefault(reply => reply.IsError) is not { IsError: true } error)
+            return;
+        throw new RedisConnectionException(ConnectionFailure.Closed,
+            $"{member.Name} still has a former connection of this run, and refuses to close it ({error.Text})");
+    }
+
+    /// <summary>Reports once that the ACL forbids naming connections or listing others.</summary>
+    private void Blind(Member member, string error)
+    {
+        if (_isBlind)
+            return;
+        _isBlind = true;
+        _say?.Invoke($"can't check whether another run is changing this cluster: {member.Name} reports {error}. "
+            + "Allow +client|setname and +client|list for the configured user");
+    }
+
+    private static async Task<T?> TryAsync<T>(Func<Task<T>> ask) where T : struct
+    {
+        try
+        {
+            return await ask();
+        }
+        catch (Exception exception) when (NodeObserver.IsSilence(exception))
+        {
+            // It is named and checked before the next command.
+            return null;
+        }
+    }
+
+    private DiagnosticException Refusal(ImmutableArray<OtherRun> others) => new(new Diagnostic("RI3255", Where,
+        $"another run is changing it: {string.Join("; ", others.Take(3))}",
+        "two runs at the same time can lose keys",
+        "Wait until the other one has finished, or stop it, and run again. If its process or network died, the server "
+            + $"keeps the connection until tcp-keepalive ends it: {others.MaxBy(other => other.Idle)!.Kill} "
+            + "closes it at once"));
+
+    /// <summary>A connection of another run.</summary>
+    private sealed record OtherRun(Member Member, NamedClient Client)
+    {
+        public int Idle => int.TryParse(Client.Idle, out var idle) ? idle : 0;
+
+        public string Kill => $"CLIENT KILL ID {Client.Id} at {Member.Name}";
+
+        public override string ToString() =>
+            $"client {Client.Address} at {Member.Name} ({Client.Name}, idle for {Client.Idle} s)";
+    }
+}

@@ -1,0 +1,60 @@
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>The common state of a running move.</summary>
+internal sealed class MoveContext(
+    INodes nodes, MoveOptions options, MoveTally tally, CancellationToken stop, CancellationToken abort)
+{
+    public INodes Nodes { get; } = nodes;
+
+    public MoveOptions Options { get; } = options;
+
+    public MoveTally Tally { get; } = tally;
+
+    /// <summary>Measures the latency for clients.</summary>
+    public LatencyWatch Latency { get; } = new(nodes, tally, options.LatencyLimit);
+
+    /// <summary>Failures of atomic migrations.</summary>
+    public AtomicFailures Failures { get; } = new();
+
+    /// <summary>Allows one commit at a time.</summary>
+    public CommitGate Commits { get; } = new();
+
+    /// <summary>Whether the move should stop: open slots may be finished, but nothing new starts.</summary>
+    public bool IsStopping => stop.IsCancellationRequested;
+
+    /// <summary>Cancels waits that needn't finish.</summary>
+    public CancellationToken Stop => stop;
+
+    /// <summary>Cancels commands: some seconds after <see cref="Stop"/>, or at once if there is no progress.</summary>
+    public CancellationToken Abort => abort;
+
+    /// <summary>Sends commands that change nothing, or whose errors the caller handles.</summary>
+    public Task<RespValue[]> SendAsync(Member member, IReadOnlyList<RespCommand> commands, TimeSpan? timeout = null) =>
+        Nodes.SendAsync(member, commands, new SendOptions(timeout), abort);
+
+    /// <summary>Sends commands that must all succeed.</summary>
+    public Task<RespValue[]> ExecuteAsync(Member member, IReadOnlyList<RespCommand> commands) =>
+        Nodes.ExecuteAsync(member, commands, abort);
+
+    public Task DelayAsync(TimeSpan time) => Task.Delay(time, Nodes.Time, abort);
+
+    /// <summary>Waits while the move is paused, unless it should stop.</summary>
+    public async Task PauseAsync()
+    {
+        if (Options.Control is not { IsPaused: true } control)
+            return;
+        try
+        {
+            await control.WaitAsync(stop);
+            Tally.Step();
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // A paused move can be stopped without resuming it.
+        }
+    }
+}

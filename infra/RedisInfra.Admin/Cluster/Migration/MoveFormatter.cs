@@ -1,0 +1,29 @@
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Rebalancing.Reports;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>Messages about moves.</summary>
+internal static class MoveFormatter
+{
+    /// <summary>A plan on one line.</summary>
+    public static string Plan(RebalancePlan plan, bool isGentle) =>
+        $"moving {PlanFormatter.Summary(plan, MoveSpeed.Of(plan.Method, isGentle))}";
+
+    /// <summary>The reason to stop a move that seems to kill a server.</summary>
+    public static MoveTroubleException Killed(string server) => new(
+        $"{server} has restarted twice while no slot has moved, so the move may be what kills it. First look for a "
+        + "large key (redis-cli --memkeys), or give it more memory", isFinal: true);
+
+    /// <summary>The error for a stopped move: what is done, what remains, and how to continue.</summary>
+    public static MoveStoppedException Stopped(string cluster, string reason, MoveTally tally, Exception inner)
+    {
+        var progress = tally.Progress(isPaused: false);
+        var done = !tally.IsTouched || progress is null ? "Nothing was changed"
+            : $"{Amounts.Count(progress.SlotsDone, "slot")} and {Amounts.Count(progress.KeysDone, "key")} have moved "
+                + $"and stay; {Amounts.Count(progress.SlotsTotal - progress.SlotsDone, "slot")} remain";
+        return new MoveStoppedException($"RI3254 Redis Cluster \"{cluster}\": moving slots stopped: {reason}. {done}. "
+            + "Running again continues from there.", progress, inner);
+    }
+}

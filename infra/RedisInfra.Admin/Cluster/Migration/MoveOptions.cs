@@ -1,0 +1,82 @@
+using RedisInfra.Model.Cluster.Observation;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>Options for moving slots.</summary>
+public sealed record MoveOptions
+{
+    /// <summary>The factor by which a gentle move is slower.</summary>
+    internal const int GentleParts = 4;
+
+    /// <summary>
+    /// The target duration of one MIGRATE: more keys at once are faster but block clients longer. 1 ms.
+    /// </summary>
+    public TimeSpan Budget { get; init; } = TimeSpan.FromMilliseconds(1);
+
+    /// <summary>
+    /// Whether to disturb clients as little as possible: a quarter of the budget, a pause of three times the duration
+    /// of each MIGRATE, and four times as many slots at once, because opening and closing a window also delays clients.
+    /// Off.
+    /// </summary>
+    public bool Gentle { get; init; }
+
+    /// <summary>
+    /// The latency limit: the move slows down while a PING over a separate connection to a source or destination takes
+    /// longer; null for none. It never gets slower than a sixteenth of its speed. An atomic migration can't be slowed
+    /// down: the next one waits until PINGs are within the limit.
+    /// </summary>
+    public TimeSpan? LatencyLimit { get; init; }
+
+    /// <summary>Most slots that are open at once between two masters. 128.</summary>
+    public int MaxWindowSlots { get; init; } = 128;
+
+    /// <summary>Most sources that send at once. 2.</summary>
+    public int MaxSources { get; init; } = 2;
+
+    /// <summary>
+    /// Approximate limit of bytes for one atomic migration. 256 MiB; an eighth of it for a gentle move.
+    /// </summary>
+    public long MaxTaskBytes { get; init; } = 256 * 1024 * 1024;
+
+    /// <summary>The method; null for the best that all masters support.</summary>
+    public MigrationMethod? Method { get; init; }
+
+    /// <summary>
+    /// The time limit for the whole move. 24 h: a step without progress ends much sooner, by
+    /// <see cref="StallTimeout"/>.
+    /// </summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromHours(24);
+
+    /// <summary>The time limit without any progress. 2 min.</summary>
+    public TimeSpan StallTimeout { get; init; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>The interval of checks while nodes settle. 20 ms.</summary>
+    public TimeSpan SettlePoll { get; init; } = TimeSpan.FromMilliseconds(20);
+
+    /// <summary>Whether to only finish or close slots that a stopped move left open. Off.</summary>
+    public bool OnlyOpenSlots { get; init; }
+
+    /// <summary>
+    /// The name of this run, which distinguishes it from others on the same cluster; without spaces. Null for a random
+    /// one.
+    /// </summary>
+    public string? RunId { get; init; }
+
+    /// <summary>The time to wait for another run on the same cluster before refusing. 8 s.</summary>
+    public TimeSpan WaitForOthers { get; init; } = TimeSpan.FromSeconds(8);
+
+    /// <summary>Receives the progress several times a second.</summary>
+    public Action<MoveProgress>? Progress { get; init; }
+
+    /// <summary>Receives a message for each event: a plan, a wait, a retry.</summary>
+    public Action<string>? Say { get; init; }
+
+    /// <summary>Pauses and resumes the move; null if not needed.</summary>
+    public MoveControl? Control { get; init; }
+
+    /// <summary>
+    /// The <see cref="ClusterFingerprint"/> for which the plan was made: nothing is changed if the cluster has another
+    /// one. Null for no check.
+    /// </summary>
+    public string? ExpectedFingerprint { get; init; }
+}

@@ -1,0 +1,248 @@
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Migration;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Moves slots until every shard owns its part and leaving members own nothing: it observes, plans and acts until the
+/// plan is balanced. It may be killed at any point; the next run reads unfinished moves from the nodes and finishes
+/// them first.
+/// </summary>
+public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptions? options = null)
+{
+    private const int MaxRoundsWithoutSlots = 200;
+    private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(200);
+    private static readonly string[] s_accessErrors = ["NOAUTH", "WRONGPASS", "NOPERM"];
+    private readonly MoveOptions _options = options ?? new MoveOptions();
+
+    /// <summary>
+    /// The exclusive access. Callers that remove members or repair already have it for their whole run.
+    /// </summary>
+    private readonly MigrationLock _nodes = nodes as MigrationLock ?? new MigrationLock(nodes,
+        $"Redis Cluster \"{request.Desired.Name}\"", request.Members, options, options?.Say);
+    private readonly bool _isOwn = nodes is not MigrationLock;
+    private MigrationMethod? _method = options?.Method;
+    private bool _isSearched;
+    private string? _output;
+
+    /// <summary>Plans without changing anything.</summary>
+    /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
+    public async Task<RebalanceResult> PlanAsync(CancellationToken cancellationToken)
+    {
+        var observed = await _nodes.ObserveAsync(request.Members, cancellationToken);
+        return (await LookAsync(observed, cancellationToken)).Result;
+    }
+
+    /// <summary>Moves slots as planned.</summary>
+    /// <exception cref="DiagnosticException">The move is refused; nothing was changed.</exception>
+    /// <exception cref="MoveStoppedException">It was cancelled, or stopped without progress; running it again
+    /// continues.</exception>
+    public async Task<RebalanceOutcome> RunAsync(CancellationToken cancellationToken)
+    {
+        using var stop = new MoveStop(_nodes.Time, _options.Timeout, cancellationToken);
+        var tally = new MoveTally(_nodes.Time);
+        var context = new MoveContext(_nodes, _options, tally, stop.Stop, stop.Abort);
+        using var pulse = new ProgressWatchdog(_nodes, _options, tally, stop);
+        var beating = pulse.RunAsync();
+        try
+        {
+            return await LoopAsync(context);
+        }
+        catch (DiagnosticException) when (!tally.IsTouched)
+        {
+            throw;
+        }
+        catch (OperationCanceledException exception)
+        {
+            throw MoveFormatter.Stopped(request.Desired.Name, stop.Reason, tally, exception);
+        }
+        catch (Exception exception)
+            when (exception is MoveTroubleException or DiagnosticException || NodeObserver.IsSilence(exception))
+        {
+            throw MoveFormatter.Stopped(request.Desired.Name, exception.Message, tally, exception);
+        }
+        finally
+        {
+            pulse.End();
+            await beating;
+            await context.Latency.DisposeAsync();
+            if (_isOwn)
+                await _nodes.LeaveAsync();
+        }
+    }
+
+    private async Task<RebalanceOutcome> LoopAsync(MoveContext context)
+    {
+        var start = _nodes.Time.GetTimestamp();
+        var rounds = 0;
+        var slots = 0;
+        var isFirst = true;
+        var kills = new MoveKills();
+        while (true)
+        {
+            context.Stop.ThrowIfCancellationRequested();
+            string trouble;
+            try
+            {
+                var observed = await _nodes.ObserveAsync(request.Members, context.Stop);
+                if (kills.See(observed, slots) is { } killed && context.Tally.IsTouched)
+                    throw MoveFormatter.Killed(killed);
+                var look = await LookAsync(observed, context.Stop);
+                var isDone = _options.OnlyOpenSlots && !OpenSlotPlan.IsOpen(observed);
+                if (isDone || look.Result is RebalanceResult.Balanced)
+                {
+                    // Another run may be active that has changed this setting.
+                    if (!_nodes.IsHeld && observed.Live.Any(view => view.IsRoleKept))
+                    {
+                        await _nodes.EnterAsync(context.Stop);
+                        continue;
+                    }
+                    await ReplicaMigrationGuard.RestoreLeftAsync(_nodes, observed);
+                    return new RebalanceOutcome(observed, context.Tally.Done(), context.Tally.Resumed,
+                        _nodes.Time.GetElapsedTime(start));
+                }
+                if (look.Result is RebalanceResult.Refused refused)
+                    throw new DiagnosticException(refused.Diagnostics);
+                if (look.Result is RebalanceResult.NotReady wait)
+                {
+                    trouble = wait.Reason;
+                }
+                else
+                {
+                    if (!_nodes.IsHeld)
+                    {
+                        await _nodes.EnterAsync(context.Stop);
+                        continue; // Another run may have changed the cluster since it was observed.
+                    }
+                    if (isFirst)
+                        await CheckFirstAsync(observed, context.Stop);
+                    isFirst = false;
+                    await ActAsync(context, observed, look.Load, look.Result);
+                    continue;
+                }
+            }
+            catch (Exception exception) when (IsTrouble(exception))
+            {
+                trouble = exception.Message;
+                if (_method is null && context.Failures.ReasonToGiveUp is { } why)
+                {
+                    _method = MigrationMethod.Windows;
+                    trouble += $". The servers' own migration {why}, so slots now move with MIGRATE, which is slower";
+                }
+            }
+            Say(context, trouble);
+            var done = context.Tally.Done().Sum(move => move.Slots.Count);
+            rounds = done > slots ? 0 : rounds + 1;
+            slots = done;
+            if (context.Tally.IsTouched && rounds > MaxRoundsWithoutSlots)
+                throw new MoveTroubleException($"no slot moved in {rounds} tries ({trouble})", isFinal: true);
+            await Task.Delay(s_retryPause, _nodes.Time, context.Stop);
+        }
+    }
+
+    private async Task<(RebalanceResult Result, ClusterLoad Load)> LookAsync(
+        ObservedCluster observed, CancellationToken cancellationToken)
+    {
+        var counts = await OpenSlotReader.ReadAsync(_nodes, observed, cancellationToken);
+        var asked = _method is { } method ? request with { Method = method } : request;
+        // Measuring asks for every slot, but isn't needed to find out whether there is anything to do.
+        var first = RebalancePlanner.Plan(observed, ClusterLoad.Empty, counts, asked);
+        if (first is RebalanceResult.NotReady)
+            return (first, ClusterLoad.Empty);
+        if (await StrandedAsync(observed, first, cancellationToken) is { } stranded)
+            return (stranded, ClusterLoad.Empty);
+        if (first is RebalanceResult.Balanced)
+            return (first, ClusterLoad.Empty);
+        var load = await LoadReader.ReadAsync(_nodes, observed, cancellationToken);
+        return (RebalancePlanner.Plan(observed, load, counts, asked), load);
+    }
+
+    /// <summary>
+    /// Checks for stranded keys, once before slots move and once at the end. Leaving members are checked when they own
+    /// nothing any more.
+    /// </summary>
+    private async Task<RebalanceResult?> StrandedAsync(
+        ObservedCluster observed, RebalanceResult result, CancellationToken cancellationToken)
+    {
+        var isDue = result is RebalanceResult.Balanced || (result is RebalanceResult.Steps && !_isSearched);
+        if (!isDue || _options.OnlyOpenSlots)
+            return null;
+        var found = await StrandedKeys.FindAsync(_nodes, $"Redis Cluster \"{request.Desired.Name}\"", observed,
+            request.Desired.Members, cancellationToken);
+        _isSearched = true;
+        return found.IsEmpty ? null : new RebalanceResult.Refused(found);
+    }
+
+    /// <summary>Checks that are made once, before anything is changed.</summary>
+    private async Task CheckFirstAsync(ObservedCluster observed, CancellationToken cancellationToken)
+    {
+        var found = ClusterFingerprint.Of(observed);
+        if (_options.ExpectedFingerprint is { } expected && expected != found)
+        {
+            throw new DiagnosticException(new Diagnostic("RI3253", $"Redis Cluster \"{request.Desired.Name}\"",
+                $"its masters, epochs or slots have changed since the plan was made ({found}, not {expected})",
+                "a plan is only valid for an unchanged cluster", "Make a new plan, check it, and run it"));
+        }
+        await ForeignMoveCheck.RefuseAsync(_nodes, request.Desired.Name, observed, cancellationToken);
+    }
+
+    private async Task ActAsync(
+        MoveContext context, ObservedCluster observed, ClusterLoad load, RebalanceResult result)
+    {
+        if (result is RebalanceResult.Resume resume)
+        {
+            _options.Say?.Invoke($"finishing {resume.Items.Length} slot(s) that a stopped move left open");
+            context.Tally.Plan(resume.Items.Length, 0, 0);
+            await GuardedAsync(context, resume.KeepRole,
+                () => new OpenSlotRunner(context, observed, load).RunAsync(resume.Items));
+            return;
+        }
+        var plan = ((RebalanceResult.Steps)result).Plan;
+        _options.Say?.Invoke(MoveFormatter.Plan(plan, _options.Gentle));
+        context.Tally.Plan(plan.Slots, plan.Keys, plan.Bytes);
+        await FunctionCopier.RunAsync(context, plan.FunctionCopies);
+        await GuardedAsync(context, plan.KeepRole,
+            () => plan.Method == MigrationMethod.Windows
+                ? new WindowRunner(context, observed, load).RunAsync(plan.Moves)
+                : new AtomicRunner(context, observed, load).RunAsync(plan.Moves, plan.Method),
+            plan.Method != MigrationMethod.Windows);
+    }
+
+    private async Task GuardedAsync(
+        MoveContext context, IEnumerable<Member> keepRole, Func<Task> work, bool isByServers = false)
+    {
+        var guard = new ReplicaMigrationGuard(_nodes);
+        var goesOn = isByServers;
+        try
+        {
+            await guard.SetAsync(keepRole, context.Stop);
+            await work();
+            goesOn = false;
+        }
+        finally
+        {
+            await guard.RestoreAsync(goesOn);
+        }
+    }
+
+    private void Say(MoveContext context, string trouble)
+    {
+        context.Tally.Waiting = trouble;
+        if (trouble != _output)
+            _options.Say?.Invoke(trouble);
+        _output = trouble;
+    }
+
+    /// <summary>Whether observing again may help.</summary>
+    private static bool IsTrouble(Exception exception) => exception switch
+    {
+        MoveTroubleException trouble => !trouble.IsFinal,
+        RedisErrorException error => !s_accessErrors.Contains(error.Code),
+        _ => NodeObserver.IsSilence(exception),
+    };
+}

@@ -1,0 +1,95 @@
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Sets cluster-allow-replica-migration to no while a master is emptied, and restores it afterwards. Otherwise a master
+/// that gives up its last slot, and its replicas, would become replicas of the new owner, discard their data and copy
+/// the owner's (hazard 14). After a kill the next run restores the setting.
+/// </summary>
+internal sealed class ReplicaMigrationGuard(INodes nodes)
+{
+    private static readonly TimeSpan s_restoreWithin = TimeSpan.FromSeconds(5);
+    private readonly List<Member> _changed = [];
+    private readonly HashSet<string> _noted = new(StringComparer.Ordinal);
+
+    public async Task SetAsync(IEnumerable<Member> members, CancellationToken cancellationToken)
+    {
+        foreach (var member in members)
+        {
+            _changed.Add(member);
+            await SetAsync(member, cancellationToken);
+        }
+    }
+
+    /// <summary>Restores the setting, even if the move was cancelled.</summary>
+    /// <param name="goesOn">Whether the servers may still be moving slots. Then members with a note keep the setting,
+    /// and a later run restores it.</param>
+    public async Task RestoreAsync(bool goesOn = false)
+    {
+        await RestoreAsync(nodes, _changed.Where(member => !goesOn || !_noted.Contains(member.Name)));
+        _changed.Clear();
+    }
+
+    /// <summary>
+    /// Restores the setting after a killed run. Not while slots are open or being moved: then the run may still be
+    /// active.
+    /// </summary>
+    public static async Task RestoreLeftAsync(INodes nodes, ObservedCluster observed)
+    {
+        if (observed.Live.Any(view => !view.Self.OpenSlots.IsEmpty || !view.SlotTasks.IsEmpty))
+            return;
+        await RestoreAsync(nodes, observed.Live.Where(view => view.IsRoleKept).Select(view => view.Member));
+    }
+
+    /// <summary>
+    /// Changes the setting. The note is written before and deleted after, so that a kill never leaves the changed
+    /// setting without a note. If a server accepts no note (because of its version or ACL), the setting is changed
+    /// anyway: keeping the roles is more important.
+    /// </summary>
+    private async Task SetAsync(Member member, CancellationToken cancellationToken)
+    {
+        var set = RespCommand.Of("CONFIG", "SET", SavedSetting.Setting, "no");
+        var template = await TemplateAsync(nodes, member, cancellationToken);
+        if (template is not null)
+        {
+            var replies = await nodes.SendAsync(member,
+                [RespCommand.Of("CONFIG", "SET", SavedSetting.Holder, SavedSetting.With(template))], default,
+                cancellationToken);
+            if (!replies[0].IsError)
+                _noted.Add(member.Name);
+        }
+        await nodes.ExecuteAsync(member, [set], cancellationToken);
+    }
+
+    private static async Task RestoreAsync(INodes nodes, IEnumerable<Member> members)
+    {
+        using var deadline = new CancellationTokenSource(s_restoreWithin, nodes.Time);
+        foreach (var member in members)
+        {
+            try
+            {
+                var template = await TemplateAsync(nodes, member, deadline.Token);
+                await nodes.ExecuteAsync(
+                    member, [RespCommand.Of("CONFIG", "SET", SavedSetting.Setting, "yes")], deadline.Token);
+                if (template is null || !SavedSetting.Has(template))
+                    continue;
+                await nodes.ExecuteAsync(member,
+                    [RespCommand.Of("CONFIG", "SET", SavedSetting.Holder, SavedSetting.Without(template))],
+                    deadline.Token);
+            }
+            catch (Exception exception)
+                when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+            {
+                // A member that is gone has no setting to restore; one that restarts reads its file again.
+            }
+        }
+    }
+
+    private static async Task<string?> TemplateAsync(
+        INodes nodes, Member member, CancellationToken cancellationToken) =>
+        SavedSetting.Template((await nodes.SendAsync(member, [SavedSetting.Question], default, cancellationToken))[0]);
+}

@@ -1,0 +1,48 @@
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>Runs work in parallel, with a limit, and only one item per lane at a time.</summary>
+internal static class SideBySide
+{
+    /// <summary>
+    /// Starts items in order as their lanes become free. After a failure no new ones start, and the running ones
+    /// finish.
+    /// </summary>
+    /// <exception cref="OperationCanceledException">It was stopped before all items had finished.</exception>
+    public static async Task RunAsync<T>(
+        IReadOnlyList<T> items, Func<T, string[]> lanesOf, int atOnce, Func<T, Task> run, CancellationToken stop)
+    {
+        var waiting = items.ToList();
+        var running = new Dictionary<Task, string[]>();
+        Exception? failure = null;
+        while (waiting.Count > 0 || running.Count > 0)
+        {
+            for (var i = 0; i < waiting.Count && running.Count < Math.Max(1, atOnce); i++)
+            {
+                if (failure is not null || stop.IsCancellationRequested)
+                    break;
+                if (lanesOf(waiting[i]).Any(lane => running.Values.Any(busy => busy.Contains(lane))))
+                    continue;
+                var item = waiting[i];
+                waiting.RemoveAt(i--);
+                running.Add(run(item), lanesOf(item));
+            }
+            if (running.Count == 0)
+                break;
+            var ended = await Task.WhenAny(running.Keys);
+            running.Remove(ended);
+            try
+            {
+                await ended;
+            }
+            catch (Exception exception)
+            {
+                // A final error is more important than one that observing again may fix.
+                if (failure is null || exception is MoveTroubleException { IsFinal: true })
+                    failure = exception;
+            }
+        }
+        if (failure is not null)
+            System.Runtime.ExceptionServices.ExceptionDispatchInfo.Throw(failure);
+        stop.ThrowIfCancellationRequested();
+    }
+}

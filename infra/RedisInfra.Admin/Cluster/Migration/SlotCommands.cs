@@ -1,0 +1,78 @@
+using System.Globalization;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>The commands for moving slots.</summary>
+internal static class SlotCommands
+{
+    private static readonly RespCommand?[] s_countKeys = new RespCommand?[SlotRange.SlotCount];
+
+    public static RespCommand Nodes { get; } = RespCommand.Of("CLUSTER", "NODES");
+
+    public static RespCommand Ping { get; } = RespCommand.Of("PING");
+
+    private static RespCommand Asking { get; } = RespCommand.Of("ASKING");
+
+    /// <summary>The command for one slot; created once, because it is sent again and again.</summary>
+    public static RespCommand CountKeys(int slot) =>
+        s_countKeys[slot] ??= RespCommand.Of("CLUSTER", "COUNTKEYSINSLOT", Text(slot));
+
+    public static RespCommand ListKeys(int slot, int count) =>
+        RespCommand.Of("CLUSTER", "GETKEYSINSLOT", Text(slot), Text(count));
+
+    public static RespCommand Importing(int slot, NodeId source) => SetSlot(slot, "IMPORTING", source);
+
+    public static RespCommand Migrating(int slot, NodeId destination) => SetSlot(slot, "MIGRATING", destination);
+
+    public static RespCommand Owner(int slot, NodeId owner) => SetSlot(slot, "NODE", owner);
+
+    /// <summary>
+    /// The transaction in which an importer takes its slots. Each slot whose import ends by SETSLOT NODE is announced
+    /// to the whole cluster, and every node then compares all 16384 slots: a window of slots would block all nodes for
+    /// milliseconds. So only the last slot is still imported when it is taken, and its announcement includes the
+    /// others.
+    /// </summary>
+    public static IReadOnlyList<RespCommand> Claim(IReadOnlyList<int> slots, NodeId importer) => RespCommand.Together(
+    [
+        .. slots.SkipLast(1).SelectMany(slot => new[] { Stable(slot), Owner(slot, importer) }),
+        Owner(slots[^1], importer),
+    ]);
+
+    public static RespCommand Stable(int slot) => RespCommand.Of("CLUSTER", "SETSLOT", Text(slot), "STABLE");
+
+    /// <summary>Deletes a key of a slot that is being imported.</summary>
+    public static RespCommand[] Drop(ReadOnlyMemory<byte> key) => [Asking, RespCommand.OfBinary(["UNLINK"], key)];
+
+    public static RespCommand MemoryUsage(ReadOnlyMemory<byte> key) => RespCommand.OfBinary(["MEMORY", "USAGE"], key);
+
+    /// <summary>MIGRATE for keys of one slot. It contains the destination's password (hazard 12).</summary>
+    public static RespCommand Migrate(
+        string host, int port, TimeSpan timeout, bool replaces, ClusterAccess access,
+        IEnumerable<ReadOnlyMemory<byte>> keys)
+    {
+        var words = new List<string>(12)
+        {
+            "MIGRATE", host, Text(port), "", "0", Text((int)timeout.TotalMilliseconds),
+        };
+        if (replaces)
+            words.Add("REPLACE");
+        if (access.Password is { } password)
+        {
+            if (access.User is { } user)
+                words.AddRange(["AUTH2", user, password]);
+            else
+                words.AddRange(["AUTH", password]);
+        }
+        words.Add("KEYS");
+        return RespCommand.OfBinary(words, keys);
+    }
+
+    private static RespCommand SetSlot(int slot, string word, NodeId node) =>
+        RespCommand.Of("CLUSTER", "SETSLOT", Text(slot), word, node.Value);
+
+    private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,119 @@
+using System.Globalization;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>The commands and replies for atomic slot migrations, which differ between Redis and Valkey. Pure.</summary>
+internal abstract class SlotTaskDialect
+{
+    public static SlotTaskDialect Of(MigrationMethod method) => method switch
+    {
+        MigrationMethod.RedisImport => new RedisImport(),
+        MigrationMethod.ValkeyMigrateSlots => new ValkeyMigrateSlots(),
+        _ => throw new InvalidOperationException($"bug in RedisInfra: {method} isn't carried out by servers"),
+    };
+
+    /// <summary>The member that receives the commands.</summary>
+    public abstract Member Asked(SlotWindow window);
+
+    /// <summary>Starts a migration.</summary>
+    public abstract RespCommand Start(SlotWindow window);
+
+    /// <summary>Lists all migrations that the server remembers.</summary>
+    public abstract RespCommand List { get; }
+
+    /// <summary>Reports one migration, perhaps among others.</summary>
+    public abstract RespCommand Status(string id);
+
+    /// <summary>
+    /// Cancels a migration, unless the destination may already own its slots: then the server does nothing, and the
+    /// migration is about to end.
+    /// </summary>
+    public abstract RespCommand Cancel(string id);
+
+    /// <summary>Reads all migrations from a reply to <see cref="List"/> or <see cref="Status"/>.</summary>
+    public IEnumerable<SlotTaskState> Read(RespValue reply)
+    {
+        // One migration is a list of names and values; several are a list of such lists.
+        var items = reply.Items.Count > 0 && reply.Items[0].Kind != RespKind.Array ? [reply] : reply.Items;
+        return items.Select(SlotTasksText.Fields).Select(Read);
+    }
+
+    protected abstract SlotTaskState Read(Dictionary<string, string> fields);
+
+    private static IEnumerable<string> Ranges(SlotWindow window) => SlotSet.OfSlots(window.Slots).Ranges
+        .SelectMany(range => new[] { range.First, range.Last })
+        .Select(slot => slot.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>Redis 8.4 and later: the destination fetches.</summary>
+    private sealed class RedisImport : SlotTaskDialect
+    {
+        public override RespCommand List { get; } = RespCommand.Of("CLUSTER", "MIGRATION", "STATUS", "ALL");
+
+        public override Member Asked(SlotWindow window) => window.To;
+
+        public override RespCommand Start(SlotWindow window) =>
+            RespCommand.Of(["CLUSTER", "MIGRATION", "IMPORT", .. Ranges(window)]);
+
+        public override RespCommand Status(string id) => RespCommand.Of("CLUSTER", "MIGRATION", "STATUS", "ID", id);
+
+        /// <summary>
+        /// Cancels at the destination, which is also the one that takes over: it never takes slots that it has
+        /// cancelled, and doesn't find a migration whose slots it has taken (cluster_asm.c, asmTaskCancel,
+        /// asmImportTakeover).
+        /// </summary>
+        public override RespCommand Cancel(string id) => RespCommand.Of("CLUSTER", "MIGRATION", "CANCEL", "ID", id);
+
+        protected override SlotTaskState Read(Dictionary<string, string> fields) => new(
+            fields.GetValueOrDefault("id", ""), fields.GetValueOrDefault("slots", ""),
+            fields.GetValueOrDefault("state", ""), fields.GetValueOrDefault("last_error", ""));
+    }
+
+    /// <summary>Valkey 9 and later: the source sends.</summary>
+    private sealed class ValkeyMigrateSlots : SlotTaskDialect
+    {
+        /// <summary>
+        /// Cancels at the source, but only before failover-granted. From that state on the target may have taken over,
+        /// and the source lets clients write as soon as its job is cancelled (cluster_migrateslots.c,
+        /// clusterCommandCancelSlotMigrations, finishSlotMigrationJob). These writes would be lost when it learns of
+        /// the new owner. The state could change between a check and a command, so a script does both. The script is
+        /// declared as read-only, because the source pauses writes meanwhile. The command cancels every job of a
+        /// source, so it isn't sent if there is another job, either.
+        /// </summary>
+        private const string CancelScript = """
+            #!lua flags=no-writes
+            local ended = {success = true, failed = true, cancelled = true}
+            local found = false
+            for _, fields in ipairs(redis.call('CLUSTER', 'GETSLOTMIGRATIONS')) do
+              local job = {}
+              for i = 1, #fields, 2 do job[fields[i]] = fields[i + 1] end
+              if job.operation == 'EXPORT' and not ended[job.state] then
+                if job.name ~= ARGV[1] or job.state == 'failover-granted' then return 0 end
+                found = true
+              end
+            end
+            if not found then return 0 end
+            redis.call('CLUSTER', 'CANCELSLOTMIGRATIONS')
+            return 1
+            """;
+
+        public override RespCommand List { get; } = RespCommand.Of("CLUSTER", "GETSLOTMIGRATIONS");
+
+        public override Member Asked(SlotWindow window) => window.From;
+
+        public override RespCommand Start(SlotWindow window) => RespCommand.Of(
+            ["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", .. Ranges(window), "NODE", window.ToId.Value]);
+
+        public override RespCommand Status(string id) => List;
+
+        public override RespCommand Cancel(string id) => RespCommand.Of("EVAL", CancelScript, "0", id);
+
+        protected override SlotTaskState Read(Dictionary<string, string> fields) => new(
+            fields.GetValueOrDefault("name", ""), fields.GetValueOrDefault("slot_ranges", ""),
+            fields.GetValueOrDefault("state", ""), fields.GetValueOrDefault("message", ""));
+    }
+}

@@ -1,0 +1,26 @@
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Migration;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>The open slots that an interrupted move has left. Forming a cluster waits until there are none.</summary>
+public static class StoppedMove
+{
+    /// <summary>Finishes them, and moves no other slot. Members that haven't joined yet are ignored.</summary>
+    /// <returns>The cluster afterwards; null if no slot was open.</returns>
+    /// <exception cref="MoveStoppedException">It was cancelled, or stopped without progress.</exception>
+    public static async Task<ObservedCluster?> FinishAsync(
+        INodes nodes, DesiredCluster desired, MoveOptions options, CancellationToken cancellationToken)
+    {
+        var observed = await nodes.ObserveAsync(desired, cancellationToken);
+        if (!OpenSlotPlan.IsOpen(observed))
+            return null;
+        var joined = desired.Members.Where(member => observed.Of(member) is not { Records.Length: 1 });
+        var request = new RebalanceRequest(DesiredCluster.Remaining(desired.Name, joined));
+        var rebalancer = new Rebalancer(nodes, request, options with { OnlyOpenSlots = true });
+        return (await rebalancer.RunAsync(cancellationToken)).Observed;
+    }
+}

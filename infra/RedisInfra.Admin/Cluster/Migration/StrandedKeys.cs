@@ -1,0 +1,167 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Finds keys of slots that a master doesn't own, while no slot is open. If both nodes of a half-moved slot have failed
+/// over, no node knows of the move any more (hazard 7), and keys that had already moved are where no client looks for
+/// them. If the owner has the key, too, the copy is harmless (<see cref="Leftovers"/>). If not, it may have been
+/// deleted there, or this may be the only copy of an acknowledged write. That can't be known, so a person must decide.
+/// </summary>
+public static class StrandedKeys
+{
+    private const int AtOnce = 16;
+    private const int Shown = 5;
+    private const int SlotsAtOnce = 1024;
+
+    /// <summary>
+    /// The number of keys must stay the same for this long, because a server may still be deleting moved keys.
+    /// </summary>
+    private static readonly TimeSpan s_unchangedFor = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan s_atMost = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>
+    /// Searches for them. First each master's own slots are counted in one command; the other slots are counted only if
+    /// the master has more keys than that.
+    /// </summary>
+    /// <param name="nodes">The nodes.</param>
+    /// <param name="where">The cluster, for messages.</param>
+    /// <param name="observed">The members' own views.</param>
+    /// <param name="holders">The members to check.</param>
+    /// <param name="cancellationToken">Cancels the search.</param>
+    /// <returns>Findings for a person to decide; also empty if it can't be determined now.</returns>
+    /// <exception cref="RedisConnectionException">A master doesn't answer any more.</exception>
+    public static async Task<ImmutableArray<Diagnostic>> FindAsync(
+        INodes nodes, string where, ObservedCluster observed, IEnumerable<Member> holders,
+        CancellationToken cancellationToken)
+    {
+        if (OwnersOf(observed) is not { } owners)
+            return [];
+        var names = holders.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
+        var masters = observed.Live.Where(view => names.Contains(view.Member.Name)
+            && view is { KeyCount: > 0, Self: { IsMaster: true, Slots.IsEmpty: false } }).ToList();
+        var start = nodes.Time.GetTimestamp();
+        var since = start;
+        var last = ImmutableArray<Finding>.Empty;
+        while (true)
+        {
+            var found = await LookAsync(nodes, masters, owners, cancellationToken);
+            if (found.IsEmpty)
+                return [];
+            if (!found.Select(one => one.Count).SequenceEqual(last.Select(one => one.Count)))
+                since = nodes.Time.GetTimestamp();
+            if (nodes.Time.GetElapsedTime(since) >= s_unchangedFor || nodes.Time.GetElapsedTime(start) >= s_atMost)
+            {
+                // If slots have moved since or are being moved, the result isn't valid.
+                var now = await nodes.ObserveAsync(observed.Views.Select(view => view.Member), cancellationToken);
+                return OwnersOf(now) is not null && ClusterFingerprint.Of(now) == ClusterFingerprint.Of(observed)
+                    ? [.. found.Select(one => Words(where, one))] : [];
+            }
+            last = found;
+            masters = [.. masters.Where(view => found.Any(one => one.Holder == view.Member))];
+            await Task.Delay(s_poll, nodes.Time, cancellationToken);
+        }
+    }
+
+    /// <summary>Each slot's owner; null if a slot is open, being moved or disputed.</summary>
+    private static Member[]? OwnersOf(ObservedCluster observed)
+    {
+        var owners = new Member?[SlotRange.SlotCount];
+        foreach (var view in observed.Live)
+        {
+            if (!view.SlotTasks.IsEmpty)
+                return null;
+            if (!view.Self.IsMaster)
+                continue;
+            if (!view.Self.OpenSlots.IsEmpty)
+                return null;
+            foreach (var slot in view.Self.Slots)
+            {
+                if (owners[slot] is not null)
+                    return null;
+                owners[slot] = view.Member;
+            }
+        }
+        return owners.All(owner => owner is not null) ? [.. owners.Select(owner => owner!)] : null;
+    }
+
+    private static async Task<ImmutableArray<Finding>> LookAsync(
+        INodes nodes, List<NodeView.Live> masters, Member[] owners, CancellationToken cancellationToken)
+    {
+        var found = new ConcurrentBag<Finding>();
+        foreach (var some in masters.Chunk(AtOnce))
+        {
+            await Task.WhenAll(some.Select(async view =>
+            {
+                if (!await HasMoreAsync(nodes, view, cancellationToken))
+                    return;
+                if (await HeldAsync(nodes, view, owners, cancellationToken) is { } finding)
+                    found.Add(finding);
+            }));
+        }
+        return [.. found.OrderBy(one => one.Holder.Name, StringComparer.Ordinal)];
+    }
+
+    /// <summary>
+    /// Whether a master has keys outside of its own slots. Uses one transaction, because clients write meanwhile. False
+    /// if the ACL forbids the commands.
+    /// </summary>
+    private static async Task<bool> HasMoreAsync(
+        INodes nodes, NodeView.Live view, CancellationToken cancellationToken)
+    {
+        var replies = await nodes.SendAsync(view.Member,
+            RespCommand.Together([RespCommand.Of("DBSIZE"), .. view.Self.Slots.Select(SlotCommands.CountKeys)]),
+            default, cancellationToken);
+        if (replies[^1].IsError || replies[^1].Items.Count == 0)
+            return false;
+        var counts = replies[^1].Items;
+        return !counts.Any(count => count.IsError) && counts[0].Integer > counts.Skip(1).Sum(count => count.Integer);
+    }
+
+    private static async Task<Finding?> HeldAsync(
+        INodes nodes, NodeView.Live view, Member[] owners, CancellationToken cancellationToken)
+    {
+        var filled = new List<int>();
+        long total = 0;
+        foreach (var some in SlotSet.All.Except(view.Self.Slots).Chunk(SlotsAtOnce))
+        {
+            var counts = await nodes.ExecuteAsync(
+                view.Member, [.. some.Select(SlotCommands.CountKeys)], cancellationToken);
+            filled.AddRange(some.Where((_, i) => counts[i].Integer > 0));
+            total += counts.Sum(count => count.Integer);
+        }
+        if (filled.Count == 0)
+            return null;
+        if (total > Leftovers.MostKeys)
+            return new Finding(view.Member, total, SlotSet.OfSlots(filled), "too many to list");
+        var missing = new List<HeldKey>();
+        var keys = await Leftovers.ListAsync(nodes, view.Member, filled, cancellationToken);
+        foreach (var group in keys.GroupBy(key => owners[key.Slot]))
+            missing.AddRange(await Leftovers.MissingAsync(nodes, group.Key, group, cancellationToken));
+        if (missing.Count == 0)
+            return null;
+        var names = string.Join(", ", missing.Take(Shown).Select(key => Encoding.UTF8.GetString(key.Name.Span)));
+        return new Finding(view.Member, missing.Count, SlotSet.OfSlots(missing.Select(key => key.Slot)),
+            names + (missing.Count > Shown ? ", …" : ""));
+    }
+
+    private static Diagnostic Words(string where, Finding found) => new("RI3256",
+        $"{where}, member {found.Holder.Name}",
+        $"it holds {found.Count} key(s) of slots {found.Slots} that the slots' owners lack: {found.Which}",
+        "no client finds them there; this happens if both nodes of a stopped move fail over. They "
+            + "may be the only copies, or may have been deleted since",
+        "Copy them to their owners, or delete them if they aren't needed (docs/moving-slots.md, \"Keys that no "
+            + "client finds\"). Then run again");
+
+    private sealed record Finding(Member Holder, long Count, SlotSet Slots, string Which);
+}

@@ -1,0 +1,41 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Chooses the number of slots in a window: as many as allowed, but no more than can be moved quickly, because commands
+/// with several keys may be refused while a slot is open. A gentle move accepts a longer time. Pure.
+/// </summary>
+internal static class WindowCut
+{
+    private const double MaxOpenSeconds = 0.5;
+
+    /// <summary>
+    /// Orders the slots. If a master without slots dies, no replica is elected and the keys copied to it are lost. So
+    /// it first gets the slot with the fewest keys alone (hazard 7).
+    /// </summary>
+    public static Queue<int> Order(SlotSet slots, ClusterLoad load, bool isBare)
+    {
+        if (!isBare || slots.IsEmpty)
+            return new Queue<int>(slots);
+        var least = slots.MinBy(slot => load.Slots[slot].Keys);
+        return new Queue<int>(slots.Where(slot => slot != least).Prepend(least));
+    }
+
+    /// <summary>The first of <paramref name="slots"/>; at least one.</summary>
+    public static List<int> Take(
+        Queue<int> slots, ClusterLoad load, int maxSlots, double keysPerSecond)
+    {
+        var window = new List<int>();
+        var room = keysPerSecond * MaxOpenSeconds;
+        while (window.Count < maxSlots && slots.TryPeek(out var next))
+        {
+            room -= load.Slots[next].Keys;
+            if (window.Count > 0 && room < 0)
+                break;
+            window.Add(slots.Dequeue());
+        }
+        return window;
+    }
+}

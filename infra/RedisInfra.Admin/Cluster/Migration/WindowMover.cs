@@ -1,0 +1,100 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Moves one window: checks both nodes, opens the slots at the destination, then at the source, moves the keys, checks
+/// that none is left, commits. If it is killed at any point, the next run can finish from the nodes' state alone.
+/// <see cref="Leftovers"/> at the destination are deleted before the source opens the slots, so that they can't mix
+/// with the moved keys.
+/// </summary>
+internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
+{
+    public async Task RunAsync(SlotWindow window, SourcePace source)
+    {
+        var (destination, counts, untold, leftovers) = await LookAsync(window, source);
+        context.Tally.Touch();
+        List<RespCommand> importing = [.. untold.Select(slot => SlotCommands.Owner(slot, window.FromId)),
+            .. window.Slots.Select(slot => SlotCommands.Importing(slot, window.FromId)),
+            .. leftovers.SelectMany(key => SlotCommands.Drop(key.Name))];
+        await context.ExecuteAsync(window.To, importing);
+        var keys = new KeyMover(context, window, destination, source);
+        IReadOnlyList<RespCommand> opening =
+            [.. window.Slots.Select(slot => SlotCommands.Migrating(slot, window.ToId))];
+        var left = counts;
+        while (true)
+        {
+            await keys.MoveAsync(left, opening);
+            opening = [];
+            var before = keys.Moved;
+            left = await new WindowCommit(context, masters, window).TryAsync();
+            if (left.Count == 0)
+                break;
+            // Keys that are listed but don't move (such as expired ones while clients are paused) need time.
+            if (keys.Moved == before)
+                await context.DelayAsync(context.Options.SettlePoll);
+        }
+        context.Tally.Slots(window.From, window.To, window.Slots, keys.Moved,
+            (long)(keys.Moved * window.BytesPerKey), window.IsResumed);
+    }
+
+    /// <summary>Reads both nodes' views and their keys in these slots; changes nothing.</summary>
+    private async Task<(NodeAddress Destination, List<(int Slot, long Keys)> Counts, ImmutableArray<int> Untold,
+        IReadOnlyList<HeldKey> Leftovers)> LookAsync(SlotWindow window, SourcePace source)
+    {
+        List<RespCommand> questions =
+            [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys), SavedSetting.Question];
+        var atSource = context.SendAsync(window.From, questions);
+        var atDestination = context.SendAsync(window.To, questions);
+        await Task.WhenAll(atSource, atDestination);
+        var sourceReplies = await atSource;
+        var destinationReplies = await atDestination;
+        var known = WindowRoles.Read(window.From, sourceReplies[0]);
+        var knownThere = WindowRoles.Read(window.To, destinationReplies[0]);
+        var problem = WindowRoles.SourceProblem(known, window, isOpen: false)
+            ?? WindowRoles.DestinationProblem(knownThere, window, isOpen: false)
+            ?? WindowRoles.EpochProblem(known, knownThere, window);
+        if (!window.IsResumed)
+        {
+            problem ??= StopNote.Problem(window.From, sourceReplies[^1])
+                ?? StopNote.Problem(window.To, destinationReplies[^1]);
+        }
+        if (problem is not null)
+            throw new MoveTroubleException(problem);
+        var leftovers = window.IsResumed ? [] : await LeftoversAsync(
+            window, [.. window.Slots.Where((_, i) => destinationReplies[i + 1].Integer > 0)]);
+        var counts = new List<(int, long)>();
+        for (var i = 0; i < window.Slots.Length; i++)
+        {
+            if (sourceReplies[i + 1].Integer > 0)
+                counts.Add((window.Slots[i], sourceReplies[i + 1].Integer));
+        }
+        var start = context.Nodes.Time.GetTimestamp();
+        await context.ExecuteAsync(window.From, [SlotCommands.Ping]);
+        source.Pinged(context.Nodes.Time.GetElapsedTime(start));
+        var record = known.First(node => node.Id == window.ToId);
+        return (new NodeAddress(record.Ip, record.Port), counts, WindowRoles.Untold(knownThere, window), leftovers);
+    }
+
+    /// <summary>Returns the destination's keys of these slots; throws if the source lacks any of them.</summary>
+    private async Task<IReadOnlyList<HeldKey>> LeftoversAsync(SlotWindow window, ImmutableArray<int> slots)
+    {
+        if (slots.IsEmpty)
+            return [];
+        var keys = await Leftovers.ListAsync(context.Nodes, window.To, slots, context.Stop);
+        var missing = keys.Count > Leftovers.MostKeys ? keys
+            : await Leftovers.MissingAsync(context.Nodes, window.From, keys, context.Stop);
+        if (missing.Count == 0)
+            return keys;
+        throw new DiagnosticException([.. missing.GroupBy(key => key.Slot).Select(
+            slot => new Diagnostic("RI3251", $"slot {slot.Key}",
+                $"it must move from {window.From.Name} to {window.To.Name}, which already holds {slot.Count()} "
+                    + "key(s) of it that the owner lacks, or too many to compare",
+                "they may have been deleted at the owner, or be the last copies of lost keys",
+                $"List them with CLUSTER GETKEYSINSLOT {slot.Key} 10 at {window.To.Name}, and delete them there "
+                    + "if the owner is right (each DEL after ASKING)"))]);
+    }
+}

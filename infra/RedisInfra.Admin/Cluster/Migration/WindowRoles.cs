@@ -1,0 +1,147 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// Checks whether both nodes of a window still have the planned roles. Replicas don't know open slots, so after a
+/// failover the slots aren't open any more (hazard 7). Pure.
+/// </summary>
+internal static class WindowRoles
+{
+    /// <summary>Reads a reply to CLUSTER NODES.</summary>
+    /// <exception cref="MoveTroubleException">The reply is an error.</exception>
+    public static ImmutableArray<NodeRecord> Read(Member member, RespValue reply) =>
+        reply.IsError
+            ? throw new MoveTroubleException($"{member.Name}: CLUSTER NODES: {reply.Text}")
+            : ClusterNodesText.Parse(reply.Text);
+
+    /// <summary>Returns why the source can't send now, or null.</summary>
+    public static string? SourceProblem(ImmutableArray<NodeRecord> records, SlotWindow window, bool isOpen)
+    {
+        if (SelfProblem(records, window.From, window.FromId) is { } problem)
+            return problem;
+        var self = records.First(record => record.IsMyself);
+        if (StrangeProblem(records, window, window.From) is { } strange)
+            return strange;
+        if (OpenProblem(records, self, window, OpenSlotDirection.Migrating, window.ToId, isOpen) is { } open)
+            return open;
+        var other = records.FirstOrDefault(record => record.Id == window.ToId && !record.IsHandshake);
+        if (other is null)
+            return $"{window.From.Name} doesn't know {window.To.Name}";
+        if (!other.IsMaster)
+            return $"{window.From.Name} considers {window.To.Name} a replica";
+        if (other.IsFailing || !other.IsConnected)
+            return $"{window.From.Name} has lost {window.To.Name}";
+        return null;
+    }
+
+    /// <summary>Returns why the destination can't receive now, or null.</summary>
+    public static string? DestinationProblem(ImmutableArray<NodeRecord> records, SlotWindow window, bool isOpen)
+    {
+        if (SelfProblem(records, window.To, window.ToId) is { } problem)
+            return problem;
+        var self = records.First(record => record.IsMyself);
+        if (OpenProblem(records, self, window, OpenSlotDirection.Importing, window.FromId, isOpen) is { } open)
+            return open;
+        var other = records.FirstOrDefault(record => record.Id == window.FromId && !record.IsHandshake);
+        if (other is null)
+            return $"{window.To.Name} doesn't know {window.From.Name}";
+        if (!other.IsMaster)
+            return $"{window.To.Name} considers {window.From.Name} a replica";
+        if (other.IsFailing)
+            return $"{window.To.Name} believes that {window.From.Name} is down";
+        var untold = isOpen ? [] : Untold(records, window);
+        var strange = window.Slots.FirstOrDefault(slot => !other.Slots.Contains(slot) && !untold.Contains(slot), -1);
+        return strange >= 0 ? $"{window.To.Name} doesn't know that {window.From.Name} owns slot {strange}" : null;
+    }
+
+    /// <summary>Returns why the destination doesn't own the slots that it has received, or null.</summary>
+    public static string? OwnerProblem(ImmutableArray<NodeRecord> records, SlotWindow window) =>
+        SelfProblem(records, window.To, window.ToId) ?? StrangeProblem(records, window, window.To);
+
+    /// <summary>
+    /// Finds resumed slots whose new owner the destination doesn't know: the source took them over in a failover, and a
+    /// node ignores such news while it imports the slot. It must be told with SETSLOT NODE, which only sets what it
+    /// would have accepted.
+    /// </summary>
+    public static ImmutableArray<int> Untold(ImmutableArray<NodeRecord> records, SlotWindow window)
+    {
+        var source = records.FirstOrDefault(record => record.Id == window.FromId);
+        if (!window.IsResumed || source is not { IsMaster: true })
+            return [];
+        return [.. window.Slots.Where(slot => !source.Slots.Contains(slot) && records.All(
+            record => !record.Slots.Contains(slot) || (!record.IsMyself && record.ConfigEpoch < source.ConfigEpoch)))];
+    }
+
+    /// <summary>
+    /// Checks the epochs. If a destination takes slots with an epoch that isn't above the source's, the source's next
+    /// heartbeat takes them back, and their keys are lost (hazard 8). It chooses a higher one if it knows the source's.
+    /// A source that shares its epoch with another master may choose a new one at any moment, and that would be the
+    /// highest.
+    /// </summary>
+    public static string? EpochProblem(
+        ImmutableArray<NodeRecord> atSource, ImmutableArray<NodeRecord> atDestination, SlotWindow window)
+    {
+        var epoch = atSource.First(record => record.IsMyself).ConfigEpoch;
+        var isKnown = atDestination.Any(record => record.Id == window.FromId && record.ConfigEpoch >= epoch);
+        if (!isKnown)
+            return $"{window.To.Name} hasn't heard of {window.From.Name}'s config epoch {epoch}";
+        var twin = atSource.Concat(atDestination).FirstOrDefault(record =>
+            record is { IsMaster: true, IsHandshake: false, IsFailing: false } && record.Id != window.FromId
+                && record.ConfigEpoch == epoch);
+        return twin is null ? null
+            : $"{window.From.Name} and {twin.Id.Short} have the same config epoch {epoch}; they will soon agree";
+    }
+
+    private static string? StrangeProblem(ImmutableArray<NodeRecord> records, SlotWindow window, Member member)
+    {
+        var owned = records.First(record => record.IsMyself).Slots;
+        var strange = window.Slots.FirstOrDefault(slot => !owned.Contains(slot), -1);
+        return strange >= 0 ? $"{member.Name} doesn't own slot {strange} any more" : null;
+    }
+
+    private static string? SelfProblem(ImmutableArray<NodeRecord> records, Member member, NodeId id)
+    {
+        var self = records.FirstOrDefault(record => record.IsMyself);
+        if (self is null || self.Id != id)
+            return $"{member.Name} is a different node now";
+        return self.IsMaster ? null : $"{member.Name} has become a replica";
+    }
+
+    /// <summary>
+    /// Checks that the window's slots are open towards the other node, or, before they are opened, not open at all.
+    /// </summary>
+    private static string? OpenProblem(
+        ImmutableArray<NodeRecord> records, NodeRecord self, SlotWindow window, OpenSlotDirection direction,
+        NodeId peer, bool isOpen)
+    {
+        if (self.OpenSlots.IsEmpty && !isOpen)
+            return null;
+        var open = self.OpenSlots.ToDictionary(slot => slot.Slot);
+        var name = direction == OpenSlotDirection.Migrating ? window.From.Name : window.To.Name;
+        foreach (var slot in window.Slots)
+        {
+            if (!open.TryGetValue(slot, out var found))
+            {
+                if (isOpen)
+                    return $"slot {slot} isn't open at {name} any more";
+                continue;
+            }
+            var isPeer = found.Peer == peer || (window.IsResumed && !isOpen && IsReplica(records, found.Peer, peer));
+            if (found.Direction != direction || !isPeer)
+                return $"slot {slot} is open at {name} towards another node";
+            if (!isOpen && !window.IsResumed)
+                return $"slot {slot} is open at {name} already";
+        }
+        return null;
+    }
+
+    /// <summary>
+    /// Whether the named node has been failed over: then the slot is opened again towards its successor.
+    /// </summary>
+    private static bool IsReplica(ImmutableArray<NodeRecord> records, NodeId id, NodeId master) =>
+        records.Any(record => record.Id == id && record.Master == master);
+}

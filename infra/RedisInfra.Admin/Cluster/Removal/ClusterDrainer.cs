@@ -1,0 +1,275 @@
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Removal;
+
+/// <summary>
+/// Removes members from an existing cluster: it observes, plans and runs the first phase until the members have left.
+/// Masters of staying shards hand over, leaving shards move their slots, all others forget the members, and these
+/// become fresh nodes. It may be killed at any point; the next run reads the remaining work from the nodes.
+/// </summary>
+public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOptions? options = null)
+{
+    private readonly DrainOptions _options = options ?? new DrainOptions();
+    private readonly List<RemovalStep> _done = [];
+    private readonly List<SlotMove> _moves = [];
+    private readonly HashSet<string> _cleared = new(StringComparer.Ordinal);
+    private bool _isChecked;
+    private (string? Name, long Keys, long Since) _holding;
+
+    private readonly MigrationLock _nodes = new(nodes, $"Redis Cluster \"{request.Staying.Name}\"", request.Members,
+        options?.Moves, options?.Waiting);
+
+    /// <summary>Plans without changing anything.</summary>
+    /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
+    public async Task<DrainPlan> PlanAsync(CancellationToken cancellationToken) =>
+        await PlanAsync(await _nodes.ObserveAsync(request.Members, cancellationToken), cancellationToken);
+
+    /// <summary>Removes the members.</summary>
+    /// <exception cref="DiagnosticException">The request is refused; nothing was changed.</exception>
+    /// <exception cref="MoveStoppedException">Moving slots was cancelled, or stopped without progress.</exception>
+    /// <exception cref="DrainStoppedException">There was no progress, or a later step was refused.</exception>
+    public async Task<DrainOutcome> RunAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await LoopAsync(cancellationToken);
+        }
+        catch (DiagnosticException exception)
+        {
+            throw Refusal(exception.Diagnostics);
+        }
+        finally
+        {
+            await _nodes.LeaveAsync();
+        }
+    }
+
+    private async Task<DrainOutcome> LoopAsync(CancellationToken cancellationToken)
+    {
+        var start = _nodes.Time.GetTimestamp();
+        var step = start;
+        var output = "";
+        while (true)
+        {
+            var observed = await _nodes.ObserveAsync(request.Members, cancellationToken);
+            string reason;
+            switch (RemovalPlan.Plan(observed, request, _cleared))
+            {
+                case RemovalResult.Gone when !_nodes.IsHeld && observed.Live.Any(view => view.IsRoleKept):
+                    await _nodes.EnterAsync(cancellationToken);
+                    continue;
+                case RemovalResult.Gone gone:
+                    await ReplicaMigrationGuard.RestoreLeftAsync(_nodes, observed);
+                    return new DrainOutcome(
+                        observed, [.. _done], [.. _moves], gone.Unreached, _nodes.Time.GetElapsedTime(start));
+                case RemovalResult.Refused refused:
+                    throw Refusal(await AllRefusalsAsync(observed, refused, cancellationToken));
+                case RemovalResult.NotReady wait when MayHelp(observed, wait):
+                    if (!_nodes.IsHeld)
+                    {
+                        await _nodes.EnterAsync(cancellationToken);
+                    }
+                    else if (await HelpAsync(observed, wait, cancellationToken) is { } problem)
+                    {
+                        reason = problem;
+                        break;
+                    }
+                    continue;
+                case RemovalResult.NotReady wait:
+                    reason = wait.Reason;
+                    break;
+                case RemovalResult.Steps when !_nodes.IsHeld:
+                    await _nodes.EnterAsync(cancellationToken);
+                    continue; // Another run may have changed the cluster since it was observed.
+                case RemovalResult.Steps steps:
+                    if (await TryAsync(observed, steps, cancellationToken) is not { } failure)
+                    {
+                        step = _nodes.Time.GetTimestamp();
+                        continue;
+                    }
+                    reason = failure;
+                    break;
+                default: throw new InvalidOperationException("bug in RedisInfra: unknown result of a plan");
+            }
+            if (reason != output)
+                _options.Waiting?.Invoke(reason);
+            output = reason;
+            var patience = IsCopying(observed) ? _options.CopyTimeout : _options.StallTimeout;
+            if (_nodes.Time.GetElapsedTime(step) > patience)
+                throw new DrainStoppedException(request.Staying.Name, reason, [.. _done]);
+            await Task.Delay(_options.Poll, _nodes.Time, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Whether a member that changes its shard is still copying the new one. One that loads data is silent.
+    /// </summary>
+    private bool IsCopying(ObservedCluster observed) => observed.Views.Any(view =>
+        request.Changing.ContainsKey(view.Member.Name)
+        && view is NodeView.Silent { Reason: SilentReason.Loading } or NodeView.Live { IsMasterLinkUp: false });
+
+    /// <summary>Whether waiting may not be enough, so that this run must act.</summary>
+    private bool MayHelp(ObservedCluster observed, RemovalResult.NotReady wait)
+    {
+        if (wait.Holding is not { } view)
+        {
+            _holding = default;
+            // A node whose import has lost its source doesn't report ok before the slot is closed.
+            return !observed.Silent.Any() && observed.Live.Any(
+                other => other.Self is { IsMaster: true, OpenSlots.IsEmpty: false });
+        }
+        if ((_holding.Name, _holding.Keys) != (view.Member.Name, view.KeyCount))
+            _holding = (view.Member.Name, view.KeyCount, _nodes.Time.GetTimestamp());
+        return _nodes.Time.GetElapsedTime(_holding.Since) > _options.TrimTimeout;
+    }
+
+    /// <summary>Deletes leftover keys, or finishes open slots. Returns the error if that fails.</summary>
+    private async Task<string?> HelpAsync(
+        ObservedCluster observed, RemovalResult.NotReady wait, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (!_isChecked)
+                await CheckFirstAsync(observed, cancellationToken);
+            if (wait.Holding is { } view)
+            {
+                _holding = default;
+                var found = await new StrayKeys(_nodes, request).DropAsync(view.Member, cancellationToken);
+                return found is null ? null : throw new DiagnosticException(found);
+            }
+            var moves = RemovalForecast.Moves(observed, request);
+            var all = new RebalanceRequest(DesiredCluster.Remaining(request.Staying.Name, moves.Members))
+            {
+                Departed = moves.Departed,
+            };
+            var options = _options.Moves with { OnlyOpenSlots = true, ExpectedFingerprint = null };
+            await new Rebalancer(_nodes, all, options).RunAsync(cancellationToken);
+            return null;
+        }
+        catch (Exception exception) when (NodeObserver.IsSilence(exception))
+        {
+            return exception.Message;
+        }
+    }
+
+    /// <summary>
+    /// Plans the departure and its moves of slots, so that all refusals are known before anything is changed.
+    /// </summary>
+    private async Task<DrainPlan> PlanAsync(ObservedCluster observed, CancellationToken cancellationToken)
+    {
+        var removal = RemovalPlan.Plan(observed, request, _cleared);
+        var fingerprint = ClusterFingerprint.OfOwners(observed);
+        if (removal is RemovalResult.Gone)
+            return new DrainPlan(removal, new RebalanceResult.Balanced(), fingerprint);
+        if (removal is RemovalResult.NotReady wait)
+        {
+            return new DrainPlan(removal, new RebalanceResult.NotReady(wait.Reason), fingerprint)
+            {
+                IsSilent = observed.Silent.Any(),
+            };
+        }
+        var moves = RemovalForecast.Moves(observed, request);
+        var steps = removal is RemovalResult.Steps some ? some.Items : [];
+        var load = await LoadReader.ReadAsync(_nodes, observed, cancellationToken);
+        var (views, after) = RemovalForecast.AfterHandOvers(observed, load, moves, steps);
+        var counts = await OpenSlotReader.ReadAsync(_nodes, views, cancellationToken);
+        return new DrainPlan(removal, RebalancePlanner.Plan(views, after, counts, moves), fingerprint);
+    }
+
+    private async Task CheckFirstAsync(ObservedCluster observed, CancellationToken cancellationToken)
+    {
+        var plan = await PlanAsync(observed, cancellationToken);
+        if (!plan.Refusals.IsEmpty)
+            throw Refusal(plan.Refusals);
+        if (_options.ExpectedFingerprint is not { } expected || expected == plan.Fingerprint)
+            return;
+        throw Refusal([new Diagnostic("RI3311", $"Redis Cluster \"{request.Staying.Name}\"",
+            $"its masters, epochs or slots have changed since the preview ({plan.Fingerprint}, not "
+                + $"{expected})",
+            "only the previewed plan may be carried out", "Preview again, check the new plan, and run it")]);
+    }
+
+    private Exception Refusal(IReadOnlyList<Diagnostic> found)
+    {
+        var refusal = new DiagnosticException(found);
+        return _done.Count == 0 ? refusal
+            : new DrainStoppedException(request.Staying.Name, refusal.Message, [.. _done], refusal);
+    }
+
+    /// <summary>Adds the refusals of the moves, unless a master is lost meanwhile.</summary>
+    private async Task<IReadOnlyList<Diagnostic>> AllRefusalsAsync(
+        ObservedCluster observed, RemovalResult.Refused refused, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var all = (await PlanAsync(observed, cancellationToken)).Refusals;
+            return all.IsEmpty ? refused.Diagnostics : all;
+        }
+        catch (Exception exception) when (NodeObserver.IsSilence(exception))
+        {
+            return refused.Diagnostics;
+        }
+    }
+
+    /// <summary>Runs the first phase. Returns the error if a server or the network fails.</summary>
+    private async Task<string?> TryAsync(
+        ObservedCluster observed, RemovalResult.Steps plan, CancellationToken cancellationToken)
+    {
+        var executor = new DrainExecutor(_nodes, observed, _options);
+        try
+        {
+            if (!_isChecked)
+                await CheckFirstAsync(observed, cancellationToken);
+            _isChecked = true;
+            foreach (var move in plan.Next.OfType<RemovalStep.MoveSlots>())
+                await MoveAsync(observed, move, cancellationToken);
+            await Task.WhenAll(plan.Next.Where(step => step is not RemovalStep.MoveSlots).Select(async step =>
+            {
+                await executor.RunAsync(step, cancellationToken);
+                if (step is RemovalStep.Reset reset)
+                {
+                    lock (_cleared)
+                        _cleared.Add(reset.Member.Name);
+                }
+
+                Done(step);
+            }));
+            return null;
+        }
+        catch (Exception exception) when (exception is TimeoutException || NodeObserver.IsSilence(exception))
+        {
+            return exception.Message;
+        }
+    }
+
+    private async Task MoveAsync(
+        ObservedCluster observed, RemovalStep.MoveSlots step, CancellationToken cancellationToken)
+    {
+        // The fingerprint was checked before the first step.
+        var options = _options.Moves with { ExpectedFingerprint = null };
+        var rebalancer = new Rebalancer(_nodes, RemovalForecast.Moves(observed, request), options);
+        try
+        {
+            _moves.AddRange((await rebalancer.RunAsync(cancellationToken)).Moves);
+        }
+        catch (DiagnosticException exception)
+        {
+            throw Refusal(exception.Diagnostics);
+        }
+        Done(step);
+    }
+
+    private void Done(RemovalStep step)
+    {
+        lock (_done)
+            _done.Add(step);
+        _options.StepDone?.Invoke(step);
+    }
+}

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Rebalancing.Reports;
+using RedisInfra.Model.Cluster.Removal;
+
+namespace RedisInfra.Admin.Cluster.Removal;
+
+/// <summary>Describes plans for removing members.</summary>
+public static class DrainFormatter
+{
+    /// <summary>Counts steps by kind: "1 hand-over, 6 nodes forget, 2 resets".</summary>
+    public static string Summary(IEnumerable<RemovalStep> steps) => string.Join(", ", steps.GroupBy(Kind)
+        .Select(group => $"{group.Count()} {(group.Count() == 1 ? group.Key.One : group.Key.Many)}"));
+
+    /// <summary>The members that leave and those that change their shard.</summary>
+    public static string Who(RemovalRequest request)
+    {
+        var names = string.Join(", ", request.Leaving.Select(member => member.Name));
+        var leave = names.Length == 0 ? "" : $"{names} leave";
+        var change = Changes(request);
+        return leave.Length > 0 && change.Length > 0 ? $"{leave}, {change}" : leave + change;
+    }
+
+    /// <summary>The members that change their shard: "a-2 moves from shard 0 to 2"; "" if there are none.</summary>
+    public static string Changes(RemovalRequest request) => string.Join(", ", request.Staying.Members
+        .Where(member => request.Changing.ContainsKey(member.Name))
+        .Select(member => $"{member.Name} moves from shard {request.Changing[member.Name]} to {member.Shard}"));
+
+    /// <summary>One step, as a clause.</summary>
+    public static string Step(RemovalStep step) => step switch
+    {
+        RemovalStep.HandOver hand when hand.Candidates.IsEmpty => $"{hand.From.Name} hands its shard over",
+        RemovalStep.HandOver hand => $"{hand.From.Name} hands shard {hand.From.Shard} over to "
+            + string.Join(" or ", hand.Candidates.Select(member => member.Name)),
+        RemovalStep.MoveSlots { Owners.IsEmpty: true } => "open slots are finished",
+        RemovalStep.MoveSlots move => $"slots move off {string.Join(", ", move.Owners.Select(owner => owner.Name))}",
+        RemovalStep.Follow follow => $"{follow.Member.Name} follows {follow.Master.Name}",
+        RemovalStep.Forget forget => $"{forget.At.Name} forgets {forget.Ids.Length} node(s)",
+        RemovalStep.Reset reset => $"{reset.Member.Name} is reset and emptied",
+        RemovalStep.Retire retire => $"{retire.Member.Name} only redirects clients",
+        _ => throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name} has no words"),
+    };
+
+    /// <summary>The lines of a plan: the steps and moves, or why there are none.</summary>
+    /// <param name="plan">The plan.</param>
+    /// <param name="request">The request.</param>
+    public static ImmutableArray<string> Lines(DrainPlan plan, RemovalRequest request)
+    {
+        var leaving = string.Join(", ", request.Leaving.Select(member => member.Name));
+        var who = Who(request);
+        if (!plan.Refusals.IsEmpty)
+        {
+            return
+            [
+                $"refused, nothing is changed: {(request.Changing.IsEmpty ? $"{leaving} can't leave" : who)}",
+                .. plan.Refusals.Select(found => $"  {found}"),
+            ];
+        }
+        switch (plan.Removal)
+        {
+            case RemovalResult.Gone when request.Leaving.IsEmpty:
+                return ["all members are already in their shards"];
+            case RemovalResult.Gone gone:
+                return [gone.Unreached.IsEmpty ? $"{leaving} have left already"
+                    : $"{leaving} have left; {string.Join(", ", gone.Unreached.Select(member => member.Name))} "
+                        + "can't be reached, so the data on their disks stays"];
+            case RemovalResult.NotReady wait:
+                return [$"{who}; unknown until deployed: {wait.Reason}"];
+            case RemovalResult.Steps steps:
+                var first = steps.Items
+                    .Where(step => step is RemovalStep.HandOver or RemovalStep.Follow).Select(Step);
+                string[] moves = plan.Moves is RebalanceResult.Balanced ? ["no slot moves"]
+                    : [.. PlanText.Lines(plan.Moves)];
+                // The first line is all that the effects of a preview show.
+                return
+                    [$"{who}: {Summary(steps.Items)}; {moves[0]}", .. first.Select(line => $"  {line}"), .. moves[1..]];
+            default: throw new InvalidOperationException($"bug in RedisInfra: {plan.Removal.GetType().Name}");
+        }
+    }
+
+    private static (string One, string Many) Kind(RemovalStep step) => step switch
+    {
+        RemovalStep.HandOver => ("hand-over", "hand-overs"),
+        RemovalStep.MoveSlots => ("move of slots", "moves of slots"),
+        RemovalStep.Follow => ("change of master", "changes of master"),
+        RemovalStep.Forget => ("node forgets", "nodes forget"),
+        RemovalStep.Retire => ("node redirects until it stops", "nodes redirect until they stop"),
+        _ => ("reset", "resets"),
+    };
+}

@@ -1,0 +1,53 @@
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Model.Cluster.Removal;
+
+namespace RedisInfra.Admin.Cluster.Removal;
+
+/// <summary>Timeouts and callbacks for removing members.</summary>
+public sealed record DrainOptions
+{
+    /// <summary>Options for moving slots.</summary>
+    public MoveOptions Moves { get; init; } = new();
+
+    /// <summary>The time limit without any finished step, except for moving slots. 2 min.</summary>
+    public TimeSpan StallTimeout { get; init; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>
+    /// The same limit while a member that changes its shard copies the new one, which depends on the amount of data. 30
+    /// min.
+    /// </summary>
+    public TimeSpan CopyTimeout { get; init; } = TimeSpan.FromMinutes(30);
+
+    /// <summary>
+    /// The time for a server to delete the keys of slots that it gave up. If their number hasn't changed for this long,
+    /// they are compared with those of the owners. 10 s.
+    /// </summary>
+    public TimeSpan TrimTimeout { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>The time limit for one failover, before a new plan is made. 15 s.</summary>
+    public TimeSpan HandOverTimeout { get; init; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>
+    /// A member is only reset when it hasn't redirected a client for this long, because clients that still use it would
+    /// get errors. 2 s.
+    /// </summary>
+    public TimeSpan ClientsGoneFor { get; init; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>The time limit for this. 15 s.</summary>
+    public TimeSpan ClientsTimeout { get; init; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>The interval of observations. 100 ms.</summary>
+    public TimeSpan Poll { get; init; } = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>
+    /// The <see cref="DrainPlan.Fingerprint"/> of the preview: nothing is changed if the cluster has another one. Null
+    /// for no check.
+    /// </summary>
+    public string? ExpectedFingerprint { get; init; }
+
+    /// <summary>Receives each finished step.</summary>
+    public Action<RemovalStep>? StepDone { get; init; }
+
+    /// <summary>Receives the reason for waiting when it changes.</summary>
+    public Action<string>? Waiting { get; init; }
+}

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Removal;
+
+/// <summary>Plans in advance which slots will move after shards have joined and members have left.</summary>
+public static class ScaleForecast
+{
+    /// <summary>Plans without changing anything.</summary>
+    /// <param name="nodes">The nodes.</param>
+    /// <param name="desired">The declared cluster, including members that don't exist yet.</param>
+    /// <param name="leaving">Members of staying shards, which leave first.</param>
+    /// <param name="observed">The views of all these members.</param>
+    /// <param name="cancellationToken">Cancels planning.</param>
+    /// <exception cref="Resp.RedisConnectionException">A master was lost during the observation.</exception>
+    public static async Task<RebalanceResult> PlanAsync(
+        INodes nodes, DesiredCluster desired, ImmutableArray<Member> leaving, ObservedCluster observed,
+        CancellationToken cancellationToken)
+    {
+        var there = desired.Members.Where(member => IsPart(observed, member)).ToList();
+        // Replicas that don't exist yet don't affect the moves; shards that don't exist yet count as new.
+        var members = desired.Shards.SelectMany(shard =>
+            shard.Members.Any(there.Contains) ? shard.Members.Where(there.Contains) : shard.Members);
+        var request = new RebalanceRequest(DesiredCluster.Remaining(desired.Name, members))
+        {
+            Leaving = leaving,
+            AssumesNewShards = true,
+        };
+        var removal = new RemovalRequest(DesiredCluster.Remaining(desired.Name, there), leaving);
+        var leave = RemovalPlan.Plan(Only(observed, removal.Members), removal);
+        if (leave is RemovalResult.NotReady wait)
+            return new RebalanceResult.NotReady(wait.Reason);
+        if (leave is RemovalResult.Refused refused)
+            return new RebalanceResult.Refused(refused.Diagnostics);
+        var steps = (leave as RemovalResult.Steps)?.Items ?? [];
+        var load = await LoadReader.ReadAsync(nodes, observed, cancellationToken);
+        var (views, after) = RemovalForecast.AfterHandOvers(observed, load, request, steps);
+        var counts = await OpenSlotReader.ReadAsync(nodes, views, cancellationToken);
+        return RebalancePlanner.Plan(views, after, counts, request);
+    }
+
+    /// <summary>Whether a member is part of a cluster.</summary>
+    public static bool IsPart(ObservedCluster observed, Member member) =>
+        observed.Of(member) is { Records.Length: > 1 };
+
+    private static ObservedCluster Only(ObservedCluster observed, IEnumerable<Member> members)
+    {
+        var byName = observed.Views.ToDictionary(view => view.Member.Name, StringComparer.Ordinal);
+        return new ObservedCluster([.. members.Select(member => byName[member.Name])]);
+    }
+}

@@ -1,0 +1,73 @@
+using System.Text;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Removal;
+
+/// <summary>
+/// Deletes <see cref="Leftovers"/> at a leaving member that owns no slots, if the owners of these slots have all of
+/// them.
+/// </summary>
+internal sealed class StrayKeys(INodes nodes, RemovalRequest request)
+{
+    private const int Shown = 5;
+
+    /// <summary>
+    /// Empties the member, or returns the reason why not. Also null if the cluster must be observed again.
+    /// </summary>
+    public async Task<Diagnostic?> DropAsync(Member member, CancellationToken cancellationToken)
+    {
+        var observed = await nodes.ObserveAsync(request.Staying.Members, cancellationToken);
+        if (observed.Silent.Any() || observed.Live.Any(view => !view.Self.OpenSlots.IsEmpty))
+            return null;
+        if (!await IsAsideAsync(member, cancellationToken))
+            return null;
+        var keys = await Leftovers.ListAsync(nodes, member, SlotSet.All, cancellationToken);
+        if (keys.Count > Leftovers.MostKeys)
+            return Refusal(member, keys.Count, "too many to compare");
+        var missing = new List<HeldKey>();
+        foreach (var group in keys.GroupBy(key => Owner(observed, key.Slot)))
+        {
+            if (group.Key is not { } owner)
+                return null;
+            missing.AddRange(await Leftovers.MissingAsync(nodes, owner, group, cancellationToken));
+        }
+        if (missing.Count > 0)
+        {
+            var names = string.Join(", ", missing.Take(Shown).Select(key => Encoding.UTF8.GetString(key.Name.Span)));
+            var more = missing.Count > Shown ? ", …" : "";
+            return Refusal(member, keys.Count,
+                $"of which the slots' owners lack {missing.Count}: {names}{more}");
+        }
+        // The check ensures that no new keys could arrive: that needs a slot that is open or owned.
+        if (await IsAsideAsync(member, cancellationToken))
+            await nodes.ExecuteAsync(member, [RespCommand.Of("FLUSHALL")], cancellationToken);
+        return null;
+    }
+
+    /// <summary>Whether no one can write to the member: it owns, imports and migrates no slot.</summary>
+    private async Task<bool> IsAsideAsync(Member member, CancellationToken cancellationToken) =>
+        await nodes.ObserveAsync(member, cancellationToken) is NodeView.Live
+        {
+            Self: { IsMaster: true, Slots.IsEmpty: true, OpenSlots.IsEmpty: true }, SlotTasks.IsEmpty: true,
+        };
+
+    private static Member? Owner(ObservedCluster observed, int slot)
+    {
+        var owners = observed.Live.Where(view => view.Self.IsMaster && view.Self.Slots.Contains(slot)).ToList();
+        return owners.Count == 1 ? owners[0].Member : null;
+    }
+
+    private Diagnostic Refusal(Member member, int keys, string which) => new("RI3315",
+        $"Redis Cluster \"{request.Staying.Name}\", member {member.Name}",
+        $"it owns no slots any more and still holds {keys} key(s), {which}",
+        "a crash or a failover brought them back, and they may be the last copies of lost keys",
+        "If they aren't needed, run FLUSHALL there: no client reads a node without slots. Otherwise "
+            + "copy them to their owners first (docs/moving-slots.md). Then run again");
+}

@@ -1,0 +1,171 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Repair;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Repair;
+
+/// <summary>
+/// Repairs a cluster as far as it is safe: it observes, plans and runs one phase until nothing is left to do. It may be
+/// killed at any point; the next run reads the remaining work from the nodes.
+/// </summary>
+/// <param name="nodes">The nodes.</param>
+/// <param name="find">Finds the cluster again, because nodes discover more members when they meet.</param>
+/// <param name="options">Timeouts and callbacks.</param>
+public sealed class ClusterRepairer(
+    INodes nodes, Func<CancellationToken, Task<DiscoveredCluster>> find, RepairOptions? options = null)
+{
+    /// <summary>The code for nodes that don't know each other, which is repaired here.</summary>
+    private const string Strangers = "RI6042";
+
+    /// <summary>The code for a node that doesn't answer, which the plan reports itself.</summary>
+    private const string Silence = "RI6043";
+    private readonly RepairOptions _options = options ?? new RepairOptions();
+    private readonly List<RepairStep> _done = [];
+    private string _where = "Redis Cluster";
+
+    private readonly MigrationLock _nodes = new(nodes, "Redis Cluster", [], options?.Moves, options?.Waiting);
+
+    /// <summary>Plans the first phase and the problems that need a person. Nothing is changed.</summary>
+    public async Task<RepairPlan> PlanAsync(CancellationToken cancellationToken) =>
+        (await LookAsync(cancellationToken)).Plan;
+
+    /// <summary>Repairs the cluster.</summary>
+    /// <exception cref="RepairStoppedException">It was cancelled, or a step couldn't be carried out.</exception>
+    public async Task<RepairOutcome> RunAsync(CancellationToken cancellationToken)
+    {
+        var start = _nodes.Time.GetTimestamp();
+        try
+        {
+            var left = await LoopAsync(cancellationToken);
+            return new RepairOutcome([.. _done], left, _nodes.Time.GetElapsedTime(start));
+        }
+        catch (DiagnosticException refused)
+        {
+            return new RepairOutcome([.. _done], [.. refused.Diagnostics], _nodes.Time.GetElapsedTime(start));
+        }
+        catch (OperationCanceledException exception)
+        {
+            throw new RepairStoppedException(_where, "it was cancelled", [.. _done], exception);
+        }
+        catch (Exception exception) when (exception is MoveStoppedException || NodeObserver.IsSilence(exception))
+        {
+            throw new RepairStoppedException(_where, exception.Message, [.. _done], exception);
+        }
+        finally
+        {
+            await _nodes.LeaveAsync();
+        }
+    }
+
+    /// <summary>Repeats until nothing more can be done; returns the remaining problems.</summary>
+    private async Task<ImmutableArray<Diagnostic>> LoopAsync(CancellationToken cancellationToken)
+    {
+        var taken = new Dictionary<string, long>(StringComparer.Ordinal);
+        var quiet = _nodes.Time.GetTimestamp();
+        var output = "";
+        while (true)
+        {
+            var (cluster, plan) = await LookAsync(cancellationToken);
+            if (plan.Steps.IsEmpty && plan.Waiting is null)
+                return plan.Left;
+            if (!plan.Steps.IsEmpty && !_nodes.IsHeld)
+            {
+                await _nodes.EnterAsync(cancellationToken);
+                continue; // Another run may have changed the cluster since it was observed.
+            }
+            var due = plan.Steps.Where(step => !taken.TryGetValue(RepairFormatter.Step(step), out var at)
+                || _nodes.Time.GetElapsedTime(at) > _options.RepeatAfter).ToList();
+            foreach (var step in due)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                if (await TryAsync(cluster, step, cancellationToken) is { IsEmpty: false } refused)
+                    return [.. plan.Left, .. refused];
+                if (!taken.ContainsKey(RepairFormatter.Step(step)))
+                {
+                    quiet = _nodes.Time.GetTimestamp();
+                    _done.Add(step);
+                    _options.StepDone?.Invoke(step);
+                }
+                taken[RepairFormatter.Step(step)] = _nodes.Time.GetTimestamp();
+            }
+            var reason = plan.Waiting ?? $"this step has had no effect yet: {RepairFormatter.Step(plan.Steps[0])}";
+            if (_nodes.Time.GetElapsedTime(quiet) > _options.SettleTimeout)
+                return [.. plan.Left, Unsettled(reason)];
+            if (due.Count == 0 && reason != output)
+                _options.Waiting?.Invoke(output = reason);
+            await Task.Delay(_options.Poll, _nodes.Time, cancellationToken);
+        }
+    }
+
+    private async Task<(DiscoveredCluster Cluster, RepairPlan Plan)> LookAsync(CancellationToken cancellationToken)
+    {
+        var cluster = await find(cancellationToken);
+        _where = $"Redis Cluster at {cluster.Name}";
+        (_nodes.Where, _nodes.Members) = (_where, cluster.Members);
+        var foreign = cluster.Problems.Where(found => found.Code is not (Strangers or Silence)).ToImmutableArray();
+        // Nodes belong to two clusters or refuse the connection: no plan would be safe.
+        if (foreign.Any(found => found.Severity == Severity.Error))
+            return (cluster, new RepairPlan([], foreign, null));
+        var counts = await OpenSlotReader.ReadAsync(_nodes, cluster.Observed, cancellationToken);
+        var plan = RepairPlanner.Plan(_where, cluster.Observed, counts);
+        if (!plan.Steps.IsEmpty || plan.Waiting is not null)
+            return (cluster, plan);
+        var stranded = await StrandedKeys.FindAsync(
+            _nodes, _where, cluster.Observed, cluster.Members, cancellationToken);
+        return (cluster, plan with { Left = [.. plan.Left, .. stranded] });
+    }
+
+    /// <summary>
+    /// Takes a step; returns the reasons if it is refused. If its nodes have changed, a new plan is made.
+    /// </summary>
+    private async Task<ImmutableArray<Diagnostic>> TryAsync(
+        DiscoveredCluster cluster, RepairStep step, CancellationToken cancellationToken)
+    {
+        switch (step)
+        {
+            case RepairStep.Meet meet:
+                await SendAsync(meet.At, ["CLUSTER", "MEET", meet.Ip, $"{meet.Port}", $"{meet.BusPort}"],
+                    cancellationToken);
+                return [];
+            case RepairStep.Replicate follow:
+                var id = cluster.Observed.Of(follow.Master)!.Self.Id;
+                await SendAsync(follow.Replica, ["CLUSTER", "REPLICATE", id.Value], cancellationToken);
+                return [];
+            case RepairStep.AllowReplicaMigration:
+                await ReplicaMigrationGuard.RestoreLeftAsync(_nodes, cluster.Observed);
+                return [];
+            case RepairStep.FinishOpenSlots:
+                return await FinishAsync(cluster, cancellationToken);
+            default: throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name}");
+        }
+    }
+
+    private async Task SendAsync(Member member, string[] words, CancellationToken cancellationToken) =>
+        await _nodes.ExecuteAsync(member, [RespCommand.Of(words)], cancellationToken);
+
+    private async Task<ImmutableArray<Diagnostic>> FinishAsync(
+        DiscoveredCluster cluster, CancellationToken cancellationToken)
+    {
+        var request = new RebalanceRequest(DesiredCluster.Remaining(cluster.Name, cluster.Members));
+        try
+        {
+            var moves = _options.Moves with { OnlyOpenSlots = true, ExpectedFingerprint = null };
+            await new Rebalancer(_nodes, request, moves).RunAsync(cancellationToken);
+            return [];
+        }
+        catch (DiagnosticException refused)
+        {
+            return [.. refused.Diagnostics];
+        }
+    }
+
+    private Diagnostic Unsettled(string reason) => new("RI3408", _where, reason,
+        $"that didn't change within {_options.SettleTimeout.TotalSeconds:0} s",
+        "Check that node's log and network, and run again");
+}

@@ -1,0 +1,38 @@
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Cluster.Verification;
+
+/// <summary>Finds the member that announces an address, whether or not the address can be reached from here.</summary>
+internal static class AddressMap
+{
+    /// <summary>The members by all addresses that any of them knows.</summary>
+    public static IReadOnlyDictionary<NodeAddress, Member> Of(ObservedCluster observed)
+    {
+        var members = new Dictionary<NodeId, Member>();
+        var map = new Dictionary<NodeAddress, Member>();
+        foreach (var view in observed.Live)
+            members[view.Self.Id] = map[NodeAddress.Of(view.Member)] = view.Member;
+        // Later records take precedence: a member without a link to a node may know an old address of it, which another
+        // node may have now.
+        foreach (var record in observed.Live.SelectMany(view => view.Records)
+            .OrderBy(record => record is { IsConnected: true, IsFailing: false }).ThenBy(record => record.IsMyself))
+        {
+            if (!members.TryGetValue(record.Id, out var member))
+                continue;
+            foreach (var address in AnnouncedBy(record))
+                map[address] = member;
+        }
+        return map;
+    }
+
+    /// <summary>By IP, and by name where it has one.</summary>
+    public static IEnumerable<NodeAddress> AnnouncedBy(NodeRecord record)
+    {
+        if (record.Ip.Length > 0)
+            yield return new NodeAddress(record.Ip, record.Port);
+        if (record.Hostname is { } hostname)
+            yield return new NodeAddress(hostname, record.Port);
+    }
+}

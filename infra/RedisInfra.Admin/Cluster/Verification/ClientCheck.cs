@@ -1,0 +1,123 @@
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using StackExchange.Redis;
+using StackExchange.Redis.Configuration;
+
+namespace RedisInfra.Admin.Cluster.Verification;
+
+/// <summary>
+/// The client that our users have writes, reads and deletes one key on every shard. Its keys begin with
+/// <c>redisinfra:verify:</c> and expire by themselves.
+/// </summary>
+internal sealed class ClientCheck(
+    string cluster, ClusterConnections connections, Tunnel? tunnel, VerificationOptions options)
+{
+    private static readonly TimeSpan s_expiry = TimeSpan.FromMinutes(1);
+
+    /// <summary>A client that can subscribe has a second connection to each member for that.</summary>
+    private static readonly CommandMap s_withoutSubscribe = CommandMap.Create(["SUBSCRIBE"], available: false);
+
+    /// <summary>For a connection, and for the commands with one key.</summary>
+    private static readonly TimeSpan s_useTimeout = TimeSpan.FromSeconds(5);
+
+    public async Task<int> RunAsync(ObservedCluster observed, CancellationToken cancellationToken)
+    {
+        var start = connections.Time.GetTimestamp();
+        using var client = await ConnectAsync(observed, cancellationToken);
+        try
+        {
+            var database = client.GetDatabase();
+            var prefix = $"redisinfra:verify:{Guid.NewGuid():N}:";
+            var shards = 0;
+            foreach (var owner in observed.Live.Where(view => !view.Self.Slots.IsEmpty))
+            {
+                var key = KeyIn(prefix, owner.Self.Slots);
+                await UntilAsync(owner.Member.Name, start, () => UseKeyAsync(database, key), cancellationToken);
+                shards++;
+            }
+            return shards;
+        }
+        finally
+        {
+            // Nothing is under way, or it is given up; waiting for it would take the whole SyncTimeout.
+            client.Close(allowCommandsToComplete: false);
+        }
+    }
+
+    private async Task<ConnectionMultiplexer> ConnectAsync(
+        ObservedCluster observed, CancellationToken cancellationToken)
+    {
+        var configuration = new ConfigurationOptions
+        {
+            AbortOnConnectFail = false,
+            ConnectTimeout = (int)s_useTimeout.TotalMilliseconds,
+            SyncTimeout = (int)s_useTimeout.TotalMilliseconds,
+            User = connections.Access.User,
+            Password = connections.Access.Password,
+            ClientName = "redisinfra-verify",
+            TieBreaker = "", // A key that a client looks for at every node; in a cluster it only causes redirections.
+            CommandMap = s_withoutSubscribe,
+            Tunnel = tunnel,
+        };
+        // As members announce themselves: by other names the client would connect to each of them twice.
+        foreach (var view in observed.Live)
+            configuration.EndPoints.Add(view.Self.Ip, view.Self.Port);
+        var connecting = ConnectionMultiplexer.ConnectAsync(configuration);
+        try
+        {
+            return await connecting.WaitAsync(cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            _ = connecting.ContinueWith(late => late.Result.Close(allowCommandsToComplete: false),
+                CancellationToken.None, TaskContinuationOptions.OnlyOnRanToCompletion, TaskScheduler.Default);
+            throw;
+        }
+    }
+
+    private static async Task UseKeyAsync(IDatabase database, string key)
+    {
+        var value = Guid.NewGuid().ToString("N");
+        await database.StringSetAsync(key, value, s_expiry);
+        string? read = await database.StringGetAsync(key);
+        await database.KeyDeleteAsync(key);
+        if (read != value)
+            throw new TimeoutException($"{key} was written but read back as something else");
+    }
+
+    /// <summary>
+    /// Right after forming, masters may refuse writes for a moment, and the client may know old roles.
+    /// </summary>
+    private async Task UntilAsync(string member, long start, Func<Task> use, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                await use().WaitAsync(s_useTimeout, connections.Time, cancellationToken);
+                return;
+            }
+            catch (Exception exception) when (exception is RedisException or TimeoutException)
+            {
+                if (connections.Time.GetElapsedTime(start) > options.ClientTimeout)
+                {
+                    var where = $"RI3022 Redis Cluster \"{cluster}\"";
+                    throw new VerificationFailedException($"{where}: its members agree, but a client can't write and "
+                        + $"read on the shard of {member}: {exception.Message}", exception);
+                }
+            }
+            await Task.Delay(options.Poll, connections.Time, cancellationToken);
+        }
+    }
+
+    private static string KeyIn(string prefix, SlotSet slots)
+    {
+        for (var i = 0; ; i++)
+        {
+            var key = $"{prefix}{i}";
+            if (slots.Contains(KeySlot.Of(key)))
+                return key;
+        }
+    }
+}

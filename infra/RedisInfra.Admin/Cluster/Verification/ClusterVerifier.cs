@@ -1,0 +1,64 @@
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Verification;
+
+/// <summary>
+/// Checks that a cluster is what its users need: first from every member's own view, then as a client that writes and
+/// reads on every shard.
+/// </summary>
+public sealed class ClusterVerifier(
+    ClusterConnections connections, DesiredCluster desired, VerificationOptions? options = null)
+{
+    private readonly VerificationOptions _options = options ?? new VerificationOptions();
+
+    /// <summary>Verifies until both hold or their deadlines pass.</summary>
+    /// <exception cref="VerificationFailedException">What didn't hold at the end.</exception>
+    public async Task<VerificationReport> VerifyAsync(CancellationToken cancellationToken)
+    {
+        var start = connections.Time.GetTimestamp();
+        var observed = await AgreeAsync(cancellationToken);
+        var stranded = await StrandedKeys.FindAsync(
+            connections, $"Redis Cluster \"{desired.Name}\"", observed, desired.Members, cancellationToken);
+        if (!stranded.IsEmpty)
+            throw new VerificationFailedException(string.Join("; ", stranded));
+        var shards = await UseAsync(observed, cancellationToken);
+        var warnings = ClusterHealth.Check(observed);
+        return new VerificationReport(observed, warnings, shards, connections.Time.GetElapsedTime(start));
+    }
+
+    /// <summary>Every member's own view, once they are healthy and agree.</summary>
+    /// <exception cref="VerificationFailedException">They weren't in time.</exception>
+    public async Task<ObservedCluster> AgreeAsync(CancellationToken cancellationToken)
+    {
+        var start = connections.Time.GetTimestamp();
+        while (true)
+        {
+            var observed = await connections.ObserveAsync(desired, cancellationToken);
+            var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
+            if (errors.Count == 0)
+                return observed;
+            if (connections.Time.GetElapsedTime(start) > _options.HealthTimeout)
+            {
+                throw new VerificationFailedException($"RI3021 Redis Cluster \"{desired.Name}\" isn't healthy after "
+                    + $"{_options.HealthTimeout.TotalSeconds:0} s: {string.Join("; ", errors.Take(6))}");
+            }
+            await Task.Delay(_options.Poll, connections.Time, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// The client connects by itself where it can. TLS with a private CA is set up in one place, by us, so it always
+    /// goes through the tunnel.
+    /// </summary>
+    private async Task<int> UseAsync(ObservedCluster observed, CancellationToken cancellationToken)
+    {
+        var direct = connections.Reach.CanReachAnnounced && connections.Access.Tls is null;
+        await using var tunnel = direct ? null : new MemberTunnel(connections, observed);
+        return await new ClientCheck(desired.Name, connections, tunnel, _options).RunAsync(observed, cancellationToken);
+    }
+}

@@ -1,0 +1,85 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using StackExchange.Redis;
+using StackExchange.Redis.Configuration;
+
+namespace RedisInfra.Admin.Cluster.Verification;
+
+/// <summary>
+/// Lets a cluster client work where the announced addresses can't be reached. For each address, the client gets a
+/// stream to the member that announces it, with TLS if that is used. The client signs in itself.
+/// </summary>
+/// <param name="connections">How members are reached.</param>
+/// <param name="observed">The members, with what they announced when they were last asked.</param>
+internal sealed class MemberTunnel(ClusterConnections connections, ObservedCluster observed) : Tunnel, IAsyncDisposable
+{
+    private readonly IReadOnlyDictionary<NodeAddress, Member> _announced = AddressMap.Of(observed);
+    private readonly ConcurrentBag<Task<Stream>> _streams = [];
+    private readonly CancellationTokenSource _closing = new();
+
+    /// <summary>None: the client opens no socket.</summary>
+    public override ValueTask<EndPoint?> GetSocketConnectEndpointAsync(
+        EndPoint endpoint, CancellationToken cancellationToken) => new((EndPoint?)null);
+
+    /// <summary>The stream that the client uses in place of a socket.</summary>
+    public override async ValueTask<Stream?> BeforeAuthenticateAsync(
+        EndPoint endpoint, ConnectionType connectionType, Socket? socket, CancellationToken cancellationToken)
+    {
+        var opening = OpenAsync(endpoint);
+        _streams.Add(opening);
+        return await opening;
+    }
+
+    /// <summary>Closes all streams; the client leaves them open.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _closing.CancelAsync();
+        foreach (var opening in _streams)
+        {
+            await ((Task)opening).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (opening.IsCompletedSuccessfully)
+                await opening.Result.DisposeAsync();
+        }
+    }
+
+    /// <summary>The client has no deadline for this, so it has its own.</summary>
+    private async Task<Stream> OpenAsync(EndPoint endpoint)
+    {
+        var access = connections.Access;
+        using var timeout = new CancellationTokenSource(access.ConnectTimeout, connections.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _closing.Token);
+        either.Token.ThrowIfCancellationRequested();
+        var address = endpoint is IPEndPoint ip ? new NodeAddress($"{ip.Address}", ip.Port)
+            : endpoint is DnsEndPoint dns ? new NodeAddress(dns.Host, dns.Port)
+            : throw new ArgumentException($"{endpoint} has no host and port", nameof(endpoint));
+        var member = await FindAsync(address, either.Token);
+        var stream = await connections.Reach.ConnectAsync(member, either.Token);
+        return access.Tls is null ? stream : await access.Tls.WrapAsync(stream, member.Host, either.Token);
+    }
+
+    /// <summary>
+    /// Finds the member that announces the address now: its pod may have moved, and another pod may have got its IP.
+    /// </summary>
+    private async Task<Member> FindAsync(NodeAddress address, CancellationToken cancellationToken)
+    {
+        var known = _announced.GetValueOrDefault(address);
+        if (known is not null && await AnnouncesAsync(known).WaitAsync(cancellationToken))
+            return known;
+        var asked = observed.Views.ToDictionary(view => AnnouncesAsync(view.Member), view => view.Member);
+        await foreach (var answer in Task.WhenEach(asked.Keys).WithCancellation(cancellationToken))
+        {
+            if (await answer)
+                return asked[answer];
+        }
+        return known ?? throw new IOException($"no member announces {address}");
+
+        async Task<bool> AnnouncesAsync(Member member) =>
+            await connections.ObserveAsync(member, _closing.Token) is NodeView.Live view
+            && AddressMap.AnnouncedBy(view.Self).Contains(address);
+    }
+}

@@ -1,0 +1,25 @@
+using RedisInfra.Model.Sentinel.Declared;
+
+namespace RedisInfra.Admin.Sentinel.Declared;
+
+/// <summary>Options for forming or changing a declared set.</summary>
+public sealed record SentinelSetOptions
+{
+    /// <summary>The user that Sentinels use for servers; null for the default user.</summary>
+    public string? WatchUser { get; init; }
+
+    /// <summary>The password for it; null for none.</summary>
+    public string? WatchPassword { get; init; }
+
+    /// <summary>The time limit for waiting for Sentinel or a pod. 2 min by default.</summary>
+    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>The time limits of a handover.</summary>
+    public HandoverOptions Handover { get; init; } = new();
+
+    /// <summary>Receives each step before it is taken.</summary>
+    public Action<SentinelSetStep> Step { get; init; } = _ => { };
+
+    /// <summary>Receives reasons for waiting.</summary>
+    public Action<string> Say { get; init; } = _ => { };
+}

@@ -1,0 +1,105 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Sentinel.Declared;
+
+namespace RedisInfra.Admin.Sentinel.Declared;
+
+/// <summary>Observes, plans and acts until nothing is left to do. A later run continues an interrupted one.</summary>
+/// <param name="nodes">Connections.</param>
+/// <param name="look">Reads the set.</param>
+/// <param name="plan">Plans the steps.</param>
+/// <param name="options">Time limits and callbacks.</param>
+public sealed class SentinelSetRunner(
+    SentinelNodes nodes, Func<CancellationToken, Task<ObservedSet>> look, Func<ObservedSet, SentinelSetPlan> plan,
+    SentinelSetOptions options)
+{
+    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(300);
+
+    private readonly SentinelSetSteps _steps = new(nodes, options);
+    private readonly List<SentinelSetStep> _done = [];
+    private string _waited = "";
+
+    /// <summary>Runs until the set is as declared.</summary>
+    /// <exception cref="DiagnosticException">The change is refused; nothing more was changed.</exception>
+    /// <exception cref="SentinelStoppedException">It stopped before its end.</exception>
+    public async Task<SentinelSetOutcome> RunAsync(CancellationToken cancellationToken)
+    {
+        var began = nodes.Time.GetTimestamp();
+        var progressed = began;
+        while (true)
+        {
+            var seen = await look(cancellationToken);
+            switch (plan(seen))
+            {
+                case SentinelSetPlan.Settled:
+                    return new SentinelSetOutcome(seen, [.. _done], nodes.Time.GetElapsedTime(began));
+                case SentinelSetPlan.Refused refused:
+                    throw new DiagnosticException(refused.Reasons);
+                case SentinelSetPlan.NotReady waiting:
+                    await WaitAsync(waiting.Reasons, progressed, cancellationToken);
+                    break;
+                case SentinelSetPlan.Steps steps:
+                    if (await DoAsync(seen, steps.All, cancellationToken))
+                        progressed = nodes.Time.GetTimestamp();
+                    else
+                        await WaitAsync([], progressed, cancellationToken);
+                    break;
+            }
+        }
+    }
+
+    private async Task WaitAsync(ImmutableArray<Diagnostic> reasons, long since, CancellationToken cancellationToken)
+    {
+        if (nodes.Time.GetElapsedTime(since) > options.Patience)
+        {
+            var what = reasons.IsEmpty ? "The last step had no effect." : string.Join(' ', reasons);
+            throw new SentinelStoppedException($"RI3538 there was no progress for {Amounts.About(options.Patience)}: "
+                + $"{what} Correct this, and run it again: it continues.");
+        }
+        var first = reasons.IsEmpty ? "" : $"waiting: {reasons[0].Where}: {reasons[0].What}";
+        if (first.Length > 0 && first != _waited)
+            options.Say(first);
+        _waited = first;
+        await Task.Delay(s_poll, nodes.Time, cancellationToken);
+    }
+
+    /// <summary>
+    /// Takes the steps; returns whether any of them was new. After a step that affects the whole set, it must be
+    /// observed again.
+    /// </summary>
+    private async Task<bool> DoAsync(
+        ObservedSet seen, ImmutableArray<SentinelSetStep> steps, CancellationToken cancellationToken)
+    {
+        var (any, isNew) = (false, false);
+        foreach (var step in steps)
+        {
+            // A new login disconnects the Sentinel for a moment, so repeating it would never end.
+            if (step is SentinelSetStep.SignIn && _done.Contains(step))
+                continue;
+            if (step is SentinelSetStep.Forget && any
+                && steps.Any(one => one is not (SentinelSetStep.Retire or SentinelSetStep.Forget)))
+            {
+                return isNew;
+            }
+
+            options.Step(step);
+            try
+            {
+                await _steps.RunAsync(seen, step, cancellationToken);
+            }
+            catch (Exception failed) when (failed is RedisErrorException or RedisConnectionException)
+            {
+                throw new SentinelStoppedException($"RI3538 stopped: {SentinelSetStepText.Of(step, name => name)}: "
+                    + $"{failed.Message.TrimEnd('.')}. Run it again: it continues.", failed);
+            }
+            isNew |= !_done.Contains(step);
+            _done.Add(step);
+            any = true;
+            if (step is SentinelSetStep.Heard or SentinelSetStep.HandOver or SentinelSetStep.Forget)
+                break;
+        }
+        return isNew;
+    }
+}

@@ -1,0 +1,33 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
+
+namespace RedisInfra.Admin.Twemproxy.Moving;
+
+/// <summary>The common state of a run.</summary>
+/// <param name="Nodes">The servers, with exclusive access.</param>
+/// <param name="Change">The change.</param>
+/// <param name="Options">The options.</param>
+/// <param name="Tally">The counters.</param>
+internal sealed record RingContext(INodes Nodes, RingChange Change, RingMoveOptions Options, RingTally Tally)
+{
+    /// <summary>Servers of both rings.</summary>
+    public ImmutableArray<Member> Members => Change.Members;
+
+    /// <summary>
+    /// Locks for both servers of a MIGRATE, taken in the order of <see cref="Members"/>: two servers that send to each
+    /// other at the same time would block each other.
+    /// </summary>
+    public ImmutableArray<SemaphoreSlim> Lanes { get; } = [.. Change.Members.Select(_ => new SemaphoreSlim(1, 1))];
+
+    /// <summary>Limits the number of servers that send at once.</summary>
+    public SemaphoreSlim Sending { get; } = new(Math.Max(1, Options.MaxSources));
+
+    /// <summary>The target duration of a step.</summary>
+    public TimeSpan Budget => Options.Gentle ? Options.Budget / RingMoveOptions.GentleParts : Options.Budget;
+
+    /// <summary>Pauses after a step.</summary>
+    public Task RestAsync(TimeSpan took, CancellationToken cancellationToken) => Options.Gentle
+        ? Task.Delay(took * (RingMoveOptions.GentleParts - 1), Nodes.Time, cancellationToken) : Task.CompletedTask;
+}

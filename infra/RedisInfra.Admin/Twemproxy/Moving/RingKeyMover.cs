@@ -1,0 +1,177 @@
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Copying;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
+
+namespace RedisInfra.Admin.Twemproxy.Moving;
+
+/// <summary>
+/// Copies the keys that leave one server. It takes one step at a time, so that a key is never copied and deleted at its
+/// new server at the same time.
+/// </summary>
+internal sealed class RingKeyMover
+{
+    private const int MaxFailures = 2;
+    private readonly RingContext _context;
+    private readonly int _source;
+    private readonly MigratePace _pace;
+    private readonly KeyCopier _copier;
+    private readonly Dictionary<int, int> _failures = [];
+    private readonly List<ReadOnlyMemory<byte>> _doubtful = [];
+
+    public RingKeyMover(RingContext context, int source)
+    {
+        (_context, _source) = (context, source);
+        _pace = new MigratePace(context.Budget);
+        _copier = new(context.Nodes.At(Server), NewOwner, context.Options.MaxBatchBytes)
+        {
+            PartKeys = () => _pace.Keys,
+        };
+        Changed = new ChangedKeys(key => NewOwner(key.Span) >= 0);
+    }
+
+    /// <summary>Keys that clients have changed.</summary>
+    public ChangedKeys Changed { get; }
+
+    /// <summary>
+    /// Whether writers are paused at the server. MIGRATE counts as a write, so keys are then copied through this
+    /// process.
+    /// </summary>
+    public bool IsPaused { get; set; }
+
+    /// <summary>The server whose keys are copied.</summary>
+    public Member Server => _context.Members[_source];
+
+    /// <summary>Copies all keys that leave the server.</summary>
+    public Task CopyAllAsync(CancellationToken cancellationToken) =>
+        _copier.EachPartAsync((part, token) => CopyAsync(part, isFirst: true, token), cancellationToken);
+
+    /// <summary>Copies keys again that have changed since the last call; returns their number.</summary>
+    public async Task<int> CarryChangedAsync(CancellationToken cancellationToken)
+    {
+        var (keys, isFlushed) = Changed.Take();
+        if (isFlushed)
+            await LookAtCopiesAsync(cancellationToken);
+        foreach (var owned in keys.GroupBy(key => _context.Change.NewOwner(key.Span)))
+            await CarryAsync(owned.Key, [.. owned], cancellationToken);
+        _context.Tally.Again(keys.Count);
+        return keys.Count + (isFlushed ? 1 : 0);
+    }
+
+    /// <summary>
+    /// Checks keys of interrupted copies again, because delayed data may have overwritten newer data.
+    /// </summary>
+    public void LookAtDoubtful()
+    {
+        Changed.Add(_doubtful);
+        _doubtful.Clear();
+    }
+
+    /// <summary>The server that a key leaves for; -1 if it doesn't leave this one.</summary>
+    private int NewOwner(ReadOnlySpan<byte> key) => !RingOwnKeys.Contains(key)
+        && _context.Change.OldOwner(key) == _source && _context.Change.NewOwner(key) is var owner && owner != _source
+            ? owner : -1;
+
+    /// <summary>Checks all copies after the server was emptied: their keys may not exist any more.</summary>
+    private async Task LookAtCopiesAsync(CancellationToken cancellationToken)
+    {
+        foreach (var member in _context.Members.Where((_, i) => i != _source))
+            await new KeyScan(_context.Nodes.At(member)).EachAsync(Changed.Add, cancellationToken);
+    }
+
+    /// <summary>Copies keys to one server, and deletes those there that don't exist here any more.</summary>
+    private async Task CarryAsync(
+        int owner, List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
+    {
+        for (var at = 0; at < keys.Count;)
+        {
+            var batch = keys.GetRange(at, Math.Min(_pace.Keys, keys.Count - at));
+            at += batch.Count;
+            // EXISTS also deletes an expired key, and so its copy.
+            var replies = await _context.Nodes.ExecuteAsync(Server,
+                [.. batch.Select(_copier.Size), .. batch.Select(RingCommands.Exists)], cancellationToken);
+            var there = batch.Select((key, i) => (Key: key, Bytes: replies[i].Integer,
+                IsThere: replies[batch.Count + i].Integer > 0)).ToList();
+            var gone = there.Where(key => !key.IsThere).Select(key => key.Key).ToList();
+            if (gone.Count > 0)
+                await DeleteAsync(owner, gone, cancellationToken);
+            var sizes = there.Where(key => key.IsThere).Select(key => (key.Key, key.Bytes));
+            foreach (var part in _copier.Parts(owner, sizes))
+                await CopyAsync(part, isFirst: false, cancellationToken);
+        }
+    }
+
+    private async Task CopyAsync(KeyPart part, bool isFirst, CancellationToken cancellationToken)
+    {
+        var (owner, keys, bytes) = part;
+        await _context.Sending.WaitAsync(cancellationToken);
+        try
+        {
+            int low = Math.Min(owner, _source), high = Math.Max(owner, _source);
+            await _context.Lanes[low].WaitAsync(cancellationToken);
+            await _context.Lanes[high].WaitAsync(cancellationToken);
+            try
+            {
+                var start = _context.Nodes.Time.GetTimestamp();
+                var isDirect = !IsPaused && _context.Nodes.Access.Tls is null
+                    && _failures.GetValueOrDefault(owner) < MaxFailures
+                    && await MigrateAsync(owner, keys, bytes, cancellationToken);
+                if (!isDirect)
+                    await ThroughAsync(owner, keys, cancellationToken);
+                var took = _context.Nodes.Time.GetElapsedTime(start);
+                await _context.RestAsync(took, cancellationToken);
+            }
+            finally
+            {
+                _context.Lanes[low].Release();
+                _context.Lanes[high].Release();
+            }
+        }
+        finally
+        {
+            _context.Sending.Release();
+        }
+        if (isFirst)
+            _context.Tally.Copied(_source, owner, keys.Count, bytes);
+    }
+
+    /// <summary>Copies keys directly between the servers; returns whether it succeeded.</summary>
+    private async Task<bool> MigrateAsync(
+        int owner, List<ReadOnlyMemory<byte>> keys, long bytes, CancellationToken cancellationToken)
+    {
+        var to = _context.Members[owner];
+        var host = await _context.Nodes.GossipIpAsync(to, cancellationToken) ?? to.Host;
+        var start = _context.Nodes.Time.GetTimestamp();
+        var replies = await _context.Nodes.SendAsync(Server,
+            [RingCommands.Copy(host, to.Port, _context.Nodes.Access, keys)], default, cancellationToken);
+        _pace.Expect((double)bytes / keys.Count);
+        _pace.Took(keys.Count, _context.Nodes.Time.GetElapsedTime(start), TimeSpan.Zero);
+        if (!replies[0].IsError)
+            return true;
+        if (MigrateReplies.Judge(replies[0]) != MigrateVerdict.Ambiguous)
+            throw new RedisErrorException($"MIGRATE to {to.Name}", replies[0].Text);
+        _doubtful.AddRange(keys);
+        var failures = _failures[owner] = _failures.GetValueOrDefault(owner) + 1;
+        _context.Options.Say?.Invoke($"MIGRATE from {Server.Name} to {to.Name}: {replies[0].Text}; "
+            + "copying these keys through this process" + (failures < MaxFailures ? "" : ", and all following ones"));
+        // When it answers, it has processed the data that had arrived; data that arrives later is checked during the
+        // pause.
+        await _context.Nodes.ExecuteAsync(to, [RingCommands.Ping], cancellationToken);
+        return false;
+    }
+
+    /// <summary>Copies keys through this process: from a paused server, or if it can't reach the other one.</summary>
+    private async Task ThroughAsync(
+        int owner, List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
+    {
+        var commands = (await _copier.DumpAsync(keys, "PTTL", cancellationToken))
+            .Select(key => key.IsGone ? RingCommands.Delete([key.Key]) : key.Restore("REPLACE"));
+        await _context.Nodes.ExecuteAsync(_context.Members[owner], [.. commands], cancellationToken);
+    }
+
+    private Task DeleteAsync(
+        int owner, List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken) =>
+        _context.Nodes.ExecuteAsync(_context.Members[owner], [RingCommands.Delete(keys)], cancellationToken);
+}

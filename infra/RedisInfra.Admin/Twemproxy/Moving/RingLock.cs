@@ -1,0 +1,108 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Twemproxy.Moving;
+
+/// <summary>
+/// Gives one run exclusive access to the servers, with one named connection to each. A lost connection isn't opened
+/// again: commands that were sent over it may still arrive, so the run ends, and the next one waits until the server
+/// has closed it. Of two simultaneous runs each sees the other, because it first names its connections and then checks
+/// for others.
+/// </summary>
+internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, RingMoveOptions options) : INodes
+{
+    private const string Prefix = "redisinfra-ring:";
+    private static readonly TimeSpan s_leaveWithin = TimeSpan.FromSeconds(2);
+    private readonly Dictionary<string, long> _connections = [];
+
+    /// <summary>The name of all connections of this run.</summary>
+    public string Name { get; } =
+        Prefix + (options.RunId ?? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8)));
+
+    public TimeProvider Time => nodes.Time;
+
+    public ClusterAccess Access => nodes.Access;
+
+    public Task<RespValue[]> SendAsync(Member member, IReadOnlyList<RespCommand> commands, SendOptions options,
+        CancellationToken cancellationToken) => nodes.SendAsync(member, commands, options with
+        {
+            Timeout = options.Timeout ?? RingCommands.ReplyTimeout,
+            Connection = _connections[member.Name],
+        }, cancellationToken);
+
+    public Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken) =>
+        nodes.NameAsync(member, name, cancellationToken);
+
+    public Task UnnameAsync(Member member, string name, CancellationToken cancellationToken) =>
+        nodes.UnnameAsync(member, name, cancellationToken);
+
+    public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
+        nodes.GossipIpAsync(member, cancellationToken);
+
+    /// <exception cref="DiagnosticException">Another run uses these servers and doesn't finish soon.</exception>
+    public async Task EnterAsync(CancellationToken cancellationToken)
+    {
+        var start = Time.GetTimestamp();
+        while (true)
+        {
+            foreach (var member in members)
+            {
+                var named = await nodes.NameAsync(member, Name, cancellationToken);
+                if (named.Refusal is { } refusal)
+                    throw new RedisErrorException("CLIENT SETNAME", refusal);
+                _connections[member.Name] = named.Number;
+            }
+            var others = await OthersAsync(cancellationToken);
+            if (others.Count == 0)
+                return;
+            await LeaveAsync();
+            if (Time.GetElapsedTime(start) > options.WaitForOthers)
+                throw Refusal(others);
+            options.Say?.Invoke($"another run is active at {others[0].Member.Name}: trying again soon");
+            await Task.Delay(
+                TimeSpan.FromMilliseconds(RandomNumberGenerator.GetInt32(200, 1500)), Time, cancellationToken);
+        }
+    }
+
+    /// <summary>Gives up exclusive access.</summary>
+    public async Task LeaveAsync()
+    {
+        using var deadline = new CancellationTokenSource(s_leaveWithin, Time);
+        foreach (var member in members)
+        {
+            try
+            {
+                await nodes.UnnameAsync(member, Name, deadline.Token);
+            }
+            catch (Exception exception)
+                when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+            {
+                // The server removes the name with the connection.
+            }
+        }
+    }
+
+    private async Task<List<(Member Member, NamedClient Client)>> OthersAsync(CancellationToken cancellationToken)
+    {
+        var found = new List<(Member, NamedClient)>();
+        foreach (var member in members)
+        {
+            var replies = await this.ExecuteAsync(member, [RingCommands.Clients], cancellationToken);
+            found.AddRange(NamedClient.Read(replies[0].Text, Prefix).Where(client => client.Name != Name)
+                .Select(client => (member, client)));
+        }
+        return found;
+    }
+
+    private static DiagnosticException Refusal(List<(Member Member, NamedClient Client)> others) => new(new Diagnostic(
+        "RI3445", "servers " + string.Join(", ", others.Select(other => other.Member.Name).Distinct()),
+        $"another run is moving keys there (client {others[0].Client.Address}, {others[0].Client.Name})",
+        "two runs at the same time can lose keys",
+        "Wait until it has finished, or stop it, and run again. If its process or network died, "
+            + $"CLIENT KILL ID {others[0].Client.Id} at {others[0].Member.Name} closes its connection"));
+}

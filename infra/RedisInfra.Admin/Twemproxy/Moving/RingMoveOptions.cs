@@ -1,0 +1,68 @@
+namespace RedisInfra.Admin.Twemproxy.Moving;
+
+/// <summary>Options for moving a ring's keys.</summary>
+public sealed record RingMoveOptions
+{
+    /// <summary>The factor by which a gentle move is slower.</summary>
+    internal const int GentleParts = 4;
+
+    /// <summary>Whether keys are moved or deleted. They are moved by default.</summary>
+    public RingMoveMode Mode { get; init; } = RingMoveMode.Exact;
+
+    /// <summary>
+    /// The target duration of one MIGRATE: more keys at once are faster but block clients longer. 1 ms.
+    /// </summary>
+    public TimeSpan Budget { get; init; } = TimeSpan.FromMilliseconds(1);
+
+    /// <summary>
+    /// Whether to use a quarter of the budget, and to pause three times as long as each step took. Off.
+    /// </summary>
+    public bool Gentle { get; init; }
+
+    /// <summary>Most servers that send at once. 2.</summary>
+    public int MaxSources { get; init; } = 2;
+
+    /// <summary>Most bytes in one batch; a bigger value is sent alone. 8 MiB.</summary>
+    public long MaxBatchBytes { get; init; } = 8 * 1024 * 1024;
+
+    /// <summary>
+    /// The longest pause of writers for copying the last changes before the old proxies are stopped. If it isn't
+    /// enough, writers continue, and it is tried again later. 2 s.
+    /// </summary>
+    public TimeSpan MaxPause { get; init; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>
+    /// The time limit while clients write faster than keys are copied. Then the move stops without data loss. 10 min.
+    /// </summary>
+    public TimeSpan SettleTimeout { get; init; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>The timeout for each of the two steps of <see cref="IRingSwitch"/>. 2 min.</summary>
+    public TimeSpan SwitchTimeout { get; init; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>
+    /// Whether to delete keys that are where the old ring doesn't place them, which no client can read, instead of
+    /// refusing. Off.
+    /// </summary>
+    public bool DropStrangers { get; init; }
+
+    /// <summary>
+    /// The fingerprint of the preview, for pools whose servers store the ring: nothing is changed if there is another
+    /// one. Null for no check.
+    /// </summary>
+    public string? ExpectedFingerprint { get; init; }
+
+    /// <summary>
+    /// The name of this run, which distinguishes it from others at the same servers; without spaces. Null for a random
+    /// one.
+    /// </summary>
+    public string? RunId { get; init; }
+
+    /// <summary>The time to wait for another run at the same servers before refusing. 8 s.</summary>
+    public TimeSpan WaitForOthers { get; init; } = TimeSpan.FromSeconds(8);
+
+    /// <summary>Receives the progress several times a second.</summary>
+    public Action<RingMoveProgress>? Progress { get; init; }
+
+    /// <summary>Receives a message for each event: a step, a wait, a retry.</summary>
+    public Action<string>? Say { get; init; }
+}

@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Admin.Twemproxy.Moving;
+
+/// <summary>The result of a run.</summary>
+/// <param name="Result">The kind of result.</param>
+public sealed record RingMoveOutcome(RingMoveResult Result)
+{
+    /// <summary>Whether this run continued an earlier one.</summary>
+    public bool IsResumed { get; init; }
+
+    /// <summary>Number of keys that are at another server now; in cache mode, of deleted keys.</summary>
+    public long Keys => Pairs.Sum(pair => pair.Keys);
+
+    /// <summary>Memory of the keys that this run copied, in bytes; each key counts once.</summary>
+    public long Bytes => Pairs.Sum(pair => pair.Bytes);
+
+    /// <summary>Number of times that a key was copied again because a client had changed it.</summary>
+    public long ChangedAgain { get; init; }
+
+    /// <summary>
+    /// Time from the start of the writers' pause until the new proxies were in use; zero if this run didn't stop the
+    /// old ones.
+    /// </summary>
+    public TimeSpan Pause { get; init; }
+
+    /// <summary>The part of the pause before <see cref="IRingSwitch.StopOldAsync"/> was called.</summary>
+    public TimeSpan PauseBeforeStop { get; init; }
+
+    /// <summary>Duration of the copy until the pause.</summary>
+    public TimeSpan CopyTime { get; init; }
+
+    /// <summary>Duration of the whole run.</summary>
+    public TimeSpan Elapsed { get; init; }
+
+    /// <summary>The moved keys by pairs of servers, without empty pairs.</summary>
+    public ImmutableArray<RingPairMoved> Pairs { get; init; } = [];
+}

@@ -1,0 +1,21 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Admin.Twemproxy;
+
+/// <summary>The result of checking one server of a ring.</summary>
+/// <param name="Member">The server.</param>
+public sealed record RingServerReport(Member Member)
+{
+    /// <summary>Number of its keys.</summary>
+    public long Keys { get; init; }
+
+    /// <summary>Number of keys that the ring places elsewhere, so that clients don't find them here.</summary>
+    public long Wrong { get; init; }
+
+    /// <summary>Number of these that the right server has, too.</summary>
+    public long Twice { get; init; }
+
+    /// <summary>Some of the misplaced keys.</summary>
+    public ImmutableArray<RingWrongKey> Samples { get; init; } = [];
+}

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
+
+namespace RedisInfra.Admin.Twemproxy.Serving;
+
+/// <summary>
+/// Switches proxies that keep running. The servers first store the ring that is valid from now on, so that a proxy that
+/// starts meanwhile uses it, too.
+/// </summary>
+internal sealed class FencedSwitch(
+    INodes nodes, IRingProxies proxies, ImmutableArray<Member> members, RingPool from, RingPool to) : IRingSwitch
+{
+    /// <summary>Whether an old proxy may not have stopped. Then the new ring isn't used.</summary>
+    public bool HasFailedToStop { get; private set; }
+
+    /// <summary>Prevents proxies from starting to serve; those that already do continue.</summary>
+    public async Task AnnounceStopAsync(CancellationToken cancellationToken)
+    {
+        var last = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
+        await RingFences.SayAsync(nodes, members, last, isClosed: true, from, to, cancellationToken);
+    }
+
+    public async Task StopOldAsync(CancellationToken cancellationToken)
+    {
+        var last = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
+        // A run that continues after the switch must not take the new ring away from clients.
+        if (last is { IsClosed: false, Other: not null } && RingChangePlanner.Same(last.Ring, to))
+            return;
+        if (last is not { IsClosed: true })
+            await AnnounceStopAsync(cancellationToken);
+        try
+        {
+            await proxies.StopAsync(cancellationToken);
+        }
+        catch
+        {
+            HasFailedToStop = true;
+            throw;
+        }
+    }
+
+    public Task StartNewAsync(CancellationToken cancellationToken) => OpenAsync(to, from, cancellationToken);
+
+    /// <summary>
+    /// Lets proxies use the old ring again after a run that ended between stopping and the switch, until all keys are
+    /// copied again.
+    /// </summary>
+    public async Task ReopenOldAsync(CancellationToken cancellationToken)
+    {
+        var last = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
+        if (last is { IsClosed: true })
+            await OpenAsync(from, to, cancellationToken);
+    }
+
+    private async Task OpenAsync(RingPool ring, RingPool other, CancellationToken cancellationToken)
+    {
+        var last = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
+        await RingFences.SayAsync(nodes, members, last, isClosed: false, ring, other, cancellationToken);
+        await proxies.StartAsync(cancellationToken);
+    }
+}

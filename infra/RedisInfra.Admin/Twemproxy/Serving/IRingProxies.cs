@@ -1,0 +1,16 @@
+namespace RedisInfra.Admin.Twemproxy.Serving;
+
+/// <summary>
+/// The proxies of a pool, which read from its servers which ring they may use
+/// (<see cref="Model.Twemproxy.Ring.RingFence"/>).
+/// </summary>
+public interface IRingProxies
+{
+    /// <summary>Makes every proxy read the servers' state again; returns when none uses its former ring.</summary>
+    /// <exception cref="IOException">The state of a proxy isn't known.</exception>
+    Task StopAsync(CancellationToken cancellationToken);
+
+    /// <summary>Returns when clients are served again.</summary>
+    /// <exception cref="IOException">Clients aren't served.</exception>
+    Task StartAsync(CancellationToken cancellationToken);
+}

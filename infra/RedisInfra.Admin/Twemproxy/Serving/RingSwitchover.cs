@@ -1,0 +1,225 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Twemproxy.Ring;
+
+namespace RedisInfra.Admin.Twemproxy.Serving;
+
+/// <summary>
+/// Changes the ring of a pool whose proxies read it from the servers. The steps are derived from the servers' state
+/// alone, so every run leads to the same result, no matter how often it is repeated.
+/// </summary>
+/// <param name="nodes">The servers; their connections must not be used by others meanwhile.</param>
+/// <param name="reach">Opens streams to them for separate connections that receive changes.</param>
+/// <param name="where">The pool, for messages.</param>
+/// <param name="target">The declared ring.</param>
+public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string where, RingPool target)
+{
+    /// <summary>The time limit for going back to the old ring, which an interruption must not prevent.</summary>
+    private static readonly TimeSpan s_reopenWithin = TimeSpan.FromMinutes(1);
+
+    /// <summary>Reads the servers' state.</summary>
+    /// <param name="known">Servers that should exist; it is an error if one doesn't answer.</param>
+    /// <param name="assumed">The ring that should be in use, in case no server stores one.</param>
+    /// <param name="cancellationToken">Cancels reading.</param>
+    /// <param name="exists">Whether another server exists that the stored ring names. By default, all do.</param>
+    /// <exception cref="DiagnosticException">There is an unknown unfinished move, or keys are where the ring doesn't
+    /// place them and no server stores the ring that did.</exception>
+    public async Task<RingView> LookAsync(
+        IReadOnlyCollection<RingServer> known, RingPool? assumed, CancellationToken cancellationToken,
+        Func<RingServer, bool>? exists = null)
+    {
+        var asked = Members(known);
+        var fence = await RingFences.ReadAsync(target.Name, nodes, asked, cancellationToken);
+        if (fence is not null)
+        {
+            asked = Members(
+                known.Concat(fence.Ring.Servers.Where(exists ?? (_ => true))).DistinctBy(server => server.Name));
+        }
+
+        var marks = await RingMarks.ReadAsync(nodes, asked, cancellationToken);
+        var mark = marks.Select(one => one.Mark).OfType<RingMoveMark>().OrderByDescending(one => one.Phase)
+            .FirstOrDefault();
+        if (fence is null && assumed is not null)
+            fence = new RingFence(0, false, assumed, null);
+        if (fence is null && asked.Length > 0)
+            await RefuseMisplacedAsync(asked, cancellationToken);
+        var steps = RingChangePlanner.Of(
+            where, fence, mark?.Fingerprint, mark?.Phase ?? RingMovePhase.None, target, RingMover.FingerprintOf);
+        var standing = asked.Select(member => member.Name).ToImmutableHashSet();
+        // A move is noted at all servers of both rings, so they existed when it started.
+        if (mark is not null && fence?.Other is { } other)
+            standing = standing.Union(other.Servers.Select(server => server.Name));
+        return new RingView(mark?.Phase ?? RingMovePhase.None, steps) { Standing = standing };
+    }
+
+    /// <summary>Plans the moves, with the keys of the existing servers.</summary>
+    /// <exception cref="DiagnosticException">A server doesn't answer.</exception>
+    public async Task<RingResult> PlanAsync(
+        RingChangeStep.Move move, RingView view, bool copiesKeys, CancellationToken cancellationToken)
+    {
+        var refusals = RingChecks.Refusals(move.From, move.To);
+        if (!refusals.IsEmpty)
+            return new RingResult.Refused(refusals);
+        var load = await RingReader.ReadAsync(
+            nodes, RingChange.Of(move.From, move.To), cancellationToken, view.Standing.Contains);
+        return copiesKeys && !load.Outsized.IsEmpty
+            ? new RingResult.Refused(load.Outsized) : RingPlanner.Plan(move.From, move.To, load);
+    }
+
+    /// <summary>Takes the steps, and lets proxies use the ring.</summary>
+    /// <returns>The results of all steps that move keys.</returns>
+    /// <exception cref="DiagnosticException">The change is refused; nothing was changed.</exception>
+    /// <exception cref="RingMoveStoppedException">It stopped before its end; running it again continues.</exception>
+    public async Task<ImmutableArray<RingMoveOutcome>> RunAsync(
+        RingView view, IRingProxies proxies, RingMoveOptions options, CancellationToken cancellationToken)
+    {
+        RefuseOtherThanShown(view, options.ExpectedFingerprint);
+        var done = ImmutableArray.CreateBuilder<RingMoveOutcome>();
+        var isSwitched = view.Phase == RingMovePhase.Switched;
+        foreach (var step in view.Steps)
+        {
+            switch (step)
+            {
+                case RingChangeStep.Move move:
+                    done.Add(await MoveAsync(move, isSwitched, proxies, options, cancellationToken));
+                    isSwitched = false;
+                    break;
+                case RingChangeStep.GiveUp up:
+                    await GiveUpAsync(up, proxies, options, cancellationToken);
+                    break;
+                case RingChangeStep.Serve serve:
+                    await ServeAsync(serve.Ring, proxies, cancellationToken);
+                    break;
+            }
+        }
+
+        await AffirmAsync(cancellationToken);
+        return done.ToImmutable();
+    }
+
+    /// <summary>
+    /// Refuses steps that the preview didn't show. No steps at all are fine: another run has taken them.
+    /// </summary>
+    private void RefuseOtherThanShown(RingView view, string? expected)
+    {
+        if (expected is null || view.Steps.IsEmpty || view.Fingerprint == expected)
+            return;
+        throw new DiagnosticException(new Diagnostic("RI3470", where,
+            $"its shards use another ring, or have started another move, since the preview "
+                + $"({view.Fingerprint}, not {expected})",
+            "only the previewed plan may be carried out", "Preview again, check the new plan, and run it"));
+    }
+
+    /// <summary>Writes the fence at servers that are new or have lost their data.</summary>
+    private async Task AffirmAsync(CancellationToken cancellationToken)
+    {
+        var members = Members(target.Servers);
+        var words = await Task.WhenAll(members.Select(
+            member => RingFences.ReadAsync(target.Name, nodes, [member], cancellationToken)));
+        var last = words.MaxBy(fence => fence?.Generation ?? 0);
+        if (last is not null && words.All(fence => fence?.Generation == last.Generation))
+            return;
+        await RingFences.SayAsync(nodes, members, last, isClosed: false, target, null, cancellationToken);
+    }
+
+    /// <summary>Refuses if there are keys that another, unknown ring has placed.</summary>
+    private async Task RefuseMisplacedAsync(ImmutableArray<Member> asked, CancellationToken cancellationToken)
+    {
+        if (!target.IsCertain)
+            return;
+        var change = RingChange.Of(target, target);
+        var standing = asked.Select(member => member.Name).ToHashSet();
+        var load = await RingReader.ReadAsync(nodes, change, cancellationToken, standing.Contains);
+        var strays = load.Strays.Sum();
+        if (strays == 0)
+            return;
+        throw new DiagnosticException(new Diagnostic("RI3466", where,
+            $"{Amounts.Count(strays, "key")} of {Amounts.Count(load.TotalKeys)} are where this ring doesn't place them",
+            "no shard stores the ring that did, and clients wouldn't find them",
+            "Declare the ring with which they were written, run up, and then change it. `ring verify` lists the keys"));
+    }
+
+    private async Task<RingMoveOutcome> MoveAsync(
+        RingChangeStep.Move move, bool isSwitched, IRingProxies proxies, RingMoveOptions options,
+        CancellationToken cancellationToken)
+    {
+        if (options.Mode == RingMoveMode.Cache && !(move.From.IsCertain && move.To.IsCertain))
+        {
+            // The places of keys in a random distribution can't be checked.
+            await ServeAsync(move.To, proxies, cancellationToken);
+            return new RingMoveOutcome(RingMoveResult.Same);
+        }
+
+        var refusals = RingChecks.Refusals(move.From, move.To);
+        if (!refusals.IsEmpty)
+            throw new DiagnosticException(refusals);
+        var change = RingChange.Of(move.From, move.To);
+        await NameBothAsync(move, change.Members, cancellationToken);
+        var proxySwitch = new FencedSwitch(nodes, proxies, change.Members, move.From, move.To);
+        if (!isSwitched)
+            await proxySwitch.ReopenOldAsync(cancellationToken);
+        var mover = new RingMover(nodes, reach, change, proxySwitch, options);
+        RingMoveOutcome outcome;
+        try
+        {
+            outcome = await mover.RunAsync(cancellationToken);
+        }
+        catch when (proxySwitch.HasFailedToStop)
+        {
+            // The proxies that have stopped can use the old ring again.
+            using var deadline = new CancellationTokenSource(s_reopenWithin, nodes.Time);
+            await proxySwitch.ReopenOldAsync(deadline.Token);
+            throw;
+        }
+
+        if (outcome.Result == RingMoveResult.AlreadyDone)
+        {
+            await proxySwitch.StopOldAsync(cancellationToken);
+            await proxySwitch.StartNewAsync(cancellationToken);
+        }
+
+        await ServeAsync(move.To, proxies, cancellationToken);
+        return outcome;
+    }
+
+    /// <summary>
+    /// Stores both rings at the servers before the first key is copied, so that a later run can continue.
+    /// </summary>
+    private async Task NameBothAsync(
+        RingChangeStep.Move move, ImmutableArray<Member> members, CancellationToken cancellationToken)
+    {
+        var last = await RingFences.ReadAsync(move.To.Name, nodes, members, cancellationToken);
+        var isNamed = last?.Other is { } other
+            && ((RingChangePlanner.Same(last.Ring, move.From) && RingChangePlanner.Same(other, move.To))
+                || (RingChangePlanner.Same(last.Ring, move.To) && RingChangePlanner.Same(other, move.From)));
+        if (isNamed)
+            return;
+        await RingFences.SayAsync(nodes, members, last, isClosed: false, move.From, move.To, cancellationToken);
+    }
+
+    private async Task GiveUpAsync(
+        RingChangeStep.GiveUp up, IRingProxies proxies, RingMoveOptions options, CancellationToken cancellationToken)
+    {
+        var change = RingChange.Of(up.From, up.To);
+        var mover = new RingMover(
+            nodes, reach, change, new FencedSwitch(nodes, proxies, change.Members, up.From, up.To), options);
+        await mover.UndoAsync(cancellationToken);
+        await ServeAsync(up.From, proxies, cancellationToken);
+    }
+
+    /// <summary>Allows the ring at all servers, including new ones; waiting proxies start to serve.</summary>
+    private async Task ServeAsync(RingPool ring, IRingProxies proxies, CancellationToken cancellationToken)
+    {
+        var members = Members(ring.Servers);
+        var last = await RingFences.ReadAsync(ring.Name, nodes, members, cancellationToken);
+        await RingFences.SayAsync(nodes, members, last, isClosed: false, ring, null, cancellationToken);
+        if (last is { IsClosed: true })
+            await proxies.StartAsync(cancellationToken);
+    }
+
+    private static ImmutableArray<Member> Members(IEnumerable<RingServer> servers) =>
+        [.. servers.Select((server, i) => new Member(server.Name, i, 0, server.Host, server.Port))];
+}

@@ -1,0 +1,28 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Model.Twemproxy.Ring;
+
+namespace RedisInfra.Admin.Twemproxy.Serving;
+
+/// <summary>The state of a pool's servers, and the steps to the declared ring.</summary>
+/// <param name="Phase">The phase of an unfinished move.</param>
+/// <param name="Steps">The steps to take.</param>
+public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep> Steps)
+{
+    /// <summary>The names of servers that hold keys, or may.</summary>
+    public ImmutableHashSet<string> Standing { get; init; } = [];
+
+    /// <summary>
+    /// A digest of the steps, as a preview shows them: their kinds and rings. It includes neither the progress of a
+    /// killed run nor the number of keys.
+    /// </summary>
+    public string Fingerprint => string.Join('+', Steps.Select(step =>
+    {
+        var rings = RingChangePlanner.Rings(step).ToList();
+        return $"{step.GetType().Name}:{RingMover.FingerprintOf(rings[0], rings[^1])}";
+    }));
+
+    /// <summary>Whether all servers exist that the steps need.</summary>
+    public bool CanBegin => Steps.SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
+        .All(server => Standing.Contains(server.Name));
+}

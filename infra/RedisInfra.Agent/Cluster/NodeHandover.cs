@@ -1,0 +1,112 @@
+using System.Runtime.InteropServices;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Prepares the stop of a cluster's member, and does what <see cref="HandoverPlanner"/> decides.</summary>
+internal sealed class NodeHandover(Pod pod, LocalServer server, NodePeers peers, NodeActions actions)
+{
+    /// <summary>A note there asks RedisInfra to open no more slots here.</summary>
+    private const string Title = "proc-title-template", Note = "{title} {listen-addr} redisinfra:stopping";
+
+    private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(1), s_endsWithin = TimeSpan.FromSeconds(15);
+
+    private readonly TaskCompletionSource _mayStop = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly NodeFiles _files = new(pod);
+    private PosixSignalRegistration? _retirement;
+    private long? _since;
+    private long _opened;
+    private bool? _isMarked;
+
+    public static bool IsLeaving => File.Exists(Pod.PathOf(PodLayout.Leaving));
+
+    public Task MayStop => _mayStop.Task;
+
+    private static TimeProvider Time => TimeProvider.System;
+
+    /// <summary>While no server runs or it loads its data, there is nothing to hand over.</summary>
+    public void Skip()
+    {
+        (_since, _isMarked) = (null, null);
+        if (IsLeaving)
+            _mayStop.TrySetResult();
+    }
+
+    /// <param name="replication">The server's answer to INFO replication.</param>
+    /// <param name="hasDiskError">Whether it refuses writes because it can't write its files.</param>
+    /// <returns>Whether something is under way.</returns>
+    public async Task<bool> StepAsync(InfoText replication, bool hasDiskError)
+    {
+        var isLeaving = IsLeaving;
+        if (_isMarked != isLeaving)
+            await MarkAsync(isLeaving);
+        if (MayStop.IsCompleted || !(isLeaving || (hasDiskError && replication.Text("role") == "master")))
+        {
+            _since = null;
+            return false;
+        }
+
+        if (_since is null)
+        {
+            _since = _opened = Time.GetTimestamp();
+            actions.Forget();
+        }
+
+        if ((await new NodeLinks(pod, server).NodesAsync()).Self is not { } self)
+            return false;
+        if (self.HasOpenSlots)
+            _opened = Time.GetTimestamp();
+        string[] online =
+            [.. replication.Replicas.Where(one => one.Text("state") == "online").Select(one => one.Text("ip"))];
+        var turn = new HandoverTurn(self, isLeaving, online, Time.GetElapsedTime(_since.Value))
+        {
+            ClosedFor = Time.GetElapsedTime(_opened),
+            Order = actions.Order,
+        };
+        var decision = HandoverPlanner.Next(turn, await peers.AskAsync(online, s_answerWithin));
+        await actions.DoAsync(decision);
+        if (decision.Step == NodeStep.Stop)
+            _mayStop.TrySetResult();
+        return isLeaving || turn.Waited < NodeOrder.Lasts;
+    }
+
+    /// <summary>
+    /// No master hands over to a server with these settings. They are gone after its restart, and are set back if only
+    /// the agent was restarted.
+    /// </summary>
+    private async Task MarkAsync(bool isLeaving)
+    {
+        var now = await server.SettingsAsync(Title, NodeMessage.NodeTimeout);
+        if (isLeaving && now[NodeMessage.NodeTimeout] == NodeMessage.Retired)
+        {
+            _retirement ??= PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => EmptyDisk());
+            _mayStop.TrySetResult();
+        }
+        else if (isLeaving || now[Title] == Note)
+        {
+            await server.SetAsync(
+            [
+                new(NodeMessage.NoFailover, isLeaving ? "yes" : _files.Declared(NodeMessage.NoFailover, "no")),
+                new(Title, isLeaving ? Note : _files.Declared(Title, "{title} {listen-addr} {server-mode}")),
+            ]);
+        }
+
+        (_isMarked, _since) = (isLeaving, null);
+    }
+
+    /// <summary>The kubelet ends the agent after the server, which writes its files until then.</summary>
+    private void EmptyDisk()
+    {
+        try
+        {
+            if (SpinWait.SpinUntil(() => !Processes.Runs(pod.State.Process), s_endsWithin))
+                _files.Empty();
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
+        {
+            Log.Write("keep", $"the files of this former member can't be deleted: {exception.Message}");
+        }
+    }
+}

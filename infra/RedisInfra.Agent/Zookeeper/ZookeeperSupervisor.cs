@@ -1,0 +1,114 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Tls;
+using RedisInfra.Model.Zookeeper.Members;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Starts a ZooKeeper server as <see cref="JoinPlanner"/> decides, and watches it.</summary>
+internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
+{
+    private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(3);
+    private static readonly int s_number = int.Parse(Pod.Name.Split('-')[^1], CultureInfo.InvariantCulture);
+
+    private CertificateRotation? _certificates = StateFile.Read(StateFile.Default.CertificateRotation);
+    private AgentStatus _status = new(Upgrade.Build, false, "the agent has just started");
+    private long? _silentSince;
+
+    /// <summary>The files when the wait began. Somebody who copies those of another server mustn't start it.</summary>
+    private (JoinTurn Files, long Since)? _waiting;
+
+    public override AgentStatus Status => _status;
+
+    private static TimeProvider Time => TimeProvider.System;
+
+    protected override async Task<TimeSpan> StepAsync()
+    {
+        if (Gate.IsWatched)
+            return await StartAsync();
+        _waiting = null;
+        // It opens its port when it has loaded its files. Until then it is never killed.
+        var answer = await Network.OrNullAsync<string>(s_answerWithin, async token =>
+        {
+            try
+            {
+                return await AskAsync($"{Pod.Address ?? IPAddress.Loopback}", "srvr", token);
+            }
+            catch (SocketException refusal) when (refusal.SocketErrorCode == SocketError.ConnectionRefused)
+            {
+                return "the server starts";
+            }
+        });
+        _silentSince = answer is null ? _silentSince ?? Time.GetTimestamp() : null;
+        var mode = answer?.Split('\n').FirstOrDefault(line => line.StartsWith("Mode: ", StringComparison.Ordinal));
+        Report(mode is null ? "wait" : "serve", mode ?? answer?.Trim() ?? "the server doesn't answer");
+        if (_silentSince is { } since && Time.GetElapsedTime(since) >= hangTimeout)
+        {
+            Report("kill", "the server hangs, and all that it has acknowledged is in its log");
+            foreach (var (id, _) in Processes.All().Where(one => one.Words.Contains(ZookeeperFiles.Arguments)))
+                Linux.Kill(id);
+            _silentSince = null;
+        }
+
+        KeepCertificates();
+        return mode is null ? WhileServing : 2 * WhileServing;
+    }
+
+    private static Task<string> AskAsync(string host, string word, CancellationToken token) =>
+        Network.ExchangeAsync(Network.ConnectAsync(host, JoinPlanner.ClientPort, token), word, token);
+
+    private static string HostOf(int number) =>
+        Pod.Variable(PodLayout.Host).Replace(Pod.Name + '.', $"{Pod.Name[..Pod.Name.LastIndexOf('-')]}-{number}.");
+
+    private async Task<TimeSpan> StartAsync()
+    {
+        (_status, _silentSince) = (_status with { IsReady = false }, null);
+        var (files, since) = _waiting ??= (ZookeeperFiles.Read(s_number + 1, HostOf(s_number)), Time.GetTimestamp());
+        var answers = await Task.WhenAll(Enumerable.Range(0, ZookeeperFiles.Declared).Except([s_number]).Select(
+            number => Network.OrNullAsync<string>(
+                s_answerWithin, async token => await AskAsync(HostOf(number), "conf", token))));
+        var turn = files with
+        {
+            Answers = [.. answers.OfType<string>()],
+            Waited = Time.GetElapsedTime(since),
+            IsFounded = ZookeeperFiles.IsFounded,
+        };
+        var decision = JoinPlanner.Next(turn);
+        Report(decision.Starts ? "start" : "wait", decision.Reason);
+        if (!decision.Starts)
+            return WhileServing;
+        KeepCertificates();
+        ZookeeperFiles.Prepare(turn.Id, decision);
+        _waiting = null;
+        Gate.Send("start");
+        // The files are the server's from now on, so no further step may begin while the script reads the line.
+        for (var tries = 0; tries < 100 && Gate.IsWatched; tries++)
+            await Task.Delay(WhileWaiting);
+        return WhileServing;
+    }
+
+    /// <summary>ZooKeeper reads these files again when they change.</summary>
+    private void KeepCertificates()
+    {
+        var files = AccessFolder.Now;
+        var next = files.Has("tls.crt")
+            ? CertificateRotation.Next(_certificates, files.Certificates, Time.GetUtcNow()) : null;
+        if (next is null || next == _certificates)
+            return;
+        Pod.Write(Pod.PathOf($"{PodLayout.TlsFolder}/trust.pem"), next.Used.Authority);
+        Pod.Write(Pod.PathOf($"{PodLayout.TlsFolder}/server.pem"), $"{next.Used.Key}\n{next.Used.Certificate}\n");
+        StateFile.Write(next, StateFile.Default.CertificateRotation);
+        if (_certificates is not null)
+            Log.Write("reload", "certificates have changed");
+        _certificates = next;
+    }
+
+    private void Report(string decision, string reason)
+    {
+        if (reason != _status.Reason)
+            Log.Write(decision, reason);
+        _status = new(Upgrade.Build, decision == "serve", reason);
+    }
+}

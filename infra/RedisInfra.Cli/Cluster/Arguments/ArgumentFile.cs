@@ -1,0 +1,35 @@
+using System.CommandLine;
+
+namespace RedisInfra.Cli.Cluster.Arguments;
+
+/// <summary>Reads files that options name.</summary>
+internal static class ArgumentFile
+{
+    /// <summary>The content of a file; null, with a finding, when it can't be read.</summary>
+    public static string? Read(Option option, string path, Findings findings)
+    {
+        try
+        {
+            return File.ReadAllText(path);
+        }
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            findings.Add("RI6033", option.Name, $"{path} is named", $"it can't be read: {failed.Message.TrimEnd('.')}",
+                "Name a file that this user may read");
+            return null;
+        }
+    }
+
+    /// <summary>The password in the file's first line; null or "", with a finding, when there is none.</summary>
+    public static string? ReadPassword(Option option, string path, Findings findings)
+    {
+        var text = Read(option, path, findings)?.Split('\n')[0].TrimEnd('\r');
+        if (text is "")
+        {
+            findings.Add("RI6033", option.Name, $"the first line of {path} is empty",
+                "the password is expected there", "Write the password into its first line");
+        }
+
+        return text;
+    }
+}

@@ -1,0 +1,13 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Nodes;
+
+namespace RedisInfra.Cli.Cluster.Arguments;
+
+/// <summary>A cluster, and the credentials for it.</summary>
+/// <param name="Nodes">Some or all of its nodes.</param>
+/// <param name="Without">Nodes that are down for good.</param>
+/// <param name="Access">The credentials.</param>
+/// <param name="Timeout">The limit for the whole command; null for the command's default.</param>
+internal sealed record ClusterTarget(
+    ImmutableArray<NodeAddress> Nodes, ImmutableArray<NodeAddress> Without, ClusterAccess Access, TimeSpan? Timeout);

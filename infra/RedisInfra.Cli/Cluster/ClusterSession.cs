@@ -1,0 +1,81 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Cli.Cluster.Arguments;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Cli.Cluster;
+
+/// <summary>A cluster that was found, and connections to its members.</summary>
+internal sealed class ClusterSession : IAsyncDisposable
+{
+    private const string Unacquainted = "RI6042";
+    private const int MaxTries = 60;
+    private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(500);
+
+    private ClusterSession(DiscoveredCluster cluster, ClusterConnections nodes) => (Cluster, Nodes) = (cluster, nodes);
+
+    public DiscoveredCluster Cluster { get; }
+
+    public ClusterConnections Nodes { get; }
+
+    /// <exception cref="DiagnosticException">None of the named nodes answers.</exception>
+    public static async Task<ClusterSession> OpenAsync(ClusterTarget target, CancellationToken cancellationToken)
+    {
+        var cluster = await FindAsync(target, cancellationToken);
+        return new ClusterSession(cluster, new ClusterConnections(new DirectConnector(), target.Access));
+    }
+
+    /// <summary>Finds the current members.</summary>
+    /// <exception cref="DiagnosticException">None of the named nodes answers.</exception>
+    public static async Task<DiscoveredCluster> FindAsync(ClusterTarget target, CancellationToken cancellationToken)
+    {
+        // Separate connections: seeds have the names that the caller wrote, members those that nodes use for each
+        // other.
+        await using var seeds = new ClusterConnections(new DirectConnector(), target.Access);
+        return await new ClusterDiscovery(seeds, target.Nodes) { Without = target.Without }
+            .FindAsync(cancellationToken);
+    }
+
+    /// <summary>
+    /// Opens a cluster, and refuses one that isn't complete or has too few masters. When nodes have just met, it waits
+    /// some time until all know each other.
+    /// </summary>
+    /// <exception cref="DiagnosticException">The cluster is refused; has every reason.</exception>
+    public static async Task<ClusterSession> OpenWholeAsync(
+        ClusterTarget target, Action<string> say, CancellationToken cancellationToken)
+    {
+        for (var tries = 1; ; tries++)
+        {
+            var session = await OpenAsync(target, cancellationToken);
+            var refused = Refusals(session.Cluster);
+            if (refused.IsEmpty)
+                return session;
+
+            await session.DisposeAsync();
+            if (refused.Any(problem => problem.Code != Unacquainted) || tries > MaxTries)
+                throw new DiagnosticException(refused);
+
+            if (tries == 1)
+                say($"waiting: {refused[0].What}");
+
+            await Task.Delay(s_retryPause, cancellationToken);
+        }
+    }
+
+    public ValueTask DisposeAsync() => Nodes.DisposeAsync();
+
+    private static ImmutableArray<Diagnostic> Refusals(DiscoveredCluster cluster)
+    {
+        var masters = cluster.Observed.Live.Count(view => view.Self.IsMaster);
+        return !cluster.Problems.IsEmpty || masters >= DesiredCluster.MinShards
+            ? cluster.Problems
+            :
+            [
+                new Diagnostic("RI6044", $"Redis Cluster at {cluster.Name}", $"it has {masters} master(s)",
+                    "a Redis Cluster needs at least 3 to elect one",
+                    "Name nodes of a whole cluster, or create one with `redisinfra cluster create`"),
+            ];
+    }
+}

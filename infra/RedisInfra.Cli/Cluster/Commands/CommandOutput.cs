@@ -1,0 +1,49 @@
+using System.Text.Json;
+using RedisInfra.Cli.Common;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Cluster.Commands;
+
+/// <summary>
+/// The output of a cluster command. People get tables and lines; with --json the standard output is one document, and
+/// progress goes to the standard error.
+/// </summary>
+/// <param name="Console">The terminal, or plain lines.</param>
+/// <param name="Out">The standard output.</param>
+/// <param name="Error">The standard error.</param>
+/// <param name="IsJson">Whether one document is wanted.</param>
+internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextWriter Error, bool IsJson)
+{
+    /// <summary>Whether the output is an interactive terminal.</summary>
+    public bool IsLive => !IsJson && Console.Profile.Capabilities.Interactive;
+
+    /// <summary>Writes a line about the progress.</summary>
+    public void Say(string line)
+    {
+        if (IsJson)
+            Error.WriteLine(line);
+        else
+            Console.WriteLine(line);
+    }
+
+    /// <summary>Writes the document, when one is wanted.</summary>
+    public void Write(object document)
+    {
+        if (IsJson)
+            Out.WriteLine(JsonSerializer.Serialize(document, JsonText.Options));
+    }
+
+    /// <summary>Asks for a confirmation.</summary>
+    /// <exception cref="RefusedException">There is no terminal to ask at.</exception>
+    public async Task<bool> ConfirmAsync(string question, CancellationToken cancellationToken)
+    {
+        if (!IsLive || System.Console.IsInputRedirected)
+        {
+            throw new RefusedException("RI6046 this plan needs a confirmation, but there is no terminal to ask at. "
+                + "Look at the plan and run the command again with --yes.");
+        }
+
+        return await new ConfirmationPrompt(Markup.Escape(question)) { DefaultValue = false }
+            .ShowAsync(Console, cancellationToken);
+    }
+}

@@ -1,0 +1,35 @@
+using RedisInfra.Cli.Cluster.Commands;
+
+namespace RedisInfra.Cli.Cluster.Moving;
+
+/// <summary>Makes a plan. When nodes don't agree yet, it waits some seconds for them.</summary>
+internal static class SettledPlan
+{
+    private const int MaxTries = 50;
+    private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(200);
+
+    /// <param name="make">Observes the cluster and plans.</param>
+    /// <param name="waiting">The reason why a plan has to wait, or null; throws when the plan is refused.</param>
+    /// <param name="output">Receives the reason for a wait.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <exception cref="TimeoutException">The nodes don't agree in time.</exception>
+    public static async Task<T> MakeAsync<T>(
+        Func<CancellationToken, Task<T>> make, Func<T, string?> waiting, CommandOutput output,
+        CancellationToken cancellationToken)
+    {
+        for (var tries = 1; ; tries++)
+        {
+            var plan = await make(cancellationToken);
+            if (waiting(plan) is not { } reason)
+                return plan;
+
+            if (tries >= MaxTries)
+                throw new TimeoutException($"the cluster isn't ready: {reason}. Nothing was changed.");
+
+            if (tries == 1)
+                output.Say($"waiting: {reason}");
+
+            await Task.Delay(s_retryPause, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Formation;
+
+/// <summary>
+/// Finds failed replicas. A cluster can grow without them: when one returns, it learns the new members and slots from
+/// the others.
+/// </summary>
+public static class DeadReplicas
+{
+    /// <summary>The members that don't answer, if all of them are failed replicas.</summary>
+    /// <returns>Null while this isn't known: not every master has marked them as failed.</returns>
+    public static IReadOnlyList<Member>? Of(ObservedCluster observed)
+    {
+        var silent = observed.Silent.ToList();
+        var owners = observed.Live.Where(view => !view.Self.Slots.IsEmpty).ToList();
+        if (silent.Count == 0 || owners.Count == 0 || silent.Any(view => view.Reason != SilentReason.Unreachable))
+            return [];
+        var areDead = observed.ClaimedSlots.Equals(SlotSet.All)
+            && silent.All(view => owners.Any(owner => owner.Member.Shard == view.Member.Shard))
+            && owners.Select(owner => owner.Peers.Where(record => observed.ById(record.Id) is null).ToList())
+                .All(missing => missing.Count >= silent.Count && missing.All(FormationPredecessors.IsGone));
+        return areDead ? [.. silent.Select(view => view.Member)] : null;
+    }
+
+    /// <summary>The warning that an update continues without them.</summary>
+    public static Diagnostic Warning(string cluster, IEnumerable<Member> dead) => new(
+        "RI3033", $"Redis Cluster \"{cluster}\"",
+        $"replicas have failed ({string.Join(", ", dead.Select(member => member.Name))})",
+        "their shards have a master, so up doesn't wait for them",
+        "Look at their pods. They join by themselves when they run again", Severity.Warning);
+}

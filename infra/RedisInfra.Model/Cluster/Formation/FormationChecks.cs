@@ -1,0 +1,128 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Formation;
+
+/// <summary>Finds members that can't answer, states that must settle first, and harmless differences.</summary>
+internal static class FormationChecks
+{
+    /// <summary>Reports members that won't answer until their configuration is corrected.</summary>
+    public static ImmutableArray<Diagnostic> Denied(ObservedCluster observed, DesiredCluster desired) =>
+    [
+        .. observed.Silent.Where(view => view.Reason is not (SilentReason.Unreachable or SilentReason.Loading))
+            .Select(view => Denied(desired, view)),
+    ];
+
+    /// <summary>Returns what gossip must still settle, or null.</summary>
+    public static string? Unsettled(FormationSituation situation) =>
+        Contested(situation) ?? Vanishing(situation) ?? UndeclaredHandshake(situation);
+
+    /// <summary>
+    /// Waits while two members claim the same slots: during a failover, until the old master has heard of it.
+    /// </summary>
+    public static string? Contested(FormationSituation situation)
+    {
+        var seen = SlotSet.Empty;
+        foreach (var view in situation.Owners)
+        {
+            var twice = seen.Intersect(view.Self.Slots);
+            if (!twice.IsEmpty)
+                return $"{view.Member.Name} and another member both claim slots {twice}; they will soon agree";
+            seen = seen.Union(view.Self.Slots);
+        }
+        return null;
+    }
+
+    /// <summary>
+    /// Waits for the old id of a node that lost its disk: it has a new id now, and the others mark the old one as
+    /// failed only after a while.
+    /// </summary>
+    private static string? Vanishing(FormationSituation situation)
+    {
+        foreach (var view in situation.Observed.Live)
+        {
+            var gone = view.Peers.FirstOrDefault(record => FormationPredecessors.Is(situation, record)
+                ? !FormationPredecessors.IsGone(record)
+                : !record.IsFailing && situation.Observed.ById(record.Id) is null && IsLingering(situation, record));
+            if (gone is not null)
+                return $"{view.Member.Name} has lost the undeclared {gone.Id.Short} and hasn't marked it as failed yet";
+        }
+        return null;
+    }
+
+    /// <summary>
+    /// Whether an undeclared node is dead, or about to be marked so, and owns nothing in a cluster that works without
+    /// it.
+    /// </summary>
+    public static bool IsLingering(FormationSituation situation, NodeRecord record) =>
+        situation.IsStanding && record.Slots.IsEmpty && (record.IsFailing || !record.IsConnected);
+
+    /// <summary>
+    /// Waits while a member meets an undeclared address. The node has no id yet, so its address is compared; if nothing
+    /// answers there, the record expires.
+    /// </summary>
+    private static string? UndeclaredHandshake(FormationSituation situation)
+    {
+        var members = situation.Observed.Live.Select(view => view.Self.Id).ToHashSet();
+        var addresses = situation.Observed.Live.SelectMany(view => view.Records)
+            .Where(record => members.Contains(record.Id)).Select(record => $"{record.Ip}:{record.Port}")
+            .Concat(situation.Observed.Live.Select(view => $"{view.Member.GossipIp}:{view.Self.Port}"))
+            .Concat(situation.Desired.Members.Select(member => member.Endpoint)).ToHashSet(StringComparer.Ordinal);
+        foreach (var view in situation.Observed.Live)
+        {
+            var strange = view.Records.FirstOrDefault(record =>
+                record.IsHandshake && !addresses.Contains($"{record.Ip}:{record.Port}"));
+            if (strange is not null)
+                return $"{view.Member.Name} is meeting {strange.Ip}:{strange.Port}; waiting to see which node that is";
+        }
+        return null;
+    }
+
+    /// <summary>Reports differences from a newly formed cluster that aren't errors.</summary>
+    public static ImmutableArray<Diagnostic> Differences(
+        FormationSituation situation, IEnumerable<HealthFinding> findings)
+    {
+        var cluster = Where(situation);
+        // A finding that all members share is reported once; findings for information only (a new shard without
+        // slots) aren't.
+        var found = findings.Where(finding => finding.Severity > Severity.Info).GroupBy(finding => finding.What)
+            .Select(same => new Diagnostic("RI3030", cluster, same.First().ToString(),
+                "a new cluster would be different", "Nothing needs to be done now", Severity.Warning))
+            .ToList();
+        var fewest = SlotRange.SlotCount / situation.Desired.Shards.Length;
+        foreach (var view in situation.Owners.OrderBy(view => view.Member.Name, StringComparer.Ordinal))
+        {
+            var count = view.Self.Slots.Count;
+            if (count == fewest || count == fewest + 1)
+                continue;
+            found.Add(new Diagnostic("RI3031", cluster, $"{view.Member.Name} owns {count} slots",
+                $"an even spread gives it {fewest} or {fewest + 1}",
+                    "Nothing needs to be done now; rebalancing evens it out",
+                Severity.Info));
+        }
+        return [.. found];
+    }
+
+    private static Diagnostic Denied(DesiredCluster desired, NodeView.Silent view)
+    {
+        var where = $"Redis Cluster \"{desired.Name}\", member {view.Member.Name}";
+        return view.Reason switch
+        {
+            SilentReason.AccessDenied => new Diagnostic("RI3002", where, $"it answers {view.Detail}",
+                "every member must accept the configured user and password",
+                    "Set the password that the server was started with"),
+            SilentReason.NotClustered => new Diagnostic("RI3003", where, "cluster support is off",
+                "only a server started with cluster-enabled yes can join a cluster",
+                "Set cluster-enabled yes in its redis.conf and restart it"),
+            _ => new Diagnostic("RI3004", where, $"TLS failed: {view.Detail}",
+                "the server's certificate must be trusted and contain the member's host name",
+                "Set the CA that signed it, or skipNameCheck if only the name differs"),
+        };
+    }
+
+    private static string Where(FormationSituation situation) => $"Redis Cluster \"{situation.Desired.Name}\"";
+}

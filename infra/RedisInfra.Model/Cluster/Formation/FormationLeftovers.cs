@@ -1,0 +1,40 @@
+using RedisInfra.Model.Cluster.Observation;
+
+namespace RedisInfra.Model.Cluster.Formation;
+
+/// <summary>
+/// Finds members that join an existing cluster with an old nodes.conf, for example on a volume that was kept. A member
+/// that holds no key, owns no slot and knows only dead nodes has nothing to lose and is reset. Any other is refused.
+/// </summary>
+internal static class FormationLeftovers
+{
+    public static IReadOnlyList<NodeView.Live> Of(FormationSituation situation) =>
+        situation.IsStanding ? [.. situation.Observed.Live.Where(view => IsLeftover(situation.Observed, view))] : [];
+
+    /// <summary>
+    /// The steps for members that have left and are declared again, because the change was set back before their pods
+    /// were deleted. They join as new members. The keys of a replica also exist at its master.
+    /// </summary>
+    public static IEnumerable<FormationStep> Returns(FormationSituation situation)
+    {
+        var timeout = situation.Desired.NodeTimeoutMs ?? situation.Observed.Live.Min(view => view.NodeTimeoutMs);
+        var retired = situation.Observed.Live.Where(view => view.IsRetired && situation.IsStanding
+            && (view.KeyCount == 0 || view.Self.IsReplica)
+            && !situation.Owners.Any(owner => owner.Knows(view.Self.Id)));
+        foreach (var view in retired)
+        {
+            yield return new FormationStep.Reset(view.Member) { Reason = "it has left, and is declared again" };
+            yield return new FormationStep.SetConfig(
+                view.Member, FormationDefaults.NodeTimeout, timeout, FormationPhase.Prepare, "it is a member again");
+        }
+    }
+
+    private static bool IsLeftover(ObservedCluster observed, NodeView.Live view)
+    {
+        var isEmpty = view.KeyCount == 0 && view.Self.Slots.IsEmpty && view.Self.OpenSlots.IsEmpty;
+        if (!isEmpty || observed.Live.Any(other => other != view && other.Knows(view.Self.Id)))
+            return false;
+        var others = view.Peers.Where(record => observed.ById(record.Id) is null).ToList();
+        return others.Count > 0 && others.All(record => record.IsFailing || !record.IsConnected);
+    }
+}

@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Formation;
+
+/// <summary>
+/// Plans how the declared members become one cluster. Pure: the same views and declaration give the same plan.
+/// </summary>
+public static class FormationPlan
+{
+    /// <summary>
+    /// Plans the next steps. Continues an interrupted run; adds new, empty members and whole new shards to an existing
+    /// cluster; never removes or moves slots, and never changes members with another cluster's data.
+    /// </summary>
+    /// <param name="observed">One view for each declared member.</param>
+    /// <param name="desired">The declaration.</param>
+    /// <exception cref="InvalidOperationException">The views aren't those of the declared members, or a plan broke an
+    /// invariant (both are bugs).</exception>
+    public static FormationResult Plan(ObservedCluster observed, DesiredCluster desired)
+    {
+        FormationInvariants.CheckEntry(observed, desired);
+        var denied = FormationChecks.Denied(observed, desired);
+        if (denied.Length > 0)
+            return new FormationResult.Refused(denied);
+        var silent = observed.Silent.ToList();
+        if (silent.Count > 0)
+        {
+            return new FormationResult.NotReady(string.Join("; ",
+                silent.Select(view => $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})")));
+        }
+        var situation = FormationSituation.Of(observed, desired);
+        if (FormationLeftovers.Returns(situation).ToImmutableArray() is { IsEmpty: false } returns)
+            return new FormationResult.Steps(returns, true);
+        if (FormationPredecessors.Inherit(situation) is { } loss)
+            return loss;
+        var refused = FormationRefusals.Of(situation);
+        if (refused.Length > 0)
+            return new FormationResult.Refused(refused);
+        if (FormationChecks.Unsettled(situation) is { } reason)
+            return new FormationResult.NotReady(reason);
+
+        // Resetting changes ids, so everything else is planned afterwards.
+        var leftovers = FormationLeftovers.Of(situation);
+        if (leftovers.Count > 0)
+            return new FormationResult.Steps([.. leftovers.Select(view => new FormationStep.Reset(view.Member))], true);
+
+        var steps = FormationStepBuilder.Build(situation);
+        if (steps.Length > 0)
+        {
+            FormationInvariants.CheckExit(situation, steps);
+            return new FormationResult.Steps(steps, situation.IsResumed) { NewMasters = NewMasters(situation) };
+        }
+        var findings = ClusterHealth.Check(observed, allowsEmptyShards: true);
+        var errors = findings.Where(finding => finding.Severity == Severity.Error).ToList();
+        if (errors.Count > 0)
+            return new FormationResult.NotReady(Summary(errors));
+        var differences = FormationChecks.Differences(situation, findings);
+        return differences.Length == 0 ? new FormationResult.Formed() : new FormationResult.Adopt(differences);
+    }
+
+    private static ImmutableArray<Member> NewMasters(FormationSituation situation) =>
+        [.. situation.NewShards.Order().Select(shard => situation.Masters[shard].Member)];
+
+    private static string Summary(List<HealthFinding> errors)
+    {
+        const int MaxNamed = 4;
+        var named = string.Join("; ", errors.Take(MaxNamed));
+        return errors.Count > MaxNamed ? $"{named}; and {errors.Count - MaxNamed} more" : named;
+    }
+}

@@ -1,0 +1,35 @@
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Model.Cluster.Members;
+
+/// <summary>The DNS names of the pods of a cluster, as one of them sees them.</summary>
+/// <param name="Host">Its own name.</param>
+/// <param name="Mates">The other declared members of its shard.</param>
+/// <param name="Others">The declared members of other shards.</param>
+public sealed record MemberNames(string Host, IReadOnlyList<string> Mates, IReadOnlyList<string> Others)
+{
+    /// <summary>What follows the name of a pod in its DNS name, with the first dot.</summary>
+    public string Domain { get; init; } = "";
+
+    /// <summary>The members that report another name than that of their pod.</summary>
+    public IReadOnlyList<ExternalAddress> External { get; init; } = [];
+
+    /// <summary>Reads lines "SHARD HOST".</summary>
+    public static MemberNames Parse(string host, IEnumerable<string> lines)
+    {
+        var all = lines.Select(line => line.Split(' ')).Where(words => words.Length == 2).ToList();
+        var own = all.Find(words => words[1] == host)?[0];
+        return new(
+            host, [.. all.Where(words => words[0] == own && words[1] != host).Select(words => words[1])],
+            [.. all.Where(words => words[0] != own).Select(words => words[1])]);
+    }
+
+    /// <summary>The name of a node's pod, or its IP if it reports no name.</summary>
+    public string Of(NodeLine node) => External.FirstOrDefault(one => one.IsOf(node)) is { } external
+        ? external.Pod + Domain : node.Name != "" ? node.Name : node.Ip;
+
+    /// <summary>A node with its port for TLS. Redis lists the other port for a client without TLS.</summary>
+    public NodeLine WithTlsPort(NodeLine node) =>
+        External.FirstOrDefault(one => one.Ip is not null && one.IsOf(node)) is { } external ? node.At(external.TlsPort)
+        : node.Port == "0" || node.Port == $"{PodLayout.ServerPort}" ? node.At($"{PodLayout.ServerPort + 1}") : node;
+}

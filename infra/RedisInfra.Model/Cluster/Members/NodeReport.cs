@@ -1,0 +1,55 @@
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Model.Cluster.Members;
+
+/// <summary>What a member says about itself. One that doesn't answer, or loads its data, has no report.</summary>
+/// <param name="Nodes">What its server knows; null if no server runs, and there is no data for one.</param>
+public sealed record NodeReport(NodeTable? Nodes)
+{
+    /// <summary>Whether no server runs, and it has neither data nor a cluster.</summary>
+    public bool IsNew { get; init; }
+
+    /// <summary>Whether it has keys or functions.</summary>
+    public bool HasData { get; init; }
+
+    /// <summary>The history of its data.</summary>
+    public string ReplicationId { get; init; } = "";
+
+    /// <summary>How much of this history it has.</summary>
+    public long Offset { get; init; }
+
+    /// <summary>The history that its own one continues, and how much of that it has.</summary>
+    public (string Id, long Offset) Previous { get; init; }
+
+    /// <summary>Whether it is a replica whose link to its master is up.</summary>
+    public bool IsLinkUp { get; init; }
+
+    /// <summary>Whether it is a replica that hasn't had a link since its start.</summary>
+    public bool HasRestarted { get; init; }
+
+    /// <summary>Whether it is about to stop, has left the cluster, or is declared never to take over.</summary>
+    public bool Declines { get; init; }
+
+    /// <summary>Whether it refuses writes because it can't write its files.</summary>
+    public bool HasDiskError { get; init; }
+
+    /// <summary>Reads the answers of a server.</summary>
+    /// <param name="info">CLUSTER INFO, and the sections replication, memory and keyspace of INFO.</param>
+    /// <param name="nodes">CLUSTER NODES.</param>
+    public static NodeReport Of(InfoText info, string nodes) =>
+        new(NodeTable.Parse(nodes, info.Number("cluster_current_epoch")))
+        {
+            HasData = info.KeyCount > 0 || info.Number("number_of_functions") > 0,
+            ReplicationId = info.Text("master_replid"),
+            Offset = info.Number(info.Text("role") == "master" ? "master_repl_offset" : "slave_repl_offset"),
+            Previous = (info.Text("master_replid2"), info.Number("second_repl_offset") - 1),
+            IsLinkUp = info.Text("master_link_status") == "up",
+            HasRestarted = info.Number("master_link_down_since_seconds") < 0,
+        };
+
+    /// <summary>How much it has of a history; 0 of one that isn't its own.</summary>
+    public long OffsetIn(string? id) => id == ReplicationId ? Offset : id == Previous.Id ? Previous.Offset : 0;
+
+    /// <summary>Whether it is a replica of this node.</summary>
+    public bool Follows(NodeLine master) => Nodes?.Self?.MasterId == master.Id;
+}

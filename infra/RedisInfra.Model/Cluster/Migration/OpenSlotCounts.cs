@@ -1,0 +1,19 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Model.Cluster.Migration;
+
+/// <summary>The number of keys that each master holds of each open slot: <c>CLUSTER COUNTKEYSINSLOT</c>.</summary>
+/// <param name="Keys">Number of keys by member's name and slot. A missing pair wasn't asked for or wasn't
+/// answered.</param>
+public sealed record OpenSlotCounts(ImmutableDictionary<(string Member, int Slot), long> Keys)
+{
+    /// <summary>No counts.</summary>
+    public static OpenSlotCounts None { get; } = new(ImmutableDictionary<(string, int), long>.Empty);
+
+    /// <summary>The counts without masters that only have copies of the owner's keys.</summary>
+    public OpenSlotCounts Without(IEnumerable<OpenSlotBystander> repeating) => new(Keys.SetItems(
+        repeating.Select(one => KeyValuePair.Create((one.Member.Name, one.Slot), 0L))));
+
+    /// <summary>The number of keys that a member holds of a slot, or null if unknown.</summary>
+    public long? Of(string member, int slot) => Keys.TryGetValue((member, slot), out var count) ? count : null;
+}

@@ -1,0 +1,145 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Observation;
+
+namespace RedisInfra.Model.Cluster.Migration;
+
+/// <summary>
+/// Decides what to do with an open slot, from its state at all nodes (after a stopped move, or a failover during a
+/// move). Clients use the owner, so where owner and importer both have a key, the owner's value is right.
+/// </summary>
+internal static class OpenSlotEvidence
+{
+    private const string ByHand =
+        "Compare the slot's keys on those nodes (CLUSTER GETKEYSINSLOT), correct them by hand, then run again";
+
+    public static void Judge(
+        OpenSlotScene scene, OpenSlotCase open, OpenSlotCounts counts, OpenSlotVerdicts verdicts)
+    {
+        var uncounted = scene.Masters.Where(view => counts.Of(view.Member.Name, open.Slot) is null).ToList();
+        foreach (var view in uncounted)
+            verdicts.Uncounted(open, view);
+        if (uncounted.Count > 0)
+            return;
+        if (open.Ends.Any(end => end.PeerMaster is null) && scene.Observed.Silent.Any())
+        {
+            verdicts.Unsettled(open, "the node at the other end may be one that doesn't answer");
+            return;
+        }
+        var slot = new Counted(open, counts, scene.Masters);
+        switch (open.Claimants.Length)
+        {
+            case 0:
+                verdicts.Refuse(open, "RI3214", "no member claims them", "it isn't known which one should", ByHand);
+                break;
+            case 1:
+                Owned(slot, open.Claimants[0], verdicts);
+                break;
+            case 2 when open.Claimants[0].Self.ConfigEpoch > open.Claimants[1].Self.ConfigEpoch:
+                Committed(slot, open.Claimants[0], open.Claimants[1], verdicts);
+                break;
+            default:
+                verdicts.Unsettled(open, $"{Names(open.Claimants)} claim the same slots; they will soon agree");
+                break;
+        }
+    }
+
+    /// <summary>
+    /// Handles a move that the destination has committed but the source doesn't know of. Once told, the source deletes
+    /// the keys it still has.
+    /// </summary>
+    private static void Committed(
+        Counted slot, NodeView.Live owner, NodeView.Live source, OpenSlotVerdicts verdicts)
+    {
+        if (slot.Keys(source) > 0)
+        {
+            verdicts.Refuse(slot.Open, "RI3212",
+                $"{owner.Member.Name} owns them now and {source.Member.Name} still holds some of their keys",
+                $"{source.Member.Name} would delete these keys when it learns of the new owner", ByHand);
+            return;
+        }
+        if (!CloseOthers(slot, [owner, source], verdicts))
+            return;
+        verdicts.Announce(slot.Open, owner, source);
+    }
+
+    private static void Owned(Counted slot, NodeView.Live owner, OpenSlotVerdicts verdicts)
+    {
+        var holders = slot.Masters.Where(view => view != owner && slot.Keys(view) > 0).ToList();
+        if (holders.Count > 1)
+        {
+            verdicts.Refuse(slot.Open, "RI3211", $"{owner.Member.Name} owns them and {Names(holders)} also hold keys",
+                "any of them may have the latest value of a key", ByHand);
+            return;
+        }
+        if (holders.Count == 1)
+        {
+            Held(slot, owner, holders[0], verdicts);
+            return;
+        }
+        var others = slot.Open.Ends.Where(end => end.At != owner).ToList();
+        var outgoing = slot.Open.Ends.FirstOrDefault(end => end.At == owner && !end.IsImporting);
+        if (others is [{ IsImporting: true } only] && only.PeerMaster == owner && outgoing?.PeerMaster == only.At)
+        {
+            verdicts.Finish(slot.Open, owner, only.At, "it is open at both ends");
+            return;
+        }
+        foreach (var end in slot.Open.Ends)
+            verdicts.Close(slot.Open, end.At, Unneeded(end));
+    }
+
+    /// <summary>
+    /// Handles a slot of which one other node has keys: either it got them from the owner, or their origin is unknown.
+    /// </summary>
+    private static void Held(Counted slot, NodeView.Live owner, NodeView.Live holder, OpenSlotVerdicts verdicts)
+    {
+        var incoming = slot.Open.Ends.FirstOrDefault(end => end.At == holder && end.IsImporting);
+        var outgoing = slot.Open.Ends.FirstOrDefault(end => end.At == owner && !end.IsImporting);
+        var isDestination = incoming is null ? outgoing?.PeerMaster == holder : incoming.PeerMaster == owner;
+        if (!isDestination)
+        {
+            verdicts.Refuse(slot.Open, "RI3213",
+                $"{holder.Member.Name} holds keys of them that didn't come from their owner {owner.Member.Name}",
+                "either of the two may have the latest value of a key", ByHand);
+            return;
+        }
+        foreach (var end in slot.Open.Ends.Where(end => end.At != holder && end.At != owner))
+            verdicts.Close(slot.Open, end.At, Unneeded(end));
+        if (outgoing is not null && outgoing.PeerMaster != holder)
+            verdicts.Close(slot.Open, owner, $"{outgoing.Peer} holds no keys of it, but {holder.Member.Name} does");
+        verdicts.Finish(slot.Open, owner, holder, (outgoing, incoming) switch
+        {
+            (not null, not null) => "it is open at both ends",
+            (null, _) => $"{holder.Member.Name} imports it and holds keys of it; its owner lost the flag in a failover",
+            _ => $"{holder.Member.Name} holds keys of it; it lost the flag in a failover",
+        });
+    }
+
+    /// <summary>Closes the slot at nodes that aren't part of its move; refuses if one of them has keys.</summary>
+    private static bool CloseOthers(Counted slot, NodeView.Live[] parts, OpenSlotVerdicts verdicts)
+    {
+        var holders = slot.Masters.Where(view => !parts.Contains(view) && slot.Keys(view) > 0).ToList();
+        if (holders.Count > 0)
+        {
+            verdicts.Refuse(slot.Open, "RI3213",
+                $"{parts[0].Member.Name} owns them and {Names(holders)} also hold keys",
+                "either of the two may have the latest value of a key", ByHand);
+            return false;
+        }
+        foreach (var end in slot.Open.Ends.Where(end => !parts.Contains(end.At)))
+            verdicts.Close(slot.Open, end.At, Unneeded(end));
+        return true;
+    }
+
+    private static string Unneeded(OpenSlotCase.End end) => end.IsImporting
+        ? $"{end.At.Member.Name} imports it from {end.Peer} but holds no keys that its owner lacks"
+        : $"{end.At.Member.Name} migrates it to {end.Peer}, which holds no keys of it";
+
+    private static string Names(IEnumerable<NodeView.Live> views) =>
+        string.Join(" and ", views.Select(view => view.Member.Name).Order(StringComparer.Ordinal));
+
+    private sealed record Counted(
+        OpenSlotCase Open, OpenSlotCounts Counts, ImmutableArray<NodeView.Live> Masters)
+    {
+        public long Keys(NodeView.Live view) => Counts.Of(view.Member.Name, Open.Slot) ?? 0;
+    }
+}

@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Observation;
+
+namespace RedisInfra.Model.Cluster.Migration;
+
+/// <summary>
+/// Plans what to do with slots that a stopped move left open, from the state of the nodes alone. Refuses instead of
+/// guessing where either of two nodes could hold the only acknowledged value of a key.
+/// </summary>
+public static class OpenSlotPlan
+{
+    /// <summary>
+    /// Whether a master has an open slot. A replica's open slots are copies of its master's (Valkey 8) or mean nothing.
+    /// </summary>
+    public static bool IsOpen(ObservedCluster observed) =>
+        observed.Live.Any(view => view.Self.IsMaster && !view.Self.OpenSlots.IsEmpty);
+
+    /// <summary>
+    /// Finds masters that hold keys of open slots but aren't part of the move. They matter if the owner lacks one of
+    /// these keys.
+    /// </summary>
+    public static ImmutableArray<OpenSlotBystander> Bystanders(ObservedCluster observed, OpenSlotCounts counts)
+    {
+        var scene = OpenSlotScene.Of(observed);
+        return
+        [
+            .. from open in scene.Cases
+               where open.Claimants.Length > 0
+               from view in scene.Masters
+               where counts.Of(view.Member.Name, open.Slot) > 0 && !open.Claimants.Contains(view)
+                   && !open.Ends.Any(end => end.At == view || end.PeerMaster == view)
+               select new OpenSlotBystander(open.Slot, view.Member, open.Claimants[0].Member),
+        ];
+    }
+
+    /// <summary>Decides what to do with every open slot.</summary>
+    /// <param name="observed">The members' own views.</param>
+    /// <param name="counts">The number of keys that every master holds of these slots.</param>
+    public static OpenSlotResolution Resolve(ObservedCluster observed, OpenSlotCounts counts)
+    {
+        var scene = OpenSlotScene.Of(observed);
+        var verdicts = new OpenSlotVerdicts(scene);
+        foreach (var open in scene.Cases)
+            OpenSlotEvidence.Judge(scene, open, counts, verdicts);
+        return verdicts.ToResolution();
+    }
+}

@@ -1,0 +1,60 @@
+using System.Globalization;
+using System.Text;
+using RedisInfra.Model.Cluster.Slots;
+
+namespace RedisInfra.Model.Cluster.Observation;
+
+/// <summary>
+/// A digest of the state that a plan depends on: the masters, their epochs, slots and open slots. A plan is carried out
+/// only while it is unchanged.
+/// </summary>
+public static class ClusterFingerprint
+{
+    /// <summary>
+    /// The constants of 64-bit FNV-1a. The digest only has to detect changes, not forgery, so nothing stronger is
+    /// needed.
+    /// </summary>
+    private const ulong OffsetBasis = 14695981039346656037;
+
+    private const ulong Prime = 1099511628211;
+
+    /// <summary>The digest of the masters' own views: 16 hexadecimal digits.</summary>
+    public static string Of(ObservedCluster observed)
+    {
+        var text = new StringBuilder();
+        foreach (var view in observed.Live.Where(view => view.Self.IsMaster).OrderBy(view => view.Self.Id))
+        {
+            text.Append(CultureInfo.InvariantCulture,
+                $"{view.Member.Name} {view.Self.Id} {view.Self.ConfigEpoch} {view.Self.Slots}");
+            foreach (var open in view.Self.OpenSlots.OrderBy(open => open.Slot))
+                text.Append(CultureInfo.InvariantCulture, $" [{open.Slot} {open.Direction} {open.Peer}]");
+            text.Append('\n');
+        }
+        return Digest(text.ToString()).ToString("x16", CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>
+    /// The digest of masters that own slots only: it doesn't change when empty members join or leave.
+    /// </summary>
+    public static string OfOwners(ObservedCluster observed) => Of(new ObservedCluster(
+        [.. observed.Live.Where(view => view.Self is { IsMaster: true, Slots.IsEmpty: false })]));
+
+    /// <summary>
+    /// The digest of the slots of each shard: it doesn't change by a failover within a shard or a rolling restart.
+    /// </summary>
+    public static string OfShards(ObservedCluster observed)
+    {
+        var shards = observed.Live.Where(view => !view.Self.Slots.IsEmpty).GroupBy(view => view.Member.Shard)
+            .OrderBy(shard => shard.Key).Select(shard => string.Create(CultureInfo.InvariantCulture,
+                $"{shard.Key} {shard.Aggregate(SlotSet.Empty, (sum, view) => sum.Union(view.Self.Slots))}\n"));
+        return Digest(string.Concat(shards)).ToString("x16", CultureInfo.InvariantCulture);
+    }
+
+    private static ulong Digest(string text)
+    {
+        var hash = OffsetBasis;
+        foreach (var b in Encoding.UTF8.GetBytes(text))
+            hash = unchecked((hash ^ b) * Prime);
+        return hash;
+    }
+}

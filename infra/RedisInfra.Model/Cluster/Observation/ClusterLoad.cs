@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Slots;
+
+namespace RedisInfra.Model.Cluster.Observation;
+
+/// <summary>The data in a cluster's slots and the memory of its masters, measured for planning a move.</summary>
+/// <param name="Slots">One entry for each of the 16384 slots.</param>
+/// <param name="Memory">The memory of each master that answered, by member's name.</param>
+/// <param name="BigKeys">The biggest keys that were found.</param>
+public sealed record ClusterLoad(
+    ImmutableArray<SlotLoad> Slots, ImmutableDictionary<string, MemoryUse> Memory, ImmutableArray<BigKey> BigKeys)
+{
+    /// <summary>No data, or nothing known.</summary>
+    public static ClusterLoad Empty { get; } = new(
+        [.. Enumerable.Repeat(default(SlotLoad), SlotRange.SlotCount)],
+        ImmutableDictionary<string, MemoryUse>.Empty, []);
+
+    /// <summary>The sum over some slots.</summary>
+    public SlotLoad Of(SlotSet slots)
+    {
+        long keys = 0;
+        long bytes = 0;
+        foreach (var slot in slots)
+        {
+            keys += Slots[slot].Keys;
+            bytes += Slots[slot].Bytes;
+        }
+        return new SlotLoad(keys, bytes);
+    }
+}

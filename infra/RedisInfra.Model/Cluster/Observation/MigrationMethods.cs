@@ -1,0 +1,17 @@
+namespace RedisInfra.Model.Cluster.Observation;
+
+/// <summary>Chooses the method for a version.</summary>
+public static class MigrationMethods
+{
+    /// <summary>
+    /// The best method that a version supports; written as <see cref="NodeView.Live.Version"/>: "8.6.3", "valkey
+    /// 9.1.2".
+    /// </summary>
+    public static MigrationMethod Of(string version)
+    {
+        var server = ServerVersion.Of(version);
+        if (server.IsValkey)
+            return server.IsAtLeast(9) ? MigrationMethod.ValkeyMigrateSlots : MigrationMethod.Windows;
+        return server.IsAtLeast(8, 4) ? MigrationMethod.RedisImport : MigrationMethod.Windows;
+    }
+}

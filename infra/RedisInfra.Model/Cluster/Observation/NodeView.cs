@@ -1,0 +1,99 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Model.Cluster.Observation;
+
+/// <summary>The result of asking one member: <see cref="Live"/> or <see cref="Silent"/>.</summary>
+/// <param name="Member">The member that was asked.</param>
+public abstract record NodeView(Member Member)
+{
+    /// <summary>The member answered: its own view of the cluster, which may differ from the others'.</summary>
+    /// <param name="Member">The member.</param>
+    /// <param name="Records">Its <c>CLUSTER NODES</c>; exactly one is itself.</param>
+    /// <param name="IsStateOk">Whether it reports <c>cluster_state:ok</c>.</param>
+    /// <param name="KeyCount">The number of its keys.</param>
+    /// <param name="IsMasterLinkUp">For a replica: whether it is connected to its master. True for a master.</param>
+    /// <param name="Version">Its version: <c>7.0.15</c>.</param>
+    /// <param name="NodeTimeoutMs">Its cluster-node-timeout in milliseconds.</param>
+    /// <param name="SyncDelaySec">Its repl-diskless-sync-delay in seconds.</param>
+    /// <param name="FunctionsDigest">A digest of its loaded functions; "" if it has none or doesn't support
+    /// them.</param>
+    public sealed record Live(
+        Member Member, ImmutableArray<NodeRecord> Records, bool IsStateOk, long KeyCount, bool IsMasterLinkUp,
+        string Version, int NodeTimeoutMs, int SyncDelaySec, string FunctionsDigest = "") : NodeView(Member)
+    {
+        /// <summary>
+        /// The cluster-node-timeout that marks a member that has left. With it, the member neither marks the others as
+        /// failed nor meets them again, as Valkey would. The agent knows this number, too.
+        /// </summary>
+        public const int RetiredTimeoutMs = 1_000_000_000;
+
+        /// <summary>Whether it has left its cluster, and only redirects clients until its pod is deleted.</summary>
+        public bool IsRetired => NodeTimeoutMs == RetiredTimeoutMs;
+
+        /// <summary>
+        /// cluster-allow-replica-migration. With yes, a master that loses its last slot becomes a replica. True also if
+        /// only a running or killed run of ours has set it to no.
+        /// </summary>
+        public bool AllowsReplicaMigration { get; init; }
+
+        /// <summary>
+        /// Whether a running or killed run of ours has set this to no, and noted at the node that it was yes.
+        /// </summary>
+        public bool IsRoleKept { get; init; }
+
+        /// <summary>
+        /// Atomic slot migrations that it reports, without finished ones; none before Redis 8.4 and Valkey 9.
+        /// </summary>
+        public ImmutableArray<SlotTask> SlotTasks { get; init; } = [];
+
+        /// <summary>Its run_id, which changes with each start; "" if it doesn't say.</summary>
+        public string RunId { get; init; } = "";
+
+        /// <summary>Whether each SETSLOT waits there until replicas have it (Valkey 8 and later).</summary>
+        public bool WaitsInSetSlot => ServerVersion.Of(Version) is { IsValkey: true } server && server.IsAtLeast(8);
+
+        /// <summary>The best method to move slots at this server.</summary>
+        public MigrationMethod Method => MigrationMethods.Of(Version);
+
+        /// <summary>Its <c>CLUSTER NODES</c>; exactly one is itself.</summary>
+        public ImmutableArray<NodeRecord> Records
+        {
+            get;
+            init
+            {
+                field = value;
+                Self = SelfOf(value);
+            }
+        } = Records;
+
+        /// <summary>Its record of itself.</summary>
+        public NodeRecord Self { get; private init; } = SelfOf(Records);
+
+        /// <summary>Its records of other nodes, without those being met.</summary>
+        public IEnumerable<NodeRecord> Peers => Records.Where(record => !record.IsMyself && !record.IsHandshake);
+
+        /// <summary>Whether it knows the node by its id.</summary>
+        public bool Knows(NodeId id) => Records.Any(record => record.Id == id && !record.IsHandshake);
+
+        /// <summary>
+        /// Whether it considers a node dead that has answered us: it looks for it at its old address. If all nodes have
+        /// moved at once, none finds any other.
+        /// </summary>
+        public bool HasLost(Live other) =>
+            Records.Any(record => record.Id == other.Self.Id && record is { IsFailing: true, IsMyself: false });
+
+        /// <summary>Whether it knows the node and its address.</summary>
+        public bool Finds(Live other) => Knows(other.Self.Id) && !HasLost(other);
+
+        // Stored, because it is read a thousand times while a view may have a thousand records.
+        private static NodeRecord SelfOf(ImmutableArray<NodeRecord> records) =>
+            records.Single(record => record.IsMyself);
+    }
+
+    /// <summary>The member didn't answer usefully.</summary>
+    /// <param name="Member">The member.</param>
+    /// <param name="Reason">The reason.</param>
+    /// <param name="Detail">The error, without secrets.</param>
+    public sealed record Silent(Member Member, SilentReason Reason, string Detail) : NodeView(Member);
+}

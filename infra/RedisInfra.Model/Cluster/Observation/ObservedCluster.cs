@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Model.Cluster.Observation;
+
+/// <summary>The views of all declared members, taken at about the same time.</summary>
+/// <param name="Views">One view a member, in the order of the declared members.</param>
+public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
+{
+    /// <summary>The views of the members that answered.</summary>
+    public IEnumerable<NodeView.Live> Live => Views.OfType<NodeView.Live>();
+
+    /// <summary>The members that didn't answer usefully.</summary>
+    public IEnumerable<NodeView.Silent> Silent => Views.OfType<NodeView.Silent>();
+
+    /// <summary>The view of the member with this id, or null.</summary>
+    public NodeView.Live? ById(NodeId id) => Live.FirstOrDefault(view => view.Self.Id == id);
+
+    /// <summary>The view of a member, or null if it didn't answer.</summary>
+    public NodeView.Live? Of(Member member) => Live.FirstOrDefault(view => view.Member.Name == member.Name);
+
+    /// <summary>All slots that members claim for themselves.</summary>
+    public SlotSet ClaimedSlots =>
+        Live.Aggregate(SlotSet.Empty, (slots, view) => slots.Union(view.Self.Slots));
+
+    /// <summary>The owners that other nodes report for slots that no member claims, as a part of a sentence.</summary>
+    public string Hearsay(SlotSet slots)
+    {
+        var output = Live.SelectMany(view => view.Peers.Where(record => record.Slots.Overlaps(slots))
+                .Select(record => (Owner: NameOf(record.Id), By: view.Member.Name)))
+            .GroupBy(pair => pair.Owner, pair => pair.By)
+            .Select(group => $"{group.Key}'s according to {string.Join(", ", group)}").ToList();
+        return output.Count == 0 ? "" : $" (they are {string.Join("; ", output)})";
+    }
+
+    /// <summary>The name of a node in messages: its member's name, else the first digits of its id.</summary>
+    public string NameOf(NodeId id) => ById(id)?.Member.Name ?? id.Short;
+}

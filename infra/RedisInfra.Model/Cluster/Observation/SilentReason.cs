@@ -1,0 +1,20 @@
+namespace RedisInfra.Model.Cluster.Observation;
+
+/// <summary>The reason why a member didn't answer usefully.</summary>
+public enum SilentReason
+{
+    /// <summary>No connection, or no answer in time. May be temporary.</summary>
+    Unreachable,
+
+    /// <summary>It is loading its data. Temporary.</summary>
+    Loading,
+
+    /// <summary>It refused the password, the user, or a command that the user may not run. Permanent.</summary>
+    AccessDenied,
+
+    /// <summary>It doesn't run with cluster-enabled yes. Permanent.</summary>
+    NotClustered,
+
+    /// <summary>TLS failed: wrong name or CA, or one side doesn't use TLS. Permanent.</summary>
+    TlsFailed,
+}

@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Rebalancing;
+
+/// <summary>Checks functions: neither joining nor moving slots copies them (hazard 13, redis #11780).</summary>
+internal static class FunctionChecks
+{
+    public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft)
+    {
+        if (draft.Moves.IsEmpty)
+            yield break;
+        var sets = Loaded(draft).GroupBy(master => master.View!.FunctionsDigest, StringComparer.Ordinal).ToList();
+        if (sets.Count < 2)
+            yield break;
+        yield return new Diagnostic("RI3208", draft.Situation.Where,
+            $"{sets[0].First().Name} and {sets[1].First().Name} have different functions loaded",
+            "all masters of a cluster need the same ones, and it isn't known which are right",
+            "Load the same functions on all masters (FUNCTION LOAD REPLACE) and run again");
+    }
+
+    /// <summary>Lists the staying masters without functions, which get those of the others.</summary>
+    public static ImmutableArray<FunctionCopy> Copies(RebalanceDraft draft)
+    {
+        var from = Loaded(draft).FirstOrDefault();
+        if (from is null)
+            return [];
+        return
+        [
+            .. draft.Situation.PlannedMasters
+                .Where(master => master.Shard is not null && master.View?.FunctionsDigest is null or "")
+                .OrderBy(master => master.Name, StringComparer.Ordinal)
+                .Select(master => new FunctionCopy(from.Member, master.Member)),
+        ];
+    }
+
+    private static IEnumerable<PlannedMaster> Loaded(RebalanceDraft draft) => draft.Situation.PlannedMasters
+        .Where(master => master.View is { FunctionsDigest.Length: > 0 })
+        .OrderBy(master => master.Name, StringComparer.Ordinal);
+}

@@ -1,0 +1,81 @@
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Rebalancing;
+
+/// <summary>Checks for keys so big that moving one with MIGRATE blocks both nodes for long (hazard 9), or
+/// gets one of them killed for its memory.</summary>
+internal static class KeyChecks
+{
+    private const int MillisecondsPerSecond = 1000;
+
+    /// <summary>
+    /// The cost of moving each slot, in bytes; a slot that can't be moved costs far more than any other.
+    /// </summary>
+    public static long[] Costs(RebalanceSituation situation, ClusterLoad load, MigrationMethod method)
+    {
+        long[] costs = [.. load.Slots.Select(slot => slot.Bytes)];
+        if (method != MigrationMethod.Windows)
+            return costs;
+        var limit = Math.Min(Limit(situation), Room(load));
+        foreach (var key in load.BigKeys.Where(key => key.Bytes > limit))
+            costs[key.Slot] = RebalanceDefaults.TooBigBytes;
+        return costs;
+    }
+
+    public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft)
+    {
+        if (draft.Method != MigrationMethod.Windows)
+            yield break;
+        var outsized = TooBig(draft, Room(draft.Load)).ToList();
+        foreach (var key in outsized)
+            yield return key.Outsized(draft.Situation.Where, Room(draft.Load));
+        foreach (var key in TooBig(draft, Limit(draft.Situation)).Except(outsized))
+        {
+            yield return new Diagnostic("RI3207", draft.Situation.Where,
+                $"key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must "
+                    + "move",
+                $"MIGRATE of more than {Amounts.Bytes(Limit(draft.Situation))} may block both ends until one is "
+                    + "failed over",
+                "Split or delete the key, raise cluster-node-timeout, or allow bigger keys");
+        }
+    }
+
+    public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft)
+    {
+        if (draft.Method == MigrationMethod.Windows)
+            yield break;
+        foreach (var key in TooBig(draft, Limit(draft.Situation)))
+        {
+            yield return new Diagnostic("RI3220", draft.Situation.Where,
+                $"key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must move",
+                "clients of both nodes may wait while it is sent and loaded", "Nothing needs to be done",
+                Severity.Warning);
+        }
+    }
+
+    /// <summary>The biggest key that may be moved with MIGRATE, in bytes.</summary>
+    private static long Limit(RebalanceSituation situation)
+    {
+        var limits = situation.Request.Limits;
+        if (limits.MaxKeyBytes is { } bytes)
+            return bytes;
+        long timeoutMs = situation.PlannedMasters.Select(master => master.View?.NodeTimeoutMs ?? 0).Where(ms => ms > 0)
+            .DefaultIfEmpty(Formation.FormationDefaults.NodeTimeoutMs).Min();
+        return timeoutMs / RebalanceDefaults.NodeTimeoutParts * limits.BytesPerSecond / MillisecondsPerSecond;
+    }
+
+    /// <summary>The biggest key for which all masters have the memory to move it, in bytes.</summary>
+    private static long Room(ClusterLoad load) =>
+        load.Memory.Values.Select(use => MemoryBudget.LargestKey(use.MaxBytes)).Append(long.MaxValue).Min();
+
+    private static IEnumerable<BigKey> TooBig(RebalanceDraft draft, long limit)
+    {
+        var moved = draft.Moves.ToLookup(move => move.From.Name, move => move.Slots, StringComparer.Ordinal);
+        return draft.Load.BigKeys
+            .Where(key => key.Bytes > limit && moved[key.Member].Any(slots => slots.Contains(key.Slot)))
+            .OrderByDescending(key => key.Bytes).ThenBy(key => key.Slot)
+            .ThenBy(key => key.Name, StringComparer.Ordinal);
+    }
+}

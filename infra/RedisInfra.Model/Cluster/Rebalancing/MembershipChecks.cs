@@ -1,0 +1,102 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Rebalancing;
+
+/// <summary>Checks that all declared members are present, and no others.</summary>
+internal static class MembershipChecks
+{
+    private const int MostNames = 4;
+
+    /// <summary>Lists the reasons why no slot may be moved among these members.</summary>
+    public static ImmutableArray<Diagnostic> Refusals(RebalanceSituation situation, ViewScan scan) =>
+    [
+        .. TooFew(situation), .. SharedProcesses(situation), .. Undeclared(situation, scan), .. Masterless(situation),
+    ];
+
+    /// <summary>Returns the reason to wait, or null: moving right after a node has joined is hazard 1.</summary>
+    public static string? Unsettled(RebalanceSituation situation, ViewScan scan) =>
+        scan.Unsettled ?? Collision(situation);
+
+    private static IEnumerable<Diagnostic> TooFew(RebalanceSituation situation)
+    {
+        var shards = situation.Request.Desired.Shards.Count(shard => shard.Weight > 0);
+        if (shards >= DesiredCluster.MinShards)
+            yield break;
+        yield return new Diagnostic("RI3201", situation.Where,
+            $"{Amounts.Count(shards, "master")} would be left with slots",
+            "a Redis Cluster needs at least 3 to elect one", "Keep 3 shards or more that own slots");
+    }
+
+    private static IEnumerable<Diagnostic> SharedProcesses(RebalanceSituation situation) =>
+        situation.Live.GroupBy(view => view.Self.Id, NodeIdComparer.Instance).Where(group => group.Count() > 1)
+            .Select(group => new Diagnostic("RI3010", situation.Where,
+                $"{Names(group)} are the same server {group.Key.Short}",
+                "each member must be a separate process", "Correct the host or the port of one of them"));
+
+    private static IEnumerable<Diagnostic> Undeclared(RebalanceSituation situation, ViewScan scan) =>
+        scan.Strangers.Where(stranger => stranger.Record is { IsFailing: false, IsConnected: true }
+                && !(stranger.Record.Slots.IsEmpty && situation.Request.Departed.Contains(stranger.Record.Id)))
+            .Select(stranger => new Diagnostic("RI3202", situation.Where,
+                $"{stranger.SeenBy} knows {stranger.Record.Id.Short} at {stranger.Record.Ip}:{stranger.Record.Port}, "
+                    + "which isn't declared",
+                "an undeclared node isn't checked, and may own or import slots",
+                "Declare it, or remove it from the cluster first"));
+
+    /// <summary>Reports shards that have no master: all of their members follow masters of other shards.</summary>
+    private static IEnumerable<Diagnostic> Masterless(RebalanceSituation situation)
+    {
+        var served = situation.PlannedMasters.Select(master => master.Shard?.Index).ToHashSet();
+        return situation.Request.Desired.Shards.Where(shard => shard.Weight > 0 && !served.Contains(shard.Index))
+            .Select(shard => new Diagnostic("RI3204", situation.Where,
+                $"all members of shard {shard.Index} ({Names(shard.Members)}) are replicas",
+                "only a master can take slots",
+                Mixed(situation, shard)
+                    ?? "Run CLUSTER RESET on an empty one of them, and form the cluster again"));
+    }
+
+    /// <summary>
+    /// Explains how to separate two shards that Redis' own replica migration has mixed: a member of one was elected
+    /// master in the other. Neither step loses data: master and replica agree on the failover while their link is up,
+    /// and a replica of a living master has only a copy.
+    /// </summary>
+    private static string? Mixed(RebalanceSituation situation, Shard shard)
+    {
+        foreach (var replica in situation.Live.Where(view =>
+            view.Member.Shard == shard.Index && view.Self.IsReplica && view.IsMasterLinkUp))
+        {
+            if (replica.Self.Master is not { } id || !situation.ById.TryGetValue(id, out var master))
+                continue;
+            // The shard that its master belongs to must have another one, which keeps that shard's slots.
+            var home = situation.Live.FirstOrDefault(view => view.Member.Shard == master.Member.Shard
+                && view.Self is { IsMaster: true, Slots.IsEmpty: false } && view.Self.Id != master.Self.Id);
+            var isMixed = master is { Self: { IsMaster: true, Slots.IsEmpty: false } }
+                && master.Member.Shard != shard.Index && home is not null;
+            if (!isMixed)
+                continue;
+            return "Redis' own replica migration has mixed two shards. Run CLUSTER FAILOVER at "
+                + $"{replica.Member.Name}, so that it takes over from {master.Member.Name} of shard "
+                + $"{master.Member.Shard}, then CLUSTER REPLICATE {home!.Self.Id} at {master.Member.Name}, "
+                + $"so that it follows {home.Member.Name} of its own shard; neither loses a key. Then run again";
+        }
+        return null;
+    }
+
+    /// <summary>
+    /// Waits while two masters have the same epoch: the nodes settle it among themselves, and until then claims aren't
+    /// final (hazard 8).
+    /// </summary>
+    private static string? Collision(RebalanceSituation situation)
+    {
+        var equal = situation.Live.Where(view => view.Self.IsMaster).GroupBy(view => view.Self.ConfigEpoch)
+            .FirstOrDefault(group => group.Count() > 1);
+        return equal is null ? null : $"{Names(equal)} have the same config epoch {equal.Key}; they will soon agree";
+    }
+
+    private static string Names(IEnumerable<NodeView.Live> views) => Names(views.Select(view => view.Member));
+
+    private static string Names(IEnumerable<Member> members) =>
+        Amounts.List(members.Select(member => member.Name).Order(StringComparer.Ordinal), MostNames);
+}

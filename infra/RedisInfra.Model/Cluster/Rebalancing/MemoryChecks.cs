@@ -1,0 +1,45 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Rebalancing;
+
+/// <summary>
+/// Checks whether destinations have enough memory (hazard 10). Slots that a destination gives away don't count, because
+/// it isn't certain when their memory becomes free.
+/// </summary>
+internal static class MemoryChecks
+{
+    private const int Percent = 100;
+
+    public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft)
+    {
+        var percent = draft.Situation.Request.Limits.MaxMemoryPercent;
+        foreach (var group in ByDestination(draft))
+        {
+            if (!draft.Load.Memory.TryGetValue(group.Key, out var memory) || memory.MaxBytes <= 0)
+                continue;
+            var moved = group.Sum(move => move.Bytes);
+            if ((Int128)(memory.UsedBytes + moved) * Percent < (Int128)memory.MaxBytes * percent)
+                continue;
+            var why = memory.Evicts
+                ? $"its policy {memory.Policy} would evict keys silently"
+                : "with noeviction the move would fail half way";
+            yield return new Diagnostic(MemoryUse.FullCode, draft.Situation.Where,
+                $"{group.Key} uses {Amounts.Bytes(memory.UsedBytes)} of {Amounts.Bytes(memory.MaxBytes)} (maxmemory) "
+                    + $"and would get {Amounts.Bytes(moved)}",
+                $"that is more than {percent} %, and {why}",
+                "Raise its maxmemory, add shards, or lower its weight");
+        }
+    }
+
+    public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft) =>
+        ByDestination(draft).Where(group => group.Any(move => move.Keys > 0)
+                && !draft.Load.Memory.ContainsKey(group.Key) && !draft.Situation.Assumed.Contains(group.Key))
+            .Select(group => new Diagnostic("RI3226", draft.Situation.Where,
+                $"the memory of {group.Key} isn't known", "the moved keys may not fit",
+                "Allow INFO and CONFIG GET for the configured user", Severity.Warning));
+
+    private static IEnumerable<IGrouping<string, SlotMove>> ByDestination(RebalanceDraft draft) =>
+        draft.Moves.GroupBy(move => move.To.Name, StringComparer.Ordinal)
+            .OrderBy(group => group.Key, StringComparer.Ordinal);
+}

@@ -1,0 +1,67 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing.Reports;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Rebalancing;
+
+/// <summary>Checks which method these masters support, and whether their versions are compatible.</summary>
+internal static class MethodChecks
+{
+    /// <summary>The requested method, or the best one that all masters support.</summary>
+    public static MigrationMethod Of(RebalanceSituation situation)
+    {
+        if (situation.Request.Method is { } method)
+            return method;
+        var methods =
+            situation.PlannedMasters.Select(master => master.View?.Method).OfType<MigrationMethod>().Distinct()
+            .ToList();
+        return methods.Count == 1 ? methods[0] : MigrationMethod.Windows;
+    }
+
+    public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft) => [.. Lacking(draft), .. Unreadable(draft)];
+
+    public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft)
+    {
+        var versions = draft.Situation.PlannedMasters.Select(master => master.View?.Version).OfType<string>()
+            .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
+        if (versions.Count < 2)
+            yield break;
+        var why = versions.Select(MigrationMethods.Of).Distinct().Count() > 1
+            ? "only the method that all of them support can be used, which is slower"
+            : "an older version can't read everything that a newer one writes";
+        yield return new Diagnostic("RI3221", draft.Situation.Where, $"masters run {string.Join(", ", versions)}",
+            why, "Run the same version everywhere", Severity.Warning);
+    }
+
+    private static IEnumerable<Diagnostic> Lacking(RebalanceDraft draft)
+    {
+        if (draft.Method == MigrationMethod.Windows)
+            yield break;
+        var other =
+            draft.Situation.PlannedMasters.Where(master => master.View is { } view && view.Method != draft.Method)
+            .MinBy(master => master.Name, StringComparer.Ordinal);
+        if (other is null)
+            yield break;
+        yield return new Diagnostic("RI3215", draft.Situation.Where,
+            $"the method for moving slots is {PlanFormatter.Method(draft.Method)}",
+            $"{other.Name} runs {other.View!.Version}, which doesn't support it",
+            "Don't set a method, or run the same version everywhere");
+    }
+
+    /// <summary>
+    /// Refuses moves whose keys the destination can't read: it would refuse every one, and the slots would stay open.
+    /// </summary>
+    private static IEnumerable<Diagnostic> Unreadable(RebalanceDraft draft)
+    {
+        var versions = draft.Situation.PlannedMasters.Where(master => master.View is not null)
+            .ToDictionary(master => master.Name, master => master.View!.Version, StringComparer.Ordinal);
+        return draft.Moves.Where(move => move.Keys > 0 && versions.TryGetValue(move.To.Name, out var reader)
+                && !ServerVersion.Of(reader).CanRead(ServerVersion.Of(versions[move.From.Name])))
+            .OrderBy(move => move.From.Name, StringComparer.Ordinal)
+            .ThenBy(move => move.To.Name, StringComparer.Ordinal)
+            .Select(move => new Diagnostic("RI3216", draft.Situation.Where,
+                $"keys must move from {move.From.Name}, which runs {versions[move.From.Name]}, to {move.To.Name}, "
+                    + $"which runs {versions[move.To.Name]}",
+                $"{move.To.Name} can't read them", "Upgrade it first"));
+    }
+}

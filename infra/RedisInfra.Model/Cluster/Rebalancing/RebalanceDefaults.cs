@@ -1,0 +1,26 @@
+namespace RedisInfra.Model.Cluster.Rebalancing;
+
+/// <summary>Constants for planning.</summary>
+internal static class RebalanceDefaults
+{
+    /// <summary>
+    /// The cost of one more range of slots, as a number of bytes to move instead: every node gossips and stores ranges,
+    /// and clients read them. It is small enough to avoid a hot slot, and large enough not to split ranges for small
+    /// differences.
+    /// </summary>
+    public const long RangePriceBytes = 64 * 1024;
+
+    /// <summary>
+    /// With much data the differences are larger: a range costs at least this fraction of the bytes that a source
+    /// gives.
+    /// </summary>
+    public const int RangePriceParts = 64;
+
+    /// <summary>The cost in bytes of a slot with a key that is too big to move, so that others are chosen.</summary>
+    public const long TooBigBytes = 1L << 50;
+
+    /// <summary>
+    /// A node that is blocked for its whole node timeout is failed over; one key may take this fraction of it.
+    /// </summary>
+    public const int NodeTimeoutParts = 4;
+}

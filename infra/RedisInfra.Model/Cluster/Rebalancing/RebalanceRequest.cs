@@ -1,0 +1,34 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Model.Cluster.Rebalancing;
+
+/// <summary>The wanted distribution of a cluster's slots.</summary>
+/// <param name="Desired">The existing shards that stay and the new ones, with their weights.</param>
+public sealed record RebalanceRequest(DesiredCluster Desired)
+{
+    /// <summary>Existing members that must give up all slots; none by default.</summary>
+    public ImmutableArray<Member> Leaving { get; init; } = [];
+
+    /// <summary>
+    /// Nodes that the caller has checked: they own nothing and aren't part of the cluster any more, even if other nodes
+    /// still know them.
+    /// </summary>
+    public ImmutableArray<NodeId> Departed { get; init; } = [];
+
+    /// <summary>
+    /// For previews: whether a declared shard without any answering member counts as new, empty and with enough memory.
+    /// Otherwise no plan is made.
+    /// </summary>
+    public bool AssumesNewShards { get; init; }
+
+    /// <summary>The method; null for the best that all masters support.</summary>
+    public MigrationMethod? Method { get; init; }
+
+    /// <summary>The limits.</summary>
+    public RebalanceLimits Limits { get; init; } = new();
+
+    /// <summary>All members that must answer: staying, then leaving ones, in the order of observation.</summary>
+    public IEnumerable<Member> Members => Desired.Members.Concat(Leaving);
+}

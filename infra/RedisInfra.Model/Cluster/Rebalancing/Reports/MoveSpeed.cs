@@ -1,0 +1,39 @@
+using RedisInfra.Model.Cluster.Observation;
+
+namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
+
+/// <summary>
+/// The assumed speed of moving slots, for estimates before a move. The numbers were measured on small servers with
+/// small keys; a running move estimates its remaining time from its own speed.
+/// </summary>
+/// <param name="PerMove">Time for one move between two masters before its first slot.</param>
+/// <param name="PerSlot">Time for each slot, even an empty one: to open it, commit it and inform all nodes.</param>
+/// <param name="KeysPerSecond">Small keys that leave one master per second.</param>
+/// <param name="BytesPerSecond">Bytes that leave one master per second.</param>
+/// <param name="AtOnce">Most moves that run in parallel. A master takes part in one at a time.</param>
+public sealed record MoveSpeed(
+    TimeSpan PerMove, TimeSpan PerSlot, long KeysPerSecond, long BytesPerSecond, int AtOnce)
+{
+    /// <summary>A gentle move works a quarter of the time, in small steps.</summary>
+    private const int GentleParts = 6;
+
+    /// <summary>The speed of a method.</summary>
+    /// <param name="method">The method.</param>
+    /// <param name="isGentle">Whether a move with SETSLOT and MIGRATE pauses after each batch of keys.</param>
+    public static MoveSpeed Of(MigrationMethod method, bool isGentle = false) => method switch
+    {
+        MigrationMethod.Windows when isGentle => s_windows with
+        {
+            KeysPerSecond = s_windows.KeysPerSecond / GentleParts,
+            BytesPerSecond = s_windows.BytesPerSecond / GentleParts,
+        },
+        MigrationMethod.Windows => s_windows,
+        _ => s_atomic,
+    };
+
+    private static readonly MoveSpeed s_windows = new(
+        TimeSpan.FromMilliseconds(10), TimeSpan.FromMicroseconds(160), 100_000, 100_000_000, AtOnce: 2);
+
+    private static readonly MoveSpeed s_atomic = new(
+        TimeSpan.FromMilliseconds(100), TimeSpan.FromMicroseconds(20), 350_000, 200_000_000, AtOnce: int.MaxValue);
+}

@@ -1,0 +1,100 @@
+using System.Collections.Immutable;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
+
+/// <summary>A plan as data for programs. Properties that don't apply to a result are left out of its JSON.</summary>
+/// <param name="Kind">balanced, steps, resume, notReady or refused.</param>
+public sealed record PlanDocument(string Kind)
+{
+    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
+    {
+        WriteIndented = true,
+        // It is read by programs and in terminals, not in browsers, so an apostrophe isn't escaped.
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
+
+    /// <summary>
+    /// The digest of the topology for which the plan was made. The plan is carried out only while it is the same.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Fingerprint { get; init; }
+
+    /// <summary>windows, redisImport or valkeyMigrateSlots.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Method { get; init; }
+
+    /// <summary>Number of slots to move.</summary>
+    public int Slots { get; init; }
+
+    /// <summary>Number of keys to move.</summary>
+    public long Keys { get; init; }
+
+    /// <summary>Number of bytes to move.</summary>
+    public long Bytes { get; init; }
+
+    /// <summary>Estimated time in seconds.</summary>
+    public double EstimateSeconds { get; init; }
+
+    /// <summary>The moves, in the order in which they start.</summary>
+    public ImmutableArray<MoveItem> Moves { get; init; } = [];
+
+    /// <summary>Functions that are copied first.</summary>
+    public ImmutableArray<CopyItem> FunctionCopies { get; init; } = [];
+
+    /// <summary>Members at which cluster-allow-replica-migration is no during the move.</summary>
+    public ImmutableArray<string> KeepRole { get; init; } = [];
+
+    /// <summary>Slots that a stopped move left open, and what is done with them.</summary>
+    public ImmutableArray<OpenSlotItem> OpenSlots { get; init; } = [];
+
+    /// <summary>What must happen first.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Waiting { get; init; }
+
+    /// <summary>The reasons for a refusal.</summary>
+    public ImmutableArray<FindingItem> Refusals { get; init; } = [];
+
+    /// <summary>Findings that don't prevent the plan.</summary>
+    public ImmutableArray<FindingItem> Warnings { get; init; } = [];
+
+    /// <summary>Converts a result.</summary>
+    /// <param name="result">The result of planning.</param>
+    /// <param name="isGentle">Whether the moves will pause in between; used for the estimated time.</param>
+    public static PlanDocument Of(RebalanceResult result, bool isGentle = false) => result switch
+    {
+        RebalanceResult.Steps { Plan: var plan } => Of(plan, MoveSpeed.Of(plan.Method, isGentle)),
+        RebalanceResult.Resume resume => new PlanDocument("resume")
+        {
+            OpenSlots = [.. PlanFormatter.OpenSlots(resume.Items)
+                .Select(open => new OpenSlotItem(open.Slots.ToString(), open.Slots.Count, open.Words))],
+            KeepRole = [.. resume.KeepRole.Select(member => member.Name)],
+        },
+        RebalanceResult.NotReady wait => new PlanDocument("notReady") { Waiting = wait.Reason },
+        RebalanceResult.Refused refused => new PlanDocument("refused")
+        {
+            Refusals = [.. refused.Diagnostics.Select(FindingItem.Of)],
+        },
+        _ => new PlanDocument("balanced"),
+    };
+
+    /// <summary>Converts a plan, with the estimated time for a certain speed.</summary>
+    public static PlanDocument Of(RebalancePlan plan, MoveSpeed speed) => new("steps")
+    {
+        Fingerprint = plan.Fingerprint,
+        Method = JsonNamingPolicy.CamelCase.ConvertName(plan.Method.ToString()),
+        Slots = plan.Slots,
+        Keys = plan.Keys,
+        Bytes = plan.Bytes,
+        EstimateSeconds = Math.Round(MoveEstimate.Of(plan.Moves, speed).TotalSeconds, 1),
+        Moves = [.. plan.Moves.Select(MoveItem.Of)],
+        FunctionCopies = [.. plan.FunctionCopies.Select(copy => new CopyItem(copy.From.Name, copy.To.Name))],
+        KeepRole = [.. plan.KeepRole.Select(member => member.Name)],
+        Warnings = [.. plan.Warnings.Select(FindingItem.Of)],
+    };
+
+    /// <summary>The document as indented JSON.</summary>
+    public string ToJson() => JsonSerializer.Serialize(this, s_json);
+}

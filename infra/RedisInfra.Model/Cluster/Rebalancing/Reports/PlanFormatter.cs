@@ -1,0 +1,62 @@
+using RedisInfra.Model.Cluster.Migration;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
+
+/// <summary>The texts for a plan, common to all formats.</summary>
+public static class PlanFormatter
+{
+    private const int MostNames = 6;
+
+    /// <summary>The text for a result without moves.</summary>
+    public const string Balanced = "balanced: every shard owns its part, nothing needs to move";
+
+    /// <summary>Numbers of slots, keys and bytes.</summary>
+    public static string Amount(int slots, long keys, long bytes) =>
+        $"{Amounts.Count(slots, "slot")} with {Amounts.Count(keys, "key")}, {Amounts.Bytes(bytes)}";
+
+    /// <summary>A plan on one line, with its time and method.</summary>
+    public static string Summary(RebalancePlan plan, MoveSpeed speed) =>
+        $"{Amount(plan.Slots, plan.Keys, plan.Bytes)}, in {Amounts.Count(plan.Moves.Length, "move")}, about "
+            + $"{Amounts.About(MoveEstimate.Of(plan.Moves, speed))} ({Method(plan.Method)})";
+
+    /// <summary>The commands that a method uses.</summary>
+    public static string Method(MigrationMethod method) => method switch
+    {
+        MigrationMethod.RedisImport => "CLUSTER MIGRATION",
+        MigrationMethod.ValkeyMigrateSlots => "CLUSTER MIGRATESLOTS",
+        _ => "SETSLOT and MIGRATE",
+    };
+
+    /// <summary>The first ranges of a set, and the number of further ones.</summary>
+    public static string Ranges(SlotSet slots, int most) =>
+        Amounts.List(slots.Ranges.Select(range => range.ToString()), most);
+
+    /// <summary>The steps for open slots; slots with the same step are listed together.</summary>
+    public static IReadOnlyList<(SlotSet Slots, string Words)> OpenSlots(IEnumerable<OpenSlotStep> steps) =>
+    [
+        .. steps.GroupBy(Words, StringComparer.Ordinal)
+            .Select(group => (SlotSet.OfSlots(group.Select(step => step.Slot)), group.Key)),
+    ];
+
+    /// <summary>The functions that are copied before slots move.</summary>
+    public static string Functions(FunctionCopy copy) =>
+        $"functions are copied from {copy.From.Name} to {copy.To.Name} first";
+
+    /// <summary>The setting that is changed while slots move.</summary>
+    public static string KeepRole(IEnumerable<Member> members) =>
+        "cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: "
+            + Amounts.List(members.Select(member => member.Name), MostNames);
+
+    private static string Words(OpenSlotStep step) => step switch
+    {
+        OpenSlotStep.Finish finish => $"continue moving from {finish.From.Name} to {finish.To.Name}: {step.Reason}",
+        OpenSlotStep.Close close => $"are closed at {close.At.Name}: {step.Reason}",
+        OpenSlotStep.Announce announce => $"belong to {announce.Owner.Name}, which is announced to "
+            + $"{string.Join(", ", announce.Tell.Select(member => member.Name))}: {step.Reason}",
+        _ => throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name} has no words"),
+    };
+}

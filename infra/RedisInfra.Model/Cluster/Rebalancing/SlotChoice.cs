@@ -1,0 +1,78 @@
+using RedisInfra.Model.Cluster.Slots;
+
+namespace RedisInfra.Model.Cluster.Rebalancing;
+
+/// <summary>
+/// Chooses the slots that leave a source: a window over its slots, in order and around the end. One pass finds the
+/// window with the fewest bytes, where each additional range adds a cost and each range less saves it.
+/// </summary>
+internal sealed class SlotChoice
+{
+    private readonly SlotMap _map;
+    private readonly int[] _slots;
+    private readonly long[] _bytesBefore;
+    private readonly int[] _joinsBefore;
+
+    private SlotChoice(SlotMap map, bool[] takes, SlotSet owned, ReadOnlySpan<long> bytes)
+    {
+        _map = map;
+        _slots = [.. owned];
+        _bytesBefore = new long[_slots.Length + 1];
+        _joinsBefore = new int[_slots.Length + 1];
+        for (var i = 0; i < _slots.Length; i++)
+        {
+            _bytesBefore[i + 1] = _bytesBefore[i] + bytes[_slots[i]];
+            _joinsBefore[i + 1] = _joinsBefore[i] + Joins(takes, _slots[i]);
+        }
+    }
+
+    /// <summary>The slots that leave.</summary>
+    /// <param name="map">The current owners.</param>
+    /// <param name="takes">Whether each party will get slots.</param>
+    /// <param name="owned">The source's slots.</param>
+    /// <param name="bytes">The cost of moving each of the 16384 slots.</param>
+    /// <param name="count">Number of slots that leave.</param>
+    public static IEnumerable<int> Leaving(
+        SlotMap map, bool[] takes, SlotSet owned, ReadOnlySpan<long> bytes, int count)
+    {
+        if (count == owned.Count)
+            return owned;
+        var choice = new SlotChoice(map, takes, owned, bytes);
+        var first = choice.Best(count);
+        return Enumerable.Range(first, count).Select(at => choice._slots[at % choice._slots.Length]);
+    }
+
+    private int Best(int count)
+    {
+        var average = _bytesBefore[^1] / _slots.Length * count;
+        var price = Math.Max(RebalanceDefaults.RangePriceBytes, average / RebalanceDefaults.RangePriceParts);
+        var best = 0;
+        var lowest = long.MaxValue;
+        for (var first = 0; first < _slots.Length; first++)
+        {
+            var end = first + count;
+            var ranges = Cut(first) + Cut(end % _slots.Length) - (int)Within(_joinsBefore, first, end);
+            var cost = Within(_bytesBefore, first, end) + price * ranges;
+            if (cost >= lowest)
+                continue;
+            (best, lowest) = (first, cost);
+        }
+        return best;
+    }
+
+    /// <summary>1 if the window splits a range before the slot at <paramref name="at"/>.</summary>
+    private int Cut(int at) => at > 0 && _slots[at - 1] + 1 == _slots[at] ? 1 : 0;
+
+    /// <summary>Number of neighbours of this slot whose owner may take it.</summary>
+    private int Joins(bool[] takes, int slot) => (Takes(takes, slot - 1) ? 1 : 0) + (Takes(takes, slot + 1) ? 1 : 0);
+
+    private bool Takes(bool[] takes, int slot) => _map[slot] is var owner && owner != SlotMap.Nobody && takes[owner];
+
+    private long Within(long[] before, int first, int end) => end <= _slots.Length
+        ? before[end] - before[first]
+        : before[^1] - before[first] + before[end - _slots.Length];
+
+    private int Within(int[] before, int first, int end) => end <= _slots.Length
+        ? before[end] - before[first]
+        : before[^1] - before[first] + before[end - _slots.Length];
+}

@@ -1,0 +1,66 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Rebalancing;
+
+/// <summary>
+/// Checks for atomic slot migrations that a server is already carrying out: those of our own stopped run, or of others.
+/// </summary>
+internal static class TaskChecks
+{
+    /// <summary>
+    /// Returns null if there are none. Waits for migrations that the plan would need, too, even with other slots;
+    /// refuses if there are any others.
+    /// </summary>
+    public static RebalanceResult? UnderWay(RebalanceDraft draft)
+    {
+        var tasks = draft.Situation.Live.SelectMany(view => view.SlotTasks)
+            .GroupBy(task => (task.Id, task.Slots)).Select(group => group.First()).ToList();
+        if (tasks.Count == 0)
+            return null;
+        var spare = draft.Situation.PlannedMasters.Select((master, i) => (master, i))
+            .ToDictionary(pair => pair.master.Name, pair => draft.Spare(pair.i), StringComparer.Ordinal);
+        var foreign = tasks.Where(task => !Helps(draft.Situation, task, spare)).ToList();
+        if (foreign.Count == 0)
+            return new RebalanceResult.NotReady(string.Join("; ", tasks.Select(task => Text(draft.Situation, task))));
+        return new RebalanceResult.Refused([.. foreign.Select(task => new Diagnostic("RI3209", draft.Situation.Where,
+            Text(draft.Situation, task), "this isn't part of the plan, and two plans at once would undo each other",
+            "Wait until it has ended, or cancel it, and run again"))]);
+    }
+
+    /// <summary>
+    /// Whether a migration goes from a master with too many slots to one with too few, and doesn't exceed either
+    /// number.
+    /// </summary>
+    private static bool Helps(RebalanceSituation situation, SlotTask task, Dictionary<string, int> spare)
+    {
+        if (task.Source is not { } source || task.Destination is not { } destination)
+            return false;
+        if (!situation.ById.TryGetValue(source, out var from) || !situation.ById.TryGetValue(destination, out var to))
+            return false;
+        var left = task.Slots.Except(to.Self.Slots);
+        // All slots have arrived, so it is about to end. Its source may have given its last one and be a replica now.
+        if (left.IsEmpty)
+            return true;
+        if (!left.Except(from.Self.Slots).IsEmpty)
+            return false;
+        if (spare.GetValueOrDefault(from.Member.Name) < left.Count)
+            return false;
+        if (-spare.GetValueOrDefault(to.Member.Name) < left.Count)
+            return false;
+        spare[from.Member.Name] -= left.Count;
+        spare[to.Member.Name] += left.Count;
+        return true;
+    }
+
+    private static string Text(RebalanceSituation situation, SlotTask task) =>
+        $"{Name(situation, task.Source)} is moving slots {Shown(task.Slots)} to {Name(situation, task.Destination)} "
+            + $"({task.State})";
+
+    private static string Name(RebalanceSituation situation, NodeId? id) =>
+        id is { } known ? situation.NameOf(known) : "a node";
+
+    private static string Shown(SlotSet slots) => slots.IsEmpty ? "that it doesn't name" : slots.ToString();
+}

@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Formation;
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+
+namespace RedisInfra.Model.Cluster.Removal;
+
+/// <summary>
+/// Plans how members leave an existing cluster. Pure, and based on the nodes' answers alone: a run that was killed at
+/// any point left nothing that must be remembered.
+/// </summary>
+public static class RemovalPlan
+{
+    /// <summary>Plans the next steps.</summary>
+    /// <param name="observed">One view for each of the request's members, in their order.</param>
+    /// <param name="request">The members that stay and leave.</param>
+    /// <param name="cleared">Names of members that were reset in this run. A node doesn't report what its files hold,
+    /// so a new run resets it once more.</param>
+    /// <exception cref="InvalidOperationException">The views aren't the request's members' (a bug in the
+    /// caller).</exception>
+    public static RemovalResult Plan(
+        ObservedCluster observed, RemovalRequest request, IReadOnlySet<string>? cleared = null)
+    {
+        var expected = request.Members.Select(member => member.Name);
+        if (!observed.Views.Select(view => view.Member.Name).SequenceEqual(expected, StringComparer.Ordinal))
+            throw new InvalidOperationException("bug in RedisInfra: the views aren't those of the request, in order");
+        if (request.Leaving.IsEmpty && request.Changing.IsEmpty)
+            return new RemovalResult.Gone([]);
+        var denied = FormationChecks.Denied(observed, request.Staying);
+        if (denied.Length > 0)
+            return new RemovalResult.Refused(denied);
+        var situation = RemovalSituation.Of(observed, request);
+        if (IsUnformed(situation))
+            return new RemovalResult.Gone([.. situation.Silent.Select(view => view.Member)]);
+        if (Silent(situation) is { } silent)
+            return new RemovalResult.NotReady(silent);
+        var refused = RemovalChecks.Refusals(situation);
+        if (refused.Length > 0)
+            return new RemovalResult.Refused(refused);
+        if (RemovalChecks.Unsettled(situation) is { } unsettled)
+            return new RemovalResult.NotReady(unsettled);
+        if (RemovalChecks.Holding(situation) is { } view)
+        {
+            return new RemovalResult.NotReady(
+                $"{view.Member.Name} owns no slots any more but still holds {view.KeyCount} key(s)")
+            { Holding = view };
+        }
+
+        var steps = RemovalStepBuilder.Build(situation, cleared ?? ImmutableHashSet<string>.Empty);
+        if (steps.IsEmpty)
+            return new RemovalResult.Gone([.. situation.Silent.Select(view => view.Member)]);
+        if (RemovalStepBuilder.Waiting(situation, steps) is { } waiting)
+            return new RemovalResult.NotReady(waiting);
+        return new RemovalResult.Steps(steps);
+    }
+
+    /// <summary>
+    /// Whether all nodes that answer, at least one staying member among them, are fresh: there never was a cluster, so
+    /// members that never started can be removed.
+    /// </summary>
+    private static bool IsUnformed(RemovalSituation situation) => !situation.Staying.IsEmpty
+        && situation.Observed.Live.All(view => view.Records.Length == 1 && view.KeyCount == 0
+            && view.Self is { IsMaster: true, Slots.IsEmpty: true });
+
+    /// <summary>
+    /// Returns which members don't answer although they must: the staying ones, and leaving ones that exist but load
+    /// their data or refuse the connection.
+    /// </summary>
+    private static string? Silent(RemovalSituation situation)
+    {
+        var leaving = situation.Request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
+        var silent = situation.Observed.Silent.Where(view =>
+            !leaving.Contains(view.Member.Name) || view.Reason != SilentReason.Unreachable).ToList();
+        return silent.Count == 0 ? null : string.Join("; ", silent.Select(view =>
+            $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})"));
+    }
+}

@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Model.Cluster.Removal;
+
+/// <summary>A request to remove members from an existing cluster.</summary>
+/// <param name="Staying">The members that stay: at least 3 shards.</param>
+/// <param name="Leaving">The members that leave, even if they don't run any more. If the shard of one is among the
+/// staying ones, the shard continues without it; otherwise the shard leaves, too.</param>
+public sealed record RemovalRequest(DesiredCluster Staying, ImmutableArray<Member> Leaving)
+{
+    /// <summary>
+    /// Staying members that change their shard: their names and their old shards. Both the old and the new shard have
+    /// other members that stay. Empty by default.
+    /// </summary>
+    public ImmutableDictionary<string, int> Changing { get; init; } = ImmutableDictionary<string, int>.Empty;
+
+    /// <summary>
+    /// The names of leaving members whose pods are deleted afterwards, and empty their disks then. They aren't reset,
+    /// so they redirect clients until the end. Empty by default.
+    /// </summary>
+    public ImmutableHashSet<string> Retiring { get; init; } = [];
+
+    /// <summary>All members to observe: the staying ones, then the leaving ones.</summary>
+    public IEnumerable<Member> Members => Staying.Members.Concat(Leaving);
+
+    /// <summary>Divides a cluster's members. The shards are renumbered: staying ones first.</summary>
+    /// <param name="cluster">The cluster's name, for messages.</param>
+    /// <param name="members">All existing members.</param>
+    /// <param name="leaving">The names of the leaving members.</param>
+    /// <param name="changing">The new shards of staying members that change their shard; null for none.</param>
+    /// <exception cref="ArgumentException">No member stays, or names repeat.</exception>
+    public static RemovalRequest Of(
+        string cluster, IEnumerable<Member> members, IReadOnlySet<string> leaving,
+        IReadOnlyDictionary<string, int>? changing = null)
+    {
+        changing ??= ImmutableDictionary<string, int>.Empty;
+        var all = members.OrderBy(member => member.Shard).ThenBy(member => member.Index).ToList();
+        var staying = all.Where(member => !leaving.Contains(member.Name))
+            .Select(member => changing.TryGetValue(member.Name, out var shard)
+                ? member with { Shard = shard, Index = int.MaxValue } : member)
+            .OrderBy(member => member.Shard).ThenBy(member => member.Index).ToList();
+        var numbers = staying.Concat(all).Select(member => member.Shard).Distinct()
+            .Select((shard, number) => (shard, number)).ToDictionary(pair => pair.shard, pair => pair.number);
+        return new RemovalRequest(DesiredCluster.Remaining(cluster, staying),
+            [.. all.Where(member => leaving.Contains(member.Name))
+                .Select(member => member with { Shard = numbers[member.Shard] })])
+        {
+            Changing = all.Where(member => changing.ContainsKey(member.Name))
+                .ToImmutableDictionary(member => member.Name, member => numbers[member.Shard]),
+        };
+    }
+}

@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Model.Cluster.Removal;
+
+/// <summary>The combined views of all members, when every staying member has answered.</summary>
+internal sealed record RemovalSituation(ObservedCluster Observed, RemovalRequest Request)
+{
+    /// <summary>The views of the staying members.</summary>
+    public required ImmutableArray<NodeView.Live> Staying { get; init; }
+
+    /// <summary>The views of the leaving members that answer.</summary>
+    public required ImmutableArray<NodeView.Live> Leaving { get; init; }
+
+    /// <summary>Leaving members that don't answer.</summary>
+    public required ImmutableArray<NodeView.Silent> Silent { get; init; }
+
+    /// <summary>Nodes that a staying member knows but that aren't among those that answered.</summary>
+    public required ImmutableArray<(NodeView.Live SeenBy, NodeRecord Record)> Strangers { get; init; }
+
+    public string Where => $"Redis Cluster \"{Request.Staying.Name}\"";
+
+    /// <summary>All slots that the answering members claim for themselves.</summary>
+    public SlotSet Covered => Observed.ClaimedSlots;
+
+    /// <summary>Whether staying members own all slots.</summary>
+    public bool IsCarriedByStaying => Staying.Aggregate(SlotSet.Empty, (sum, view) => sum.Union(view.Self.Slots))
+        .Equals(SlotSet.All);
+
+    public static RemovalSituation Of(ObservedCluster observed, RemovalRequest request)
+    {
+        var names = request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
+        var staying = observed.Live.Where(view => !names.Contains(view.Member.Name)).ToImmutableArray();
+        var known = observed.Live.Select(view => view.Self.Id).ToHashSet();
+        return new RemovalSituation(observed, request)
+        {
+            Staying = staying,
+            Leaving = [.. observed.Live.Where(view => names.Contains(view.Member.Name))],
+            Silent = [.. observed.Silent.Where(view => names.Contains(view.Member.Name))],
+            Strangers =
+            [
+                .. staying.SelectMany(view => view.Peers.Where(record => !known.Contains(record.Id))
+                    .Select(record => (view, record))),
+            ],
+        };
+    }
+
+    /// <summary>Whether a staying member knows the node.</summary>
+    public bool IsKnown(NodeView.Live view) => Staying.Any(other => other.Knows(view.Self.Id));
+
+    /// <summary>
+    /// Whether a leaving member is part of the staying members' cluster, or was until it was forgotten.
+    /// </summary>
+    public bool IsPart(NodeView.Live view) => IsKnown(view) || Staying.Any(other => view.Knows(other.Self.Id));
+
+    /// <summary>Whether the shard continues with other members.</summary>
+    public bool StaysAsShard(int shard) => shard < Request.Staying.Shards.Length;
+
+    /// <summary>Whether a staying member owns slots of the shard.</summary>
+    public bool HasStayingOwner(int shard) =>
+        Staying.Any(view => ShardOf(view) == shard && !view.Self.Slots.IsEmpty);
+
+    /// <summary>
+    /// The shard whose slots a member owns, if it owns any. A member that changes its shard counts as part of the old
+    /// one until another member owns the slots of that.
+    /// </summary>
+    public int ShardOf(NodeView.Live view) => Request.Changing.TryGetValue(view.Member.Name, out var old)
+        && !Observed.Live.Any(other => other.Member.Shard == old && !other.Self.Slots.IsEmpty)
+            ? old : view.Member.Shard;
+
+    /// <summary>The owner of a shard's slots, whether it stays or leaves; null while there is none.</summary>
+    public NodeView.Live? OwnerOf(int shard) =>
+        Observed.Live.FirstOrDefault(view => !view.Self.Slots.IsEmpty && ShardOf(view) == shard);
+
+    /// <summary>Members that change their shard and are part of the cluster, by name.</summary>
+    public IEnumerable<NodeView.Live> Changing =>
+        Staying.Where(view => Request.Changing.ContainsKey(view.Member.Name) && view.Records.Length > 1)
+            .OrderBy(view => view.Member.Name, StringComparer.Ordinal);
+
+    /// <summary>Whether a member that changes its shard still owns the slots of the old one.</summary>
+    public bool OwnsItsOld(NodeView.Live view) =>
+        !view.Self.Slots.IsEmpty && ShardOf(view) != view.Member.Shard;
+
+    /// <summary>Whether a member must follow the owner of another shard and doesn't yet.</summary>
+    public bool IsToFollow(NodeView.Live view) => Request.Changing.ContainsKey(view.Member.Name)
+        && view.Self.Slots.IsEmpty && OwnerOf(view.Member.Shard) is { } owner && view.Self.Master != owner.Self.Id;
+
+    /// <summary>The staying replicas of a node.</summary>
+    public IEnumerable<NodeView.Live> StayingReplicasOf(NodeView.Live view) =>
+        Staying.Where(other => other.Self.Master == view.Self.Id);
+
+    /// <summary>Whether a leaving member owns slots that a replica can take over.</summary>
+    public bool HandsOver(NodeView.Live view) => !view.Self.Slots.IsEmpty && StaysAsShard(view.Member.Shard)
+        && !HasStayingOwner(view.Member.Shard);
+
+    /// <summary>Whether a record may belong to a leaving member that doesn't answer.</summary>
+    public bool MayBeSilent(NodeRecord record) => Silent.Any(
+        view => string.IsNullOrEmpty(record.Hostname) || ReportsOthers || IsNameOf(record.Hostname, view.Member));
+
+    /// <summary>
+    /// Whether members report other names than their own, such as those of load balancers. Then a name doesn't show
+    /// whose it is.
+    /// </summary>
+    private bool ReportsOthers => Staying.Any(
+        view => !string.IsNullOrEmpty(view.Self.Hostname) && !IsNameOf(view.Self.Hostname, view.Member));
+
+    private static bool IsNameOf(string name, Member member) =>
+        name == member.Host || name.StartsWith(member.Name + ".", StringComparison.Ordinal);
+}

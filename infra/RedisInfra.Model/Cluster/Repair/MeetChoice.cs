@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Repair;
+
+/// <summary>Chooses which nodes meet which. It is already known which nodes belong to the cluster.</summary>
+internal static class MeetChoice
+{
+    public static (ImmutableArray<RepairStep.Meet> Steps, ImmutableArray<Diagnostic> Left) Of(
+        string where, ObservedCluster observed)
+    {
+        var steps = ImmutableArray.CreateBuilder<RepairStep.Meet>();
+        var left = ImmutableArray.CreateBuilder<Diagnostic>();
+        var live = observed.Live.ToList();
+        var lost = live.Where(view => live.Any(other => !other.Knows(view.Self.Id) || !view.Knows(other.Self.Id)))
+            .ToList();
+        var risky = lost.ToDictionary(view => view.Self.Id, view => Rivals(observed, view));
+        foreach (var view in lost.Where(view => !risky[view.Self.Id].IsEmpty))
+        {
+            left.Add(new Diagnostic("RI3404", $"{where}, node {view.Member.Name}",
+                $"not all nodes know it, and it claims slots {risky[view.Self.Id]}, which another node has, too",
+                "when they meet, the one with the older epoch loses these slots and deletes their keys",
+                "Compare these keys and remove the slots from one of the nodes by hand first"));
+        }
+        foreach (var view in live)
+        {
+            foreach (var other in live.Where(other => other != view && !view.Finds(other)))
+            {
+                if (Risk(risky, view) || Risk(risky, other))
+                    continue;
+                var ip = IpOf(live, view, other);
+                // It already has the right address: the link needs time, or the network is at fault.
+                if (ip is null && view.Knows(other.Self.Id))
+                    continue;
+                if (ip is null)
+                {
+                    left.Add(new Diagnostic("RI3405", $"{where}, node {other.Member.Name}",
+                        $"{view.Member.Name} doesn't know it", "no node reports its IP, which CLUSTER MEET needs",
+                        "Run CLUSTER MEET by hand"));
+                    continue;
+                }
+                steps.Add(new RepairStep.Meet(
+                    view.Member, other.Member, ip, other.Self.Port, other.Self.BusPort));
+            }
+        }
+        return (steps.ToImmutable(), [.. left.Distinct()]);
+    }
+
+    private static bool Risk(Dictionary<Topology.NodeId, SlotSet> risky, NodeView.Live view) =>
+        risky.TryGetValue(view.Self.Id, out var slots) && !slots.IsEmpty;
+
+    /// <summary>
+    /// Finds the node's slots that another node has, too: one that answers and claims them itself, or one that doesn't
+    /// answer but has them according to others.
+    /// </summary>
+    private static SlotSet Rivals(ObservedCluster observed, NodeView.Live view)
+    {
+        var others = observed.Live.Where(other => other.Self.Id != view.Self.Id).Select(other => other.Self.Slots);
+        var absent = observed.Live.SelectMany(other => other.Peers)
+            .Where(record => record.Id != view.Self.Id && observed.ById(record.Id) is null)
+            .Select(record => record.Slots);
+        return others.Concat(absent).Aggregate(SlotSet.Empty, (sum, slots) => sum.Union(slots))
+            .Intersect(view.Self.Slots);
+    }
+
+    /// <summary>
+    /// Finds the node's IP: as connected nodes have it, else as it reports it, else the one at which it was reached.
+    /// Skips the address at which <paramref name="at"/> already fails to reach it.
+    /// </summary>
+    private static string? IpOf(IEnumerable<NodeView.Live> live, NodeView.Live at, NodeView.Live node)
+    {
+        var records = live.SelectMany(view => view.Peers).Where(record => record.Id == node.Self.Id);
+        var seen = records.Where(record => record is { IsConnected: true, IsFailing: false, Ip.Length: > 0 })
+            .Select(record => record.Ip).Order(StringComparer.Ordinal).FirstOrDefault();
+        var reached = Uri.CheckHostName(node.Member.Host) is UriHostNameType.IPv4 or UriHostNameType.IPv6
+            ? node.Member.Host : null;
+        var vain = at.Peers.FirstOrDefault(record => record.Id == node.Self.Id)?.Ip;
+        return new[] { seen, node.Member.GossipIp, node.Self.Ip, reached }
+            .FirstOrDefault(ip => !string.IsNullOrEmpty(ip) && ip != vain);
+    }
+}

@@ -1,0 +1,56 @@
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Cluster.Repair;
+
+/// <summary>
+/// Reports problems that aren't repaired, because the nodes' state doesn't show which way keeps all keys.
+/// </summary>
+internal static class RepairLimits
+{
+    public static IEnumerable<Diagnostic> Of(string where, ObservedCluster observed) =>
+        [.. Silent(where, observed), .. Uncovered(where, observed), .. ClaimedTwice(where, observed)];
+
+    private static IEnumerable<Diagnostic> Silent(string where, ObservedCluster observed) =>
+        observed.Silent.Select(view => new Diagnostic("RI3401", $"{where}, node {view.Member.Name}",
+            $"it {ClusterHealth.Words(view.Reason)} ({view.Detail})",
+            "its slots and keys aren't known, so open slots and replicas aren't repaired",
+            "Start it, or give its new address in --nodes if it has moved; if it is down for good and owns no "
+            + "slots, leave it out with --without"));
+
+    private static IEnumerable<Diagnostic> Uncovered(string where, ObservedCluster observed)
+    {
+        var uncovered = SlotSet.All.Except(observed.ClaimedSlots);
+        if (uncovered.IsEmpty)
+            yield break;
+        yield return new Diagnostic("RI3402", where,
+            $"slots {uncovered} have no owner that answers{observed.Hearsay(uncovered)}",
+            "giving them to a node would make keys that are still on the former owner's disk or replica unreachable",
+            "Bring back the node that had them or fail over to its replica; only if their keys may be lost, assign "
+                + "them by hand (CLUSTER ADDSLOTS)");
+    }
+
+    private static IEnumerable<Diagnostic> ClaimedTwice(string where, ObservedCluster observed)
+    {
+        var live = observed.Live.Where(view => !view.Self.Slots.IsEmpty).ToList();
+        for (var i = 0; i < live.Count; i++)
+        {
+            for (var j = i + 1; j < live.Count; j++)
+            {
+                var both = live[i].Self.Slots.Intersect(live[j].Self.Slots);
+                // A move that is just being announced looks the same; open slots are decided elsewhere.
+                both = both.Except(SlotSet.OfSlots(observed.Live.SelectMany(view => view.Self.OpenSlots)
+                    .Select(open => open.Slot)));
+                if (both.IsEmpty)
+                    continue;
+                yield return new Diagnostic("RI3403", where,
+                    $"{live[i].Member.Name} and {live[j].Member.Name} both claim slots {both}",
+                    "the one that loses them deletes its keys, and either may have the only value of a key",
+                    "If they don't agree within some seconds, compare these keys and remove the slots from one of "
+                        + "them by hand");
+            }
+        }
+    }
+}

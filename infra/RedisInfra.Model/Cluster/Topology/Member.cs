@@ -1,0 +1,22 @@
+namespace RedisInfra.Model.Cluster.Topology;
+
+/// <summary>A Redis process with a stable name. Its address may change at any time.</summary>
+/// <param name="Name">The name of its pod, or another stable name.</param>
+/// <param name="Shard">The shard it belongs to, from 0.</param>
+/// <param name="Index">Its number in the shard, from 0. Member 0 is the first master; later any member may be.</param>
+/// <param name="Host">A stable DNS name or an address.</param>
+/// <param name="Port">The port for clients.</param>
+public sealed record Member(string Name, int Shard, int Index, string Host, int Port)
+{
+    /// <summary>
+    /// The IP at which other members reach it, if the caller knows it (a pod's IP); else the node is asked or the host
+    /// name resolved.
+    /// </summary>
+    public string? GossipIp { get; init; }
+
+    /// <summary>The host or zone that it runs in, and may fail with; null if unknown.</summary>
+    public string? Place { get; init; }
+
+    /// <summary>The address for clients: "host:port".</summary>
+    public string Endpoint => $"{Host}:{Port}";
+}

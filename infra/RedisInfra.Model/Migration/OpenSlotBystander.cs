@@ -1,9 +1,0 @@
-using RedisInfra.Model.Topology;
-
-namespace RedisInfra.Model.Migration;
-
-/// <summary>A master that holds keys of an open slot but doesn't own, import or receive it.</summary>
-/// <param name="Slot">The slot.</param>
-/// <param name="Member">The master.</param>
-/// <param name="Owner">The owner of the slot, by the highest config epoch.</param>
-public sealed record OpenSlotBystander(int Slot, Member Member, Member Owner);

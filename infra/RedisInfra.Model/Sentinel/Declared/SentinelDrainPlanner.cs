@@ -1,0 +1,136 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Sentinel.Declared;
+
+/// <summary>
+/// Plans the steps before pods are removed: leaving servers can't be promoted any more, a leaving master hands over,
+/// and leaving Sentinels stop watching and are forgotten, while the staying ones always keep the majority.
+/// </summary>
+public static class SentinelDrainPlanner
+{
+    /// <summary>The plan.</summary>
+    /// <param name="seen">The observed members of both declarations, and all instances that they know.</param>
+    /// <param name="before">The former declaration.</param>
+    /// <param name="declared">The new declaration.</param>
+    public static SentinelSetPlan Plan(ObservedSet seen, DeclaredSet before, DeclaredSet declared)
+    {
+        var servers = Leaving(before.Members, declared.Members);
+        var sentinels = Leaving(before.Sentinels, declared.Sentinels);
+        if (servers.IsEmpty && sentinels.IsEmpty)
+            return new SentinelSetPlan.Settled();
+        var refused = Whole(before, declared).Concat(SentinelSetRefusals.Denied(seen)).ToImmutableArray();
+        if (!refused.IsEmpty)
+            return new SentinelSetPlan.Refused(refused);
+        var view = new SentinelSetView(seen, declared, [.. servers, .. sentinels]);
+        if (!seen.Watching.Any())
+        {
+            return new SentinelSetPlan.NotReady([new Diagnostic("RI3540", declared.Where,
+                "none of its Sentinels answers", "the present master isn't known", "Start them")]);
+        }
+        var unclear = SentinelHealth.Check(seen).Where(one => SentinelHealth.IsUnclear(one.Code)
+            && !(one.Code == "RI3502" && sentinels.Any(gone => one.Where == $"sentinel {gone.Endpoint}")))
+            .ToImmutableArray();
+        if (seen.Master is not { } master || !unclear.IsEmpty)
+            return new SentinelSetPlan.NotReady(unclear);
+        if (view.IsLeaving(master.Endpoint) && !view.Members.Any(one => CanTakeOver(view, one, master)))
+        {
+            return new SentinelSetPlan.Refused([new Diagnostic("RI3537", declared.Where,
+                $"its master {master.Endpoint} leaves, and no staying replica is connected to it",
+                "no server could take over its keys", "Start a replica, and run up again")]);
+        }
+        ImmutableArray<SentinelSetStep> steps = [.. Servers(view, master), .. Sentinels(view, sentinels)];
+        return steps.IsEmpty ? new SentinelSetPlan.Settled() : new SentinelSetPlan.Steps(steps);
+    }
+
+    /// <summary>Members that aren't declared any more, by name.</summary>
+    public static ImmutableArray<DeclaredMember> Leaving(
+        ImmutableArray<DeclaredMember> before, ImmutableArray<DeclaredMember> after) =>
+        [.. before.Where(one => after.All(other => other.Name != one.Name))];
+
+    /// <summary>Refuses to replace all servers, or too many Sentinels, at once.</summary>
+    private static IEnumerable<Diagnostic> Whole(DeclaredSet before, DeclaredSet declared)
+    {
+        var servers = before.Members.Length - Leaving(before.Members, declared.Members).Length;
+        var sentinels = before.Sentinels.Length - Leaving(before.Sentinels, declared.Sentinels).Length;
+        if (servers == 0)
+        {
+            yield return new Diagnostic("RI3541", declared.Where, "none of the existing servers would stay",
+                "their keys would be lost", "Declare old and new ones, run up, and then remove the old ones");
+        }
+        if (sentinels < declared.Quorum)
+        {
+            yield return new Diagnostic("RI3541", declared.Where,
+                $"{sentinels} of the existing Sentinels would stay, and the quorum is {declared.Quorum}",
+                "no failover could start before the new ones run",
+                "Declare old and new ones, run up, and then remove the old ones");
+        }
+    }
+
+    private static bool CanTakeOver(SentinelSetView view, ObservedServer one, ObservedServer master) =>
+        one is { IsMaster: false, IsLinkUp: true, Priority: > 0 } && view.Follows(one, master);
+
+    private static IEnumerable<SentinelSetStep> Servers(SentinelSetView view, ObservedServer master)
+    {
+        var seen = view.Seen;
+        // Settings that fewer members can't fulfil are lowered before members leave.
+        foreach (var one in view.Watching.Where(one => one.Quorum > view.Declared.Quorum))
+            yield return new SentinelSetStep.Set(one.Endpoint, "quorum", $"{view.Declared.Quorum}", $"{one.Quorum}");
+        foreach (var one in seen.Answering)
+        {
+            var was = one.Settings.GetValueOrDefault("min-replicas-to-write", "");
+            if (view.Declared.MinReplicas is { } least && int.TryParse(was, out var now) && now > least)
+                yield return new SentinelSetStep.Configure(one.Endpoint, "min-replicas-to-write", $"{least}", was);
+        }
+        var leaving = seen.Answering.Where(one => view.IsLeaving(one.Endpoint)).ToList();
+        foreach (var one in leaving)
+        {
+            var was = one.Settings.GetValueOrDefault("replica-priority", $"{one.Priority}");
+            if (was != "0")
+                yield return new SentinelSetStep.Configure(one.Endpoint, "replica-priority", "0", was);
+        }
+        var unheard = leaving.Where(one => one.RunId != master.RunId && seen.Watching.Any(sentinel =>
+            sentinel.Replicas.Any(replica => replica.Priority > 0 && seen.Identity(replica.Endpoint) == one.RunId)))
+            .Select(one => one.Endpoint).ToImmutableArray();
+        if (!unheard.IsEmpty)
+            yield return new SentinelSetStep.Heard(unheard);
+        if (view.IsLeaving(master.Endpoint))
+            yield return new SentinelSetStep.HandOver(master.Endpoint);
+    }
+
+    /// <summary>
+    /// Removes Sentinels in groups, each so small that the others are a majority of all known Sentinels.
+    /// </summary>
+    private static IEnumerable<SentinelSetStep> Sentinels(SentinelSetView view, ImmutableArray<DeclaredMember> leaving)
+    {
+        var ids = view.LeavingSentinels.ToDictionary(one => one.Endpoint, one => one.Id);
+        var watching = view.LeavingSentinels.Where(one => one.IsWatching).Select(one => one.Endpoint)
+            .Where(endpoint => leaving.Any(one => one.Endpoint == endpoint)).ToList();
+        var staying = view.Watching.Count();
+        // A Sentinel that stopped watching in an interrupted run still counts until it is forgotten.
+        var gone = Known(view, [.. ids.Where(one => !watching.Contains(one.Key)).Select(one => one.Value)]);
+        if (!gone.IsEmpty)
+            yield return new SentinelSetStep.Forget(gone);
+        while (watching.Count > 0)
+        {
+            var count = staying + watching.Count;
+            var most = Math.Max(1, ((count + 1) / 2) - 1);
+            var now = watching.Take(most).ToList();
+            watching.RemoveRange(0, now.Count);
+            foreach (var endpoint in now)
+                yield return new SentinelSetStep.Retire(endpoint);
+            yield return new SentinelSetStep.Forget(Known(view, [.. now.Select(endpoint => ids[endpoint])]));
+        }
+    }
+
+    private static ImmutableArray<StaleInstance> Known(SentinelSetView view, ImmutableHashSet<string> ids) =>
+    [
+        .. from one in view.Seen.Watching
+           where !ids.Contains(one.Id)
+           from other in one.Sentinels
+           where ids.Contains(other.Id)
+           group one.Endpoint by other.Endpoint into same
+           orderby same.Key
+           select new StaleInstance(same.Key, true, [.. same]),
+    ];
+}

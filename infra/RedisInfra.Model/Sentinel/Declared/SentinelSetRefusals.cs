@@ -1,0 +1,94 @@
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Sentinel.Declared;
+
+/// <summary>Refuses to change a set that is another one, or whose keys could be lost.</summary>
+internal static class SentinelSetRefusals
+{
+    public static IEnumerable<Diagnostic> Find(SentinelSetView view) =>
+        [.. Denied(view.Seen), .. Foreign(view), .. Undeclared(view), .. Strangers(view), .. Masters(view)];
+
+    /// <summary>Reports refused passwords: waiting doesn't help.</summary>
+    public static IEnumerable<Diagnostic> Denied(ObservedSet seen)
+    {
+        var all = seen.Sentinels.Where(one => one.IsDenied).Select(one => ("sentinel", one.Endpoint, one.Problem))
+            .Concat(seen.Servers.Where(one => one.IsDenied).Select(one => ("server", one.Endpoint, one.Problem)));
+        foreach (var (what, endpoint, problem) in all)
+        {
+            yield return new Diagnostic("RI3533", $"{what} {endpoint}", $"it reports: {problem?.TrimEnd('.')}",
+                "its state can't be read without its password", "Declare its user and password");
+        }
+    }
+
+    private static IEnumerable<Diagnostic> Foreign(SentinelSetView view)
+    {
+        var areAllThere = view.Members.Length == view.Declared.Members.Length;
+        foreach (var one in view.Watching.Where(one => !view.IsOurs(one.Master) && !view.IsLeaving(one.Master)))
+        {
+            if (one.Replicas.Any(replica => view.IsOurs(replica.Endpoint)))
+                continue; // the same set: see Undeclared
+            if (!areAllThere && !view.Seen.AnswersAt(one.Master))
+                continue; // it may be a declared server's old address
+            yield return new Diagnostic("RI3532", $"sentinel {one.Endpoint}",
+                $"its master \"{view.Declared.MasterName}\" is {one.Master}",
+                "that server isn't declared and has no declared replica: it belongs to another set with the same name",
+                "Give this set another name, or remove the other one from that Sentinel with SENTINEL REMOVE");
+        }
+    }
+
+    private static IEnumerable<Diagnostic> Undeclared(SentinelSetView view)
+    {
+        var sentinels = view.Sentinels.Concat(view.LeavingSentinels).Select(one => one.Id).ToHashSet();
+        foreach (var one in view.Seen.Watching.Where(one => !sentinels.Contains(one.Id)))
+        {
+            yield return new Diagnostic("RI3536", $"sentinel {one.Endpoint}", "it watches this set and isn't declared",
+                "it counts for the majority", "Declare it, or run SENTINEL REMOVE there and stop it");
+        }
+        var master = view.Seen.Master;
+        foreach (var one in view.Seen.Answering.Where(one => !view.IsOurs(one.Endpoint)
+            && !view.IsLeaving(one.Endpoint) && (one.RunId == master?.RunId || IsPart(view, one, master))))
+        {
+            yield return new Diagnostic("RI3536", $"server {one.Endpoint}",
+                $"it is {(one.IsMaster ? "the master" : "a replica")} of this set and isn't declared",
+                "Sentinel may promote it", "Declare it, or stop it and let the Sentinels forget it");
+        }
+    }
+
+    private static bool IsPart(SentinelSetView view, ObservedServer one, ObservedServer? master) => view.IsKnown(one)
+        && master is not null && view.IsOurs(master.Endpoint) && view.Follows(one, master);
+
+    private static IEnumerable<Diagnostic> Strangers(SentinelSetView view) =>
+        from one in view.Members
+        where !one.IsMaster && !view.IsOurs(one.Follows) && !view.IsLeaving(one.Follows) && IsOther(view, one)
+        select new Diagnostic("RI3535", $"server {one.Endpoint}", $"it replicates {one.Follows}",
+            "that server isn't declared, so this one has another set's data",
+            "Declare that server, or run REPLICAOF NO ONE here and empty it if its keys may be deleted");
+
+    /// <summary>
+    /// Whether a server replicates one of another set. If Sentinels know that one, it is reported as undeclared; if it
+    /// is gone, it may have been part of this set.
+    /// </summary>
+    private static bool IsOther(SentinelSetView view, ObservedServer one)
+    {
+        var followed = view.Seen.Answering.FirstOrDefault(other => other.RunId == view.Seen.Identity(one.Follows));
+        return followed is not null && !view.IsKnown(followed);
+    }
+
+    /// <summary>Reports several masters with keys, of which only one could keep them.</summary>
+    private static IEnumerable<Diagnostic> Masters(SentinelSetView view)
+    {
+        var isWatched = view.Seen.Watching.Any();
+        var masters = view.Members.Where(one => one.IsMaster && one.Keys > 0
+            && !(isWatched && view.IsKnown(one))).ToList();
+        if (masters.Count > (isWatched ? 0 : 1))
+        {
+            var all = string.Join(" and ", masters.Select(
+                one => $"{one.Endpoint} with {Amounts.Count(one.Keys, "key")}"));
+            yield return new Diagnostic("RI3534", view.Declared.Where, isWatched
+                ? $"{all} {(masters.Count == 1 ? "is a master" : "are masters")} that no Sentinel knows"
+                : $"{all} are masters",
+                "a master that becomes a replica loses its keys",
+                "Check which keys are right, and empty the other with FLUSHALL");
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Model.Sentinel.Failover;
+
+/// <summary>What agents tell each other about a member. Names in JSON never change.</summary>
+/// <param name="Host">Its host name.</param>
+/// <param name="Phase">Unless it is running, the rest is from the last time it was.</param>
+/// <param name="Term">The term of its data.</param>
+public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
+{
+    /// <summary>A replica confirms its offset every second.</summary>
+    private const int MaxLagSeconds = 2;
+
+    /// <summary>Whether it is a master.</summary>
+    public bool IsMaster { get; init; }
+
+    /// <summary>The host that a replica copies, or tries to; null for a master.</summary>
+    public string? Upstream { get; init; }
+
+    /// <summary>The port of <see cref="Upstream"/>.</summary>
+    public int UpstreamPort { get; init; }
+
+    /// <summary>Whether a replica has all data of <see cref="Upstream"/>, and gets its writes.</summary>
+    public bool IsLinkUp { get; init; }
+
+    /// <summary>Whether its command FAILOVER is at work. Writes wait meanwhile.</summary>
+    public bool IsHandingOver { get; init; }
+
+    /// <summary>What it holds.</summary>
+    public Contents Contents { get; init; }
+
+    /// <summary>The stream of writes that its data is from.</summary>
+    public string? ReplicationId { get; init; }
+
+    /// <summary>How much of that stream it has. It starts at 0 after an append-only file was loaded.</summary>
+    public long Offset { get; init; }
+
+    /// <summary>The stream that a master has copied before its promotion.</summary>
+    public string? PreviousId { get; init; }
+
+    /// <summary>How much of that stream it has.</summary>
+    public long PreviousOffset { get; init; }
+
+    /// <summary>The replicas that are connected to it.</summary>
+    public IReadOnlyList<string>? Replicas { get; init; }
+
+    /// <summary>Those of <see cref="Replicas"/> that are up to date.</summary>
+    public IReadOnlyList<string>? InSync { get; init; }
+
+    /// <summary>Whether it is a replica with a priority above 0.</summary>
+    public bool IsPromotable { get; init; }
+
+    /// <summary>Whether it refuses writes because it can't write its files.</summary>
+    public bool HasDiskError { get; init; }
+
+    /// <summary>Whether it has loaded an append-only file at its start.</summary>
+    public bool IsFromLog { get; init; }
+
+    /// <summary>Whether it has had the set's data since its start. Only then may Sentinels change its role.</summary>
+    public bool HasJoined { get; init; }
+
+    /// <summary>Whether its pod is about to stop.</summary>
+    public bool IsLeaving { get; init; }
+
+    /// <summary>Whether it is about to make itself the master.</summary>
+    public bool IsCandidate { get; init; }
+
+    /// <summary>What a server says, without what only its agent knows.</summary>
+    /// <param name="host">Its host name.</param>
+    /// <param name="info">The sections replication, persistence, memory and keyspace of its INFO.</param>
+    /// <param name="ownKeys">How many of its keys are those of RedisInfra.</param>
+    public static MemberReport Of(string host, InfoText info, long ownKeys) =>
+        new(host, info.Number("loading") == 1 ? MemberPhase.Loading : MemberPhase.Running, Term.None)
+        {
+            IsMaster = info.Text("role") == "master",
+            Upstream = info.Text("role") == "master" ? null : info.Text("master_host"),
+            UpstreamPort = (int)info.Number("master_port"),
+            IsLinkUp = info.Text("master_link_status") == "up",
+            IsHandingOver = info.Text("master_failover_state") is not ("no-failover" or ""),
+            Contents = info.KeyCount > ownKeys ? Contents.Keys
+                : info.Number("number_of_functions") > 0 ? Contents.Functions : Contents.Nothing,
+            ReplicationId = info.Text("master_replid"),
+            Offset = info.Number("master_repl_offset"),
+            PreviousId = info.Text("master_replid2"),
+            PreviousOffset = info.Number("second_repl_offset") - 1,
+            Replicas = [.. info.Replicas.Select(replica => replica.Text("ip"))],
+            InSync =
+            [
+                .. info.Replicas.Where(one => one.Text("state") == "online" && one.Number("lag") <= MaxLagSeconds)
+                    .Select(replica => replica.Text("ip")),
+            ],
+            IsPromotable = info.Number("slave_priority") > 0,
+        };
+}

@@ -1,0 +1,23 @@
+namespace RedisInfra.Model.Sentinel.Failover;
+
+/// <summary>All that a decision about a running member depends on.</summary>
+/// <param name="Self">The member, as it was before the others were asked.</param>
+/// <param name="Set">What the others have answered.</param>
+/// <param name="Port">The port at which members replicate.</param>
+/// <param name="Last">The previous decision.</param>
+/// <param name="Since">For how long that has been the same.</param>
+/// <param name="Now">The time.</param>
+public sealed record MemberTurn(
+    MemberReport Self, SentinelObservation Set, int Port, MemberDecision Last, TimeSpan Since, DateTimeOffset Now)
+{
+    /// <summary>The other members whose servers answer.</summary>
+    public IEnumerable<MemberReport> Others => Set.Running.Where(member => member.Host != Self.Host);
+
+    /// <summary>A new term with this member as the master.</summary>
+    public Term NextTerm => Set.NextTerm(Self.Host, Now);
+
+    /// <summary>Waits with a reason. When that has lasted for so many seconds, something else is decided.</summary>
+    public MemberDecision After(int seconds, string reason, MemberDecision then) =>
+        (Last == then && then.Step is MemberStep.Stand or MemberStep.Stop)
+        || (Last == MemberDecision.Hold(reason) && Since.TotalSeconds >= seconds) ? then : MemberDecision.Hold(reason);
+}

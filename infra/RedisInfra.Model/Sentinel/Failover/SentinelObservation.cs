@@ -1,0 +1,36 @@
+namespace RedisInfra.Model.Sentinel.Failover;
+
+/// <summary>What an agent has just heard from the others. Who didn't answer is missing.</summary>
+/// <param name="DeclaredMembers">The host names of all members, by their numbers.</param>
+/// <param name="DeclaredSentinels">The host names of all Sentinels.</param>
+/// <param name="Members">The members that have answered, with the agent's own.</param>
+/// <param name="Sentinels">The Sentinels that have answered, with the agent's own.</param>
+public sealed record SentinelObservation(
+    IReadOnlyList<string> DeclaredMembers, IReadOnlyList<string> DeclaredSentinels,
+    IReadOnlyList<MemberReport> Members, IReadOnlyList<SentinelReport> Sentinels)
+{
+    /// <summary>The members whose servers answer.</summary>
+    public IEnumerable<MemberReport> Running => Members.Where(member => member.Phase == MemberPhase.Running);
+
+    /// <summary>The latest term that a Sentinel knows.</summary>
+    public Term Named => Term.Latest(Sentinels.Select(sentinel => sentinel.Term));
+
+    /// <summary>The latest term that anybody knows.</summary>
+    public Term Latest => Term.Latest(Members.Select(member => member.Term).Append(Named));
+
+    /// <summary>The master of the latest term; null unless it answers as a master.</summary>
+    public MemberReport? Master => Running.FirstOrDefault(member => member.IsMaster && member.Host == Latest.Master);
+
+    /// <summary>Whether the server of every declared member answers.</summary>
+    public bool IsComplete => DeclaredMembers.All(host => Running.Any(member => member.Host == host));
+
+    /// <summary>Whether a Sentinel that knows the latest term tries to promote a replica.</summary>
+    public bool IsPromoting => Sentinels.Any(sentinel => sentinel.IsPromoting && !Named.IsAfter(sentinel.Term));
+
+    /// <summary>
+    /// A new term. Its number is at least the time in seconds, so it is also after the terms that only absent members
+    /// and Sentinels know.
+    /// </summary>
+    public Term NextTerm(string master, DateTimeOffset now) =>
+        new(Math.Max(Latest.Number + 1, now.ToUnixTimeSeconds()), master);
+}

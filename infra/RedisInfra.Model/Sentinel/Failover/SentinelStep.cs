@@ -1,0 +1,20 @@
+namespace RedisInfra.Model.Sentinel.Failover;
+
+/// <summary>What the agent of a running Sentinel does next.</summary>
+public enum SentinelStep
+{
+    /// <summary>Nothing.</summary>
+    Stay,
+
+    /// <summary>
+    /// Gives it the message with which Sentinels tell each other that they exist, and who the master is. It is in the
+    /// name of <see cref="SentinelDecision.Sender"/>.
+    /// </summary>
+    Tell,
+
+    /// <summary>Has it forget the other Sentinels and the replicas. It learns again of those that exist.</summary>
+    Reset,
+
+    /// <summary>Ends it, so that it starts with a new configuration.</summary>
+    Restart,
+}

@@ -1,0 +1,17 @@
+namespace RedisInfra.Model.Sentinel.Failover;
+
+/// <summary>The last terms of a member's data. They are in a file beside it, where no client can write.</summary>
+/// <param name="Terms">The latest first.</param>
+public sealed record TermHistory(IReadOnlyList<Term> Terms)
+{
+    private const int MaxTerms = 16;
+
+    /// <summary>The term of the data in a server.</summary>
+    /// <param name="replicationId">Its replication id. A snapshot has that of the term in which it was saved.</param>
+    public Term Of(string? replicationId) =>
+        Terms.FirstOrDefault(term => term.ReplicationId == replicationId)
+        ?? (Terms is [var last, ..] ? last : Term.None);
+
+    /// <summary>The history after the data has reached a term.</summary>
+    public TermHistory With(Term term) => new([term, .. Terms.Take(MaxTerms - 1)]);
+}

@@ -1,0 +1,107 @@
+using System.Text;
+using RedisInfra.Model.Twemproxy.Ring;
+
+namespace RedisInfra.Model.Twemproxy.Proxies;
+
+/// <summary>The files of a proxy's processes.</summary>
+/// <param name="State">What they were started with.</param>
+/// <param name="Access">What the pod mounts.</param>
+/// <param name="Folder">The folder of these files.</param>
+/// <param name="StatsPort">The port of nutcracker's metrics.</param>
+/// <param name="PodIps">Where clients in other pods connect. At 127.0.0.1, for the agent, there is no TLS.</param>
+public sealed record ProxyConfiguration(
+    ProxyState State, ProxyAccess Access, string Folder, int StatsPort, IReadOnlyList<string> PodIps)
+{
+    /// <summary>Files in <see cref="Folder"/>.</summary>
+    public const string FrontFile = "haproxy.cfg", FrontSocket = "haproxy.sock";
+
+    /// <summary>The address that includes all others.</summary>
+    public string Any { get; init; } = "::";
+
+    /// <summary>Those that need a nutcracker.</summary>
+    public IEnumerable<string> Passwords => State.HasFront ? Access.Passwords.Distinct() : Access.Passwords.Take(1);
+
+    /// <summary>The files of HAProxy, by name.</summary>
+    public IReadOnlyList<(string Name, string Text)> FrontFiles =>
+    [
+        (FrontFile, Head + string.Concat(State.Served().SelectMany(Frontend).Select(line => $"{line}\n"))),
+        ("server.pem", $"{Access.Certificates?.Certificate}\n{Access.Certificates?.Key}\n"),
+        ("ca.crt", Access.Certificates?.Authority ?? ""),
+    ];
+
+    /// <inheritdoc cref="ProxyState.Front"/>
+    public string Front => string.Concat(FrontFiles.Select(file => file.Text));
+
+    private List<Nutcracker> Accepted =>
+        [.. Passwords.Select(password => State.Nutcrackers.First(one => one.Password == password))];
+
+    /// <summary>While TLS is switched on, the certificate arrives later.</summary>
+    private bool HasTls =>
+        Access.Ports.Contains("tls") && (Access.Certificates is not null || !Access.Ports.Contains("plain"));
+
+    private string Head => $"""
+        global
+            log stdout format raw local0 notice
+            fd-hard-limit 20000
+            hard-stop-after 1h
+            stats socket {Folder}/{FrontSocket} mode 600 expose-fd listeners
+        defaults
+            mode tcp
+            log global
+            option clitcpka
+            option srvtcpka
+            timeout connect 2s
+            timeout client 24h
+            timeout server 24h
+        # Readers of metrics must not use up the connections of clients.
+        listen redisinfra.metrics
+            maxconn 16
+            timeout client 5s
+            timeout server 5s
+        {string.Join('\n', Binds(StatsPort, ""))}
+            server nutcracker {AddressOf(Accepted[0])}:{StatsPort}
+
+        """;
+
+    /// <summary>Where a nutcracker listens.</summary>
+    public string AddressOf(Nutcracker nutcracker) => State.HasFront ? $"127.0.1.{nutcracker.Number}" : Any;
+
+    /// <summary>Its nutcracker.yml.</summary>
+    public string FileOf(Nutcracker nutcracker) => string.Concat(State.Served().Select(pool =>
+        $"{pool.Name}:\n  listen: {AddressOf(nutcracker)}:{pool.Port}\n{pool.Settings}"
+        + $"  redis_auth: {RingFenceText.Quoted(nutcracker.Password)}\n{pool.Ring}"));
+
+    /// <summary>Never a password.</summary>
+    public override string ToString() => Folder;
+
+    private IEnumerable<string> Binds(int port, string options) =>
+        PodIps.Select(ip => $"    bind {(ip.Contains(':') ? "ipv6@" : "")}{ip}:{port} {options}")
+            .Prepend($"    bind 127.0.0.1:{port}");
+
+    /// <summary>
+    /// With several passwords, the first command of a client decides. The first bytes also show whether it uses TLS.
+    /// If it may use both, a connection with TLS goes to the same frontend once more.
+    /// </summary>
+    private List<string> Frontend(ProxyPool pool)
+    {
+        var (name, accepted, isMixed) = (pool.Name, Accepted, HasTls && Access.Ports.Contains("plain"));
+        var tls = !HasTls ? "" : $"ssl crt {Folder}/server.pem"
+            + (Access.Ports.Contains("mutual") ? $" ca-file {Folder}/ca.crt verify required" : "");
+        var inner = $"unix@{Folder}/{name}";
+        List<string> lines = [$"frontend {name}", .. Binds(pool.Port, isMixed ? "" : tls)];
+        if (isMixed || accepted.Count > 1)
+            lines.AddRange("    tcp-request inspect-delay 5s", "    tcp-request content accept if { req.len gt 0 }");
+        if (isMixed)
+            lines.AddRange($"    bind {inner} {tls}", $"    use_backend {name}.tls if {{ req.ssl_hello_type 1 }}");
+        lines.AddRange(
+            from one in accepted.Skip(1)
+            let hex = Convert.ToHexString(Encoding.UTF8.GetBytes($"\n{one.Password}\r\n"))
+            select $"    use_backend {name}.{one.Number} if {{ req.payload(0,0),hex -m sub {hex} }}");
+        lines.Add($"    default_backend {name}.{accepted[0].Number}");
+        if (isMixed)
+            lines.AddRange($"backend {name}.tls", $"    server tls {inner}");
+        foreach (var one in accepted)
+            lines.AddRange($"backend {name}.{one.Number}", $"    server nutcracker {AddressOf(one)}:{pool.Port}");
+        return lines;
+    }
+}

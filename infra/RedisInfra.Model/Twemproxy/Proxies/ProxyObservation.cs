@@ -1,0 +1,20 @@
+namespace RedisInfra.Model.Twemproxy.Proxies;
+
+/// <summary>What an agent sees in the container of a proxy.</summary>
+/// <param name="IsUp">Whether the container runs.</param>
+/// <param name="Nutcrackers">The ids of their processes, by <see cref="Nutcracker.Number"/>.</param>
+/// <param name="Haproxies">The ids of their processes.</param>
+public sealed record ProxyObservation(bool IsUp, ILookup<int, int> Nutcrackers, IReadOnlyList<int> Haproxies)
+{
+    /// <summary>Whether the image has HAProxy.</summary>
+    public bool HasHaproxy { get; init; } = true;
+
+    /// <summary>Whether the proxy hasn't answered PING for the hang timeout.</summary>
+    public bool Hangs { get; init; }
+
+    /// <summary>The files with which HAProxy hasn't started, although one with other files runs.</summary>
+    public string? RefusedFront { get; init; }
+
+    /// <summary>The ids of all these processes.</summary>
+    public IEnumerable<int> All => Nutcrackers.SelectMany(ids => ids).Concat(Haproxies);
+}

@@ -1,0 +1,32 @@
+namespace RedisInfra.Model.Twemproxy.Proxies;
+
+/// <summary>What the agent of a proxy does next.</summary>
+public enum ProxyStep
+{
+    /// <summary>Nothing may be served now.</summary>
+    Wait,
+
+    /// <summary>Ask the shards which rings may be used.</summary>
+    Ask,
+
+    /// <summary>Start a nutcracker.</summary>
+    Start,
+
+    /// <summary>Start HAProxy. It takes the ports over from the one before, without closing a connection.</summary>
+    StartFront,
+
+    /// <summary>Note whether the password of a nutcracker is accepted.</summary>
+    Note,
+
+    /// <summary>End one nutcracker.</summary>
+    Retire,
+
+    /// <summary>End all processes. Their clients must reconnect.</summary>
+    Stop,
+
+    /// <summary>It can't use what the pod mounts, and keeps what it has.</summary>
+    Refuse,
+
+    /// <summary>It runs with what the pod mounts.</summary>
+    Serve,
+}

@@ -1,0 +1,14 @@
+namespace RedisInfra.Model.Twemproxy.Ring;
+
+/// <summary>The ways in which nutcracker chooses a server for a hash.</summary>
+public enum RingDistribution
+{
+    /// <summary>A ring with about 160 points per server: adding or removing a server moves few keys.</summary>
+    Ketama,
+
+    /// <summary>The hash modulo the sum of weights: adding or removing a server moves most keys.</summary>
+    Modula,
+
+    /// <summary>A random server for each command: the place of a key is unknown.</summary>
+    Random,
+}

@@ -1,0 +1,96 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Twemproxy.Ring;
+
+/// <summary>Checks whether the servers allow moving a ring's keys.</summary>
+public static class RingMoveChecks
+{
+    /// <summary>The factor by which a copy may need more memory at its new server, for allocation and tables.</summary>
+    private const double Margin = 1.1;
+
+    /// <summary>The oldest supported version: the notes of a move are libraries of functions.</summary>
+    private static readonly Version s_oldest = new(7, 0);
+
+    /// <summary>Lists the reasons not to start.</summary>
+    /// <param name="change">The change.</param>
+    /// <param name="servers">Details of <see cref="RingChange.Members"/>, in order.</param>
+    /// <param name="load">The servers' keys; null to skip the checks that an earlier run of this move has done.</param>
+    /// <param name="dropsStrangers">Whether keys that no client can read may be deleted.</param>
+    public static ImmutableArray<Diagnostic> Refusals(
+        RingChange change, ImmutableArray<RingMoveServer> servers, RingLoad? load, bool dropsStrangers)
+    {
+        var found = ImmutableArray.CreateBuilder<Diagnostic>();
+        var pairs = change.Shares();
+        for (var i = 0; i < servers.Length; i++)
+        {
+            found.AddRange(Own(servers[i]));
+            var givers = pairs.Where(pair => pair.Desired == i).Select(pair => servers[pair.Old]);
+            found.AddRange(Older(servers[i], givers));
+            if (load is not null)
+                found.AddRange(Room(servers[i], i, load));
+        }
+        found.AddRange(load?.Outsized ?? []);
+        if (load is not null && !dropsStrangers)
+            found.AddRange(Strangers(change, load));
+        return found.ToImmutable();
+    }
+
+    private static IEnumerable<Diagnostic> Own(RingMoveServer server)
+    {
+        if (Read(server.Version) < s_oldest)
+        {
+            yield return new Diagnostic("RI3440", Where(server), $"its version is {server.Version}",
+                $"a move stores its state in functions, which exist since {s_oldest}", "Upgrade it");
+        }
+        if (server.OtherDatabase is { } number)
+        {
+            yield return new Diagnostic("RI3443", Where(server), $"database {number} has keys",
+                "proxies of this ring use database 0, and clients of other databases would be disconnected",
+                "Move them to a separate server");
+        }
+    }
+
+    /// <summary>Refuses moves to an older server, which may not be able to read the format of a newer one.</summary>
+    private static IEnumerable<Diagnostic> Older(RingMoveServer server, IEnumerable<RingMoveServer> givers)
+    {
+        var desired = givers.FirstOrDefault(giver => Minor(Read(giver.Version)) > Minor(Read(server.Version)));
+        if (desired is null)
+            yield break;
+        yield return new Diagnostic("RI3448", Where(server),
+            $"its version is {server.Version} and it gets keys from {desired.Server.Name}, which has {desired.Version}",
+            "an older server may not be able to read them", "Upgrade it first");
+    }
+
+    private static IEnumerable<Diagnostic> Room(RingMoveServer server, int index, RingLoad load)
+    {
+        var incoming = Margin * load.Moves.Where(move => move.Key.To == index)
+            .Sum(move => move.Value * load.BytesPerKey(move.Key.From));
+        if (server.MaxMemory == 0 || incoming == 0 || server.UsedMemory + incoming <= server.MaxMemory)
+            yield break;
+        yield return new Diagnostic("RI3441", Where(server),
+            $"it uses {Amounts.Bytes(server.UsedMemory)} of {Amounts.Bytes(server.MaxMemory)} (maxmemory) and would "
+                + $"get about {Amounts.Bytes((long)incoming)}",
+            "it would refuse or evict keys", "Give it more memory, or add servers to the ring of --to");
+    }
+
+    private static IEnumerable<Diagnostic> Strangers(RingChange change, RingLoad load)
+    {
+        if (load.Strays.Sum() == 0)
+            yield break;
+        var where = load.Strays.Select((count, i) => (Count: count, change.Members[i].Name))
+            .Where(one => one.Count > 0).Select(one => $"{one.Name} ({Amounts.Count(one.Count)})");
+        yield return new Diagnostic("RI3442", $"servers {string.Join(", ", where)}",
+            $"{Amounts.Count(load.Strays.Sum(), "key")} are where the old ring doesn't place them",
+            "either --from isn't the proxies' configuration, or no client can read these keys",
+            "List them with `redisinfra ring verify --to` and the file of --from; if they may be deleted, add "
+                + "--drop-strangers");
+    }
+
+    private static Version Read(string text) =>
+        Version.TryParse(text.Split('-')[0], out var version) ? version : new Version(0, 0);
+
+    private static Version Minor(Version version) => new(version.Major, version.Minor);
+
+    private static string Where(RingMoveServer server) => $"server {server.Server.Name} at {server.Server.Endpoint}";
+}

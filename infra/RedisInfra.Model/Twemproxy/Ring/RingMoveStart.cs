@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Twemproxy.Ring;
+
+/// <summary>Decides where a run starts, from the notes of earlier runs.</summary>
+public static class RingMoveStart
+{
+    /// <summary>
+    /// Finds an earlier run of this move. The latest phase that any server has noted is right, because all servers note
+    /// a phase before anything is done that it allows.
+    /// </summary>
+    /// <param name="fingerprint">The fingerprint of this move.</param>
+    /// <param name="marks">The servers' notes; null for none.</param>
+    /// <param name="isUndo">Whether the move should be undone.</param>
+    /// <exception cref="DiagnosticException">The run can't start.</exception>
+    public static RingMoveBegun Of(
+        string fingerprint, ImmutableArray<(Member Server, RingMoveMark? Mark)> marks, bool isUndo)
+    {
+        var others = marks.Where(one => one.Mark is { } mark && mark.Fingerprint != fingerprint).ToList();
+        if (others.Count > 0)
+        {
+            throw new DiagnosticException(others.GroupBy(one => one.Mark!.Fingerprint).Select(same => new Diagnostic(
+                "RI3444", "servers " + string.Join(", ", same.Select(one => one.Server.Name)),
+                $"another move is in progress there ({same.Key}, {Word(same.Max(one => one.Mark!.Phase))})",
+                "each of two moves would treat the other's keys as misplaced",
+                "Finish that one with its own --from and --to, or undo it with --undo")).ToList());
+        }
+        var phase = marks.Max(one => one.Mark?.Phase ?? RingMovePhase.None);
+        if (isUndo && phase == RingMovePhase.Switched)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI3446", "servers " + string.Join(", ", marks
+                    .Where(one => one.Mark is { Phase: RingMovePhase.Switched }).Select(one => one.Server.Name)),
+                "the new proxies may already be in use", "new writes through them would be lost",
+                "Finish it without --undo, then move back with --from and --to swapped"));
+        }
+        var ids = marks.Select(one => one.Mark?.Id).Distinct().ToList();
+        return new RingMoveBegun(phase, ids.Count == 1 ? ids[0] : null);
+    }
+
+    /// <summary>The error for notes that disagree, so that a key may be a copy or the only one.</summary>
+    public static Diagnostic Doubt(ImmutableArray<(Member Server, RingMoveMark? Mark)> marks) => new(
+        "RI3447", "servers " + string.Join(", ", marks.Where(one => one.Mark is not null)
+            .Select(one => $"{one.Server.Name} ({Word(one.Mark!.Phase)})")),
+        "they have notes about a run of this move that the other servers don't have",
+        "a server came back from a crash without its notes, or with old ones; it isn't known which of two copies "
+            + "of a key is valid",
+        "If the old proxies are in use, run it with --drop-strangers. If the new ones are, send FUNCTION DELETE "
+            + "redisinfra_ring_move to every server, and delete the keys that `ring verify` lists for the new ring");
+
+    /// <summary>The name of a phase in messages and notes.</summary>
+    public static string Word(RingMovePhase phase) => phase switch
+    {
+        RingMovePhase.Copying => "copying",
+        RingMovePhase.Stopping => "stopping",
+        RingMovePhase.Switched => "switched",
+        _ => "not started",
+    };
+
+    /// <summary>Reads the phase of a note; for an unknown word, the phase that allows the least to be undone.</summary>
+    public static RingMovePhase Read(string word) => word switch
+    {
+        "copying" => RingMovePhase.Copying,
+        "stopping" => RingMovePhase.Stopping,
+        _ => RingMovePhase.Switched,
+    };
+}

@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Model.Twemproxy.Ring;
+
+/// <summary>A pool of a nutcracker configuration, with nutcracker's defaults for missing settings.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Servers">Its servers, in the order of the file.</param>
+public sealed record RingPool(string Name, ImmutableArray<RingServer> Servers)
+{
+    /// <summary>The address at which the proxy listens: "host:port", or a path.</summary>
+    public string Listen { get; init; } = "";
+
+    /// <summary>The hash for keys.</summary>
+    public RingHash Hash { get; init; } = RingHash.Fnv1aBits64;
+
+    /// <summary>Two characters that enclose the hashed part of a key; empty for none.</summary>
+    public string HashTag { get; init; } = "";
+
+    /// <summary>The way in which a hash chooses a server.</summary>
+    public RingDistribution Distribution { get; init; } = RingDistribution.Ketama;
+
+    /// <summary>
+    /// Whether the place of a key can be computed: it can't for a random distribution over several servers.
+    /// </summary>
+    public bool IsCertain => Servers.Length == 1 || Distribution != RingDistribution.Random;
+
+    /// <summary>The proxy's timeout for servers in ms; null for none.</summary>
+    public int? TimeoutMs { get; init; }
+
+    /// <summary>Whether its servers are Redis servers.</summary>
+    public bool IsRedis { get; init; }
+
+    /// <summary>Whether the file contains a password for its servers.</summary>
+    public bool HasPassword { get; init; }
+
+    /// <summary>The database that the proxy selects.</summary>
+    public int Database { get; init; }
+
+    /// <summary>Whether keys of a server that doesn't answer temporarily go to others.</summary>
+    public bool EjectsServers { get; init; }
+}

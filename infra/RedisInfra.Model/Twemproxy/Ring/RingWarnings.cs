@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Twemproxy.Ring;
+
+/// <summary>Warns about risks of a changed ring.</summary>
+public static class RingWarnings
+{
+    private const int MostNames = 4;
+
+    /// <summary>Lists all warnings.</summary>
+    public static ImmutableArray<Diagnostic> Of(
+        RingPool from, RingPool to, RingChange change, ImmutableArray<RingMove> moves, RingLoad? load)
+    {
+        var found = ImmutableArray.CreateBuilder<Diagnostic>();
+        var where = $"pool \"{to.Name}\"";
+        var share = Percent(moves.Sum(move => move.Share));
+        var moved = load is not null
+            ? $"{Amounts.Count(moves.Sum(move => move.Keys))} of {Amounts.Count(load.TotalKeys, "key")} move in all"
+            : from.HashTag == to.HashTag ? $"{share} of all hashes move in all"
+            : $"up to {share} of all keys move in all, fewer where keys have neither tag";
+        AddChanged(found, where, from, to, moved);
+        if (to.EjectsServers)
+        {
+            found.Add(Warning("RI3431", where, "auto_eject_hosts = true",
+                "while a server doesn't answer, its keys go to others; when it is back, they are stale or lost",
+                "Set it to false if data must be kept"));
+        }
+        // A ring that doesn't come from a file has no settings of proxies.
+        if (to.TimeoutMs is null && to.Listen.Length > 0)
+        {
+            found.Add(Warning("RI3435", where, "timeout isn't set",
+                "a client then waits forever if a server doesn't answer", "Set it, for example to 400"));
+        }
+        if (to is { Hash: RingHash.Crc32, Distribution: RingDistribution.Ketama, Servers.Length: > 1 })
+        {
+            found.Add(Warning("RI3436", where, "hash = crc32 with ketama",
+                "it has only values up to 32767, so that one server gets nearly all keys",
+                "Use murmur for a new pool"));
+        }
+        if (load is not null)
+            AddStrays(found, where, change, load);
+        return found.ToImmutable();
+    }
+
+    /// <summary>"33.3%".</summary>
+    public static string Percent(double part) => (part * 100).ToString("0.0", CultureInfo.InvariantCulture) + "%";
+
+    private static void AddChanged(
+        ImmutableArray<Diagnostic>.Builder found, string where, RingPool from, RingPool to, string moved)
+    {
+        var changes = new List<string>();
+        if (from.Hash != to.Hash)
+            changes.Add($"hash was {RingNames.Of(from.Hash)}, is {RingNames.Of(to.Hash)}");
+        if (from.HashTag != to.HashTag)
+            changes.Add($"hash_tag was \"{from.HashTag}\", is \"{to.HashTag}\"");
+        if (from.Distribution != to.Distribution)
+            changes.Add($"distribution was {RingNames.Of(from.Distribution)}, is {RingNames.Of(to.Distribution)}");
+        changes.AddRange(from.Servers.Join(to.Servers, server => server.Name, server => server.Name,
+            (old, desired) => (old, desired)).Where(pair => pair.old.Weight != pair.desired.Weight)
+            .Select(pair => $"the weight of {pair.old.Name} was {pair.old.Weight}, is {pair.desired.Weight}"));
+        if (changes.Count == 0)
+            return;
+        found.Add(Warning("RI3434", where, Amounts.List(changes, MostNames),
+            moved, "Nothing needs to be done if this is intended"));
+    }
+
+    private static void AddStrays(
+        ImmutableArray<Diagnostic>.Builder found, string where, RingChange change, RingLoad load)
+    {
+        var strays = load.Strays.Select((count, i) => (count, change.Members[i].Name)).Where(one => one.count > 0)
+            .Select(one => $"{Amounts.Count(one.count)} at {one.Name}").ToList();
+        if (strays.Count == 0)
+            return;
+        found.Add(Warning("RI3437", where, $"keys are where the old ring doesn't place them: {Amounts.List(strays, 6)}",
+            "clients of a proxy with that ring can't read them, and they aren't moved",
+            "Check that --from is the proxies' present file; `redisinfra ring verify --to` with it lists some"));
+    }
+
+    private static Diagnostic Warning(string code, string where, string what, string why, string fix) =>
+        new(code, where, what, why, fix, Severity.Warning);
+}

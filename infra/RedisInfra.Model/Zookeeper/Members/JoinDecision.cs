@@ -1,0 +1,16 @@
+namespace RedisInfra.Model.Zookeeper.Members;
+
+/// <summary>Whether and how a ZooKeeper server starts.</summary>
+/// <param name="Starts">False if it waits.</param>
+/// <param name="Reason">Why, for people.</param>
+public sealed record JoinDecision(bool Starts, string Reason)
+{
+    /// <summary>Its first list of servers; null if it keeps the one on its volume.</summary>
+    public string? Servers { get; init; }
+
+    /// <summary>Whether it may vote without data. Otherwise such servers could outvote those with data.</summary>
+    public bool VotesEmpty { get; init; }
+
+    /// <summary>Whether the others accept TLS. Those that haven't restarted since it was switched on don't.</summary>
+    public bool MayUseTls { get; init; }
+}

@@ -1,0 +1,108 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Pulumi;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Services;
+
+/// <summary>
+/// redisinfra:index:StableIps: a Service for each pod, and a ConfigMap with their IPs. Unlike Services that an engine
+/// manages, they keep their IP when a pod is removed and declared again, and when somebody has deleted them.
+/// </summary>
+internal sealed class StableIpsResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<StableIpsInputs>(StableIpsInputs.Schema)
+{
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        StableIpsInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var ips = await ListedAsync(objects, inputs, cancellationToken);
+        var services = await ServicesAsync(objects, inputs, cancellationToken);
+        yield return inputs.Outdated(ips, services).IsEmpty ? Drift.None : Drift.Work;
+    }
+
+    protected override async Task RunAsync(Change<StableIpsInputs> change, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        await ActAsync(inputs, "created", async () =>
+        {
+            var ips = await ListedAsync(objects, inputs, cancellationToken);
+            var services = await ServicesAsync(objects, inputs, cancellationToken);
+            foreach (var pod in inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Pods)
+                ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
+            await objects.ApplyAsync(inputs.MapWith(ips), cancellationToken);
+        });
+    }
+
+    protected override Task RemoveAsync(Urn urn, StableIpsInputs inputs, CancellationToken cancellationToken) =>
+        environment.CleanUpAsync(
+            inputs.Kubernetes,
+            objects => ActAsync(inputs, "deleted", async () =>
+            {
+                foreach (var service in await ServicesAsync(objects, inputs, cancellationToken))
+                    await objects.DeleteAsync(inputs.Place("Service", service.Name()), cancellationToken);
+                await objects.DeleteAsync(inputs.Map, cancellationToken);
+            }),
+            why => WarnLeftAsync(urn, inputs, why), cancellationToken);
+
+    private Task WarnLeftAsync(Urn urn, StableIpsInputs inputs, string why) => log.WarnAsync(urn, new Diagnostic(
+        "RI4655", inputs.Where, "the Services of the members aren't deleted", why.TrimEnd('.'),
+        $"If the cluster still exists, delete the Services and the ConfigMap with the label {inputs.Selector}",
+        Severity.Warning).ToString());
+
+    /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
+    private async Task<string> ApplyAsync(
+        IKubernetesObjects objects, Change<StableIpsInputs> change, string pod, string? listed,
+        CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        var place = inputs.Place("Service", StableIpsInputs.ServiceNameOf(pod));
+        var ip = IpOf(await OwnAsync(objects, inputs, place, cancellationToken)) ?? listed;
+        try
+        {
+            await objects.ApplyAsync(inputs.ServiceOf(pod, ip), cancellationToken);
+        }
+        catch (KubeException exception) when (exception.Causes.Any(cause => cause.Field == "spec.clusterIPs"))
+        {
+            await objects.ApplyAsync(inputs.ServiceOf(pod, ip: null), cancellationToken);
+            await log.WarnAsync(change.Urn, new Diagnostic(
+                "RI4654", inputs.Where, $"{pod} gets another IP", $"its Service was deleted, and {ip} isn't available",
+                "Restart applications that still use the old one", Severity.Warning).ToString());
+        }
+
+        return IpOf(await objects.GetAsync(place, cancellationToken))
+            ?? throw new DiagnosticException(Failed(inputs, "created", $"{place.Words} has no IP"));
+    }
+
+    private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
+        IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken) =>
+        objects.ListAsync("v1", "Service", inputs.Selector, cancellationToken);
+
+    private static async Task<Dictionary<string, string>> ListedAsync(
+        IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken) =>
+        (await OwnAsync(objects, inputs, inputs.Map, cancellationToken))?["data"]
+            ?.Deserialize<Dictionary<string, string>>() ?? [];
+
+    /// <summary>Reads an object; null if it doesn't exist. Refuses one that something else has created.</summary>
+    private static async Task<JsonObject?> OwnAsync(
+        IKubernetesObjects objects, StableIpsInputs inputs, ObjectText place, CancellationToken cancellationToken)
+    {
+        var found = await objects.GetAsync(place, cancellationToken);
+        return found is null || inputs.Owns(found) ? found : throw new DiagnosticException(new Diagnostic(
+            "RI4653", inputs.Where, $"{place.Words} exists already", $"it doesn't have the label {inputs.Selector}",
+            "Give the component another name or namespace. If the object belongs to it, add the label"));
+    }
+
+    private static string? IpOf(JsonObject? service) => (string?)service?["spec"]?["clusterIP"];
+
+    private static Task ActAsync(StableIpsInputs inputs, string verb, Func<Task> act) =>
+        act.ExplainedAsync(why => Failed(inputs, verb, why));
+
+    private static Diagnostic Failed(StableIpsInputs inputs, string verb, string why) => new(
+        "RI4652", inputs.Where, $"a Service for each member should be {verb}", $"that failed: {why}",
+        "Correct it, and run the command again: it continues");
+}

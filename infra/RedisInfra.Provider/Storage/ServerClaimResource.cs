@@ -1,0 +1,100 @@
+using System.Runtime.CompilerServices;
+using Pulumi;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Storage;
+
+/// <summary>
+/// redisinfra:index:ServerClaim: does for a single server what a StatefulSet does with its claim template. It creates
+/// the claim unless it exists, and never changes it: VolumeExpansion makes it grow.
+/// </summary>
+internal sealed class ServerClaimResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<ServerClaimInputs>(ServerClaimInputs.Schema)
+{
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        ServerClaimInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        yield return await objects.GetAsync(inputs.Place, cancellationToken) is null ? Drift.Work : Drift.None;
+    }
+
+    protected override Task RunAsync(Change<ServerClaimInputs> change, CancellationToken cancellationToken) => ActAsync(
+        change.Inputs, "created", async () =>
+        {
+            var inputs = change.Inputs;
+            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+            if (await objects.GetAsync(inputs.Place, cancellationToken) is not { } found)
+            {
+                await objects.ApplyAsync(inputs.Declared(), cancellationToken);
+            }
+            else if (!inputs.Owns(found))
+            {
+                throw new DiagnosticException(new Diagnostic(
+                    "RI4701", inputs.Where, "it exists already", "it doesn't have the labels of this deployment",
+                    "Give the deployment another name or namespace"));
+            }
+            else if (found["metadata"]?["deletionTimestamp"] is not null)
+            {
+                throw new DiagnosticException(Failed(inputs, "used", "it is being deleted"));
+            }
+            else if (change.IsNew)
+            {
+                await log.InfoAsync(change.Urn, $"uses {inputs.Where}, which exists already, with its data");
+            }
+        });
+
+    protected override Task RemoveAsync(Urn urn, ServerClaimInputs inputs, CancellationToken cancellationToken) =>
+        inputs.Kubernetes.KeepsClaims
+            ? log.InfoAsync(
+                urn, $"keeps {inputs.Where} with its data, because it is declared to outlive its server. To remove it: "
+                + $"kubectl delete pvc -n {inputs.Kubernetes.Namespace} {inputs.Claim.Name}")
+            : ActAsync(inputs, "deleted", async () =>
+            {
+                await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+                if (inputs.Kubernetes.Deployment is not null
+                    && await HasServerAsync(objects, inputs.Kubernetes, cancellationToken))
+                {
+                    await log.InfoAsync(urn, $"keeps {inputs.Where} with its data, because its server still exists");
+                    return;
+                }
+
+                await objects.DeleteAsync(inputs.Place, cancellationToken);
+                await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
+            });
+
+    /// <summary>The workload is deleted first. If it still exists, only this resource is replaced or deleted.</summary>
+    private static async Task<bool> HasServerAsync(
+        IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken)
+    {
+        var isAnswered = false;
+        foreach (var kind in (string[])["StatefulSet", "Deployment"])
+        {
+            try
+            {
+                var place = new ObjectText("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
+                if (await objects.GetAsync(place, cancellationToken) is { } found
+                    && found["metadata"]?["deletionTimestamp"] is null && DeploymentLabels.IsOf(found, settings))
+                {
+                    return true;
+                }
+
+                isAnswered = true;
+            }
+            catch (KubeException exception) when (exception.IsForbidden && (isAnswered || kind == "StatefulSet"))
+            {
+                // The user only needs the rights for the kind that is declared. Without either, nobody knows.
+            }
+        }
+
+        return false;
+    }
+
+    private static Task ActAsync(ServerClaimInputs inputs, string verb, Func<Task> act) =>
+        act.ExplainedAsync(why => Failed(inputs, verb, why));
+
+    private static Diagnostic Failed(ServerClaimInputs inputs, string verb, string why) => new(
+        "RI4700", inputs.Where, $"it should be {verb}", $"that failed: {why}",
+        "Correct the cause, and run the command again: it continues");
+}

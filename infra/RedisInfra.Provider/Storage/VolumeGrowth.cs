@@ -1,0 +1,142 @@
+using Pulumi;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Storage;
+
+/// <summary>
+/// Plans, reports and carries out the growth of claims. When a run is killed, the next one sees at the claims what was
+/// done.
+/// </summary>
+internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog log)
+{
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_nodeTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(500);
+
+    public static async Task<ExpansionPlan> PlanAsync(
+        IVolumeClaims claims, VolumeExpansionInputs inputs, VolumeExpansionInputs? old,
+        CancellationToken cancellationToken)
+    {
+        var found = await claims.FindAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
+        return ExpansionPlan.Of(inputs, old, new VolumeFacts
+        {
+            Claims = [.. found],
+            Classes = found.Count > 0 ? await claims.ClassesAsync(cancellationToken) : null,
+        });
+    }
+
+    /// <summary>Reports what will be done.</summary>
+    public async Task TellAsync(Urn urn, VolumeExpansionInputs inputs, ExpansionPlan plan)
+    {
+        foreach (var group in plan.Grows.GroupBy(pair => (pair.Claim.Asked, pair.Size)))
+        {
+            await log.InfoAsync(
+                urn, EffectKind.Data,
+                $"{ExpansionPlan.Names(group.Select(pair => pair.Claim))}: grow from {group.Key.Asked} to "
+                + $"{group.Key.Size} while their pods run");
+        }
+
+        if (plan.LetsGo)
+        {
+            await log.InfoAsync(
+                urn, $"StatefulSet {inputs.Id} is replaced while its pods keep running: its claim template can't "
+                + "change");
+        }
+
+        if (plan.Pending.Length > 0)
+        {
+            await log.WarnAsync(
+                urn, EffectKind.Data,
+                $"{ExpansionPlan.Names(plan.Pending)}: no volume yet, so the size can't be changed; each keeps "
+                + "the size that it requests");
+        }
+    }
+
+    /// <summary>Reports that the claims couldn't be read.</summary>
+    public Task UnaskedAsync(Urn urn, VolumeExpansionInputs inputs, string why) => log.InfoAsync(urn, new Diagnostic(
+        "RI4624", inputs.Where, "the existing claims should be checked", $"that failed: {why.TrimEnd('.')}",
+        "Nothing has to be done, unless you want to change a size", Severity.Info).ToString());
+
+    public async Task RunAsync(
+        Change<VolumeExpansionInputs> change, IVolumeClaims claims, ExpansionPlan plan,
+        CancellationToken cancellationToken)
+    {
+        var (urn, inputs) = (change.Urn, change.Inputs);
+        foreach (var (claim, size) in plan.Grows)
+        {
+            await ActAsync(
+                inputs, $"{claim.Name} should grow to {size}",
+                () => claims.GrowAsync(claim.Name, size, cancellationToken));
+        }
+
+        await WaitAsync(urn, claims, inputs, plan, change.TimeoutOr(s_timeout), cancellationToken);
+        if (plan.Grows.Length > 0)
+            await log.InfoAsync(urn, $"grew {ExpansionPlan.Names(plan.Grows.Select(pair => pair.Claim))}");
+        if (plan.LetsGo)
+        {
+            await ActAsync(
+                inputs, $"StatefulSet {inputs.Id} should be replaced while its pods keep running",
+                () => claims.LetGoAsync(inputs.Workload, cancellationToken));
+        }
+    }
+
+    /// <summary>Waits until all volumes have their size.</summary>
+    private async Task WaitAsync(
+        Urn urn, IVolumeClaims claims, VolumeExpansionInputs inputs, ExpansionPlan plan, TimeSpan timeout,
+        CancellationToken cancellationToken)
+    {
+        var sizes = plan.Waits.ToDictionary(pair => pair.Claim.Name, pair => pair.Size);
+        var start = environment.Time.GetTimestamp();
+        while (sizes.Count > 0)
+        {
+            var found = await claims.FindAsync(sizes.Keys, cancellationToken);
+            var left = found.Where(claim => !claim.IsOf(sizes[claim.Name])).ToList();
+            if (left.Count == 0)
+                return;
+            var waited = environment.Time.GetElapsedTime(start);
+            if (waited > s_nodeTimeout && left.All(claim => claim.IsForNode))
+            {
+                // Some drivers grow a file system only when it is mounted again.
+                await log.WarnAsync(
+                    urn, $"{ExpansionPlan.Names(left)}: the volumes have grown, but their file systems only grow when "
+                    + "the pods start again. Restart these one after the other, with kubectl delete pod");
+                return;
+            }
+            if (waited > timeout)
+            {
+                throw new DiagnosticException(new Diagnostic(
+                    "RI4623", inputs.Where,
+                    $"{ExpansionPlan.Names(left)} should have grown within {timeout.TotalSeconds} s",
+                    $"they haven't: {Says(left)}",
+                    "See kubectl describe pvc, correct the cause, and run up again: it continues from there"));
+            }
+
+            log.Progress(urn, $"waits for {left.Count} of {sizes.Count} volumes to grow");
+            await Task.Delay(s_pause, environment.Time, cancellationToken);
+        }
+    }
+
+    private static string Says(List<VolumeClaim> left) => string.Join(", ", left.Select(claim => claim.Says.Length > 0
+        ? $"{claim.Name} has {claim.Has} ({claim.Says})" : $"{claim.Name} has {claim.Has}"));
+
+    private static async Task ActAsync(VolumeExpansionInputs inputs, string what, Func<Task> act)
+    {
+        try
+        {
+            await act();
+        }
+        catch (KubeException exception) when (!exception.IsNotFound)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI4623", inputs.Where, what, $"the API server refused: {exception.Message.TrimEnd('.')}",
+                "Correct the cause and run up again: it continues from there"));
+        }
+        catch (KubeException)
+        {
+            // Somebody deleted it, so there is nothing to change any more.
+        }
+    }
+}

@@ -1,0 +1,131 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography.X509Certificates;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Copies;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Tls;
+
+/// <summary>
+/// redisinfra:index:ServerCertificate: a certificate for servers, signed by an authority of its own. Both are in the
+/// state, and the deployment has a copy. An update renews the certificate when less than a third of its time is left.
+/// Applications trust the authority, so only another revision replaces it.
+/// </summary>
+internal sealed class ServerCertificateResource(ProviderEnvironment environment, EngineLog log, GeneratedValues copies)
+    : Resource<ServerCertificateInputs>(ServerCertificateInputs.Schema)
+{
+    private const int PartLeft = 3;
+    private const string Replace = "set tls.revision to a new text, run up, and give applications the new authority";
+
+    /// <summary>An authority is valid for this time, and for at least three certificates.</summary>
+    private const int AuthorityDays = 30 * 365, CertificatesOfAuthority = 3;
+
+    /// <summary>The end of an authority is announced at least this long before.</summary>
+    private const int NoticeDays = 365;
+
+    public override DiffResponse Diff(DiffRequest request)
+    {
+        var diff = base.Diff(request);
+        if (diff.Changes is not true && IsDue(request.OldOutputs))
+            (diff.Changes, diff.Diffs) = (true, ["validityDays"]);
+        return diff;
+    }
+
+    public override async IAsyncEnumerable<Drift> WatchAsync(
+        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var inputs = Require(request.NewInputs);
+        var lacksCopy = inputs.Kubernetes is not null
+            && await FindCopyAsync(inputs, cancellationToken) != CertificateCopy.Of(inputs, request.OldOutputs);
+        foreach (var finding in Ending(inputs, request.OldOutputs))
+            await log.WarnAsync(request.Urn, $"{finding with { Severity = Severity.Warning }}");
+        yield return lacksCopy ? Drift.Work : Drift.None;
+    }
+
+    /// <summary>Reports an authority that stays, and ends too early.</summary>
+    protected override async Task PreviewAsync(
+        Change<ServerCertificateInputs> change, CancellationToken cancellationToken)
+    {
+        if (!KeepsAuthority(change))
+            return;
+        foreach (var finding in Ending(change.Inputs, change.OldOutputs))
+        {
+            if (finding.Severity == Severity.Error)
+                throw new DiagnosticException(finding);
+            await log.WarnAsync(change.Urn, finding.ToString());
+        }
+    }
+
+    protected override async Task RunAsync(Change<ServerCertificateInputs> change, CancellationToken cancellationToken)
+    {
+        if (change.IsNew && await FindCopyAsync(change.Inputs, cancellationToken) is { } copy)
+            change = change with { OldOutputs = CertificateCopy.Read(copy) };
+        await PreviewAsync(change, cancellationToken);
+        var (inputs, old, now) = (change.Inputs, change.OldOutputs, environment.Time.GetUtcNow());
+        var authority = KeepsAuthority(change)
+            ? new KeyPair(Text(old, "caCertificate"), Text(old, "caPrivateKey"))
+            : CertificateMaker.Authority(
+                $"{inputs.Name} CA", now,
+                TimeSpan.FromDays(Math.Max(AuthorityDays, CertificatesOfAuthority * inputs.ValidityDays)));
+        var server = KeepsAuthority(change) && CertificateCopy.Fits(inputs, old)
+            ? new KeyPair(Text(old, "certificate"), Text(old, "privateKey"))
+            : CertificateMaker.Server(authority, inputs.Names, now, TimeSpan.FromDays(inputs.ValidityDays));
+        change.Outputs["certificate"] = new PropertyValue(server.Certificate);
+        change.Outputs["privateKey"] = new PropertyValue(server.PrivateKey).WithSecret(true);
+        change.Outputs["caCertificate"] = new PropertyValue(authority.Certificate);
+        change.Outputs["caPrivateKey"] = new PropertyValue(authority.PrivateKey).WithSecret(true);
+        if (inputs.Kubernetes is { } settings)
+        {
+            var text = CertificateCopy.Of(inputs, change.Outputs.ToImmutableDictionary());
+            await copies.KeepAsync(settings, CertificateCopy.Key, text, cancellationToken);
+        }
+    }
+
+    protected override Task RemoveAsync(Urn urn, ServerCertificateInputs inputs, CancellationToken cancellationToken) =>
+        inputs.Kubernetes is { } settings
+            ? copies.ForgetAsync(settings, CertificateCopy.Key, cancellationToken) : Task.CompletedTask;
+
+    private async Task<string?> FindCopyAsync(ServerCertificateInputs inputs, CancellationToken cancellationToken) =>
+        inputs.Kubernetes is { } settings
+            ? await copies.FindAsync(settings, CertificateCopy.Key, cancellationToken) : null;
+
+    private static bool KeepsAuthority(Change<ServerCertificateInputs> change) => !change.IsNew
+        && PropertyValues.Same(change.OldOutputs.Find("revision"), change.Outputs.GetValueOrDefault("revision"));
+
+    private IEnumerable<Diagnostic> Ending(ServerCertificateInputs inputs, PropertyBag outputs)
+    {
+        var (end, now) = (Lifetime(outputs, "caCertificate").End, environment.Time.GetUtcNow());
+        var (where, day) = ($"certificate of \"{inputs.Name}\"", FormattableString.Invariant($"{end:yyyy-MM-dd}"));
+        if (end <= now)
+        {
+            yield return new Diagnostic(
+                "RI4647", where, "it should be renewed", $"its authority ended on {day}", $"To replace it, {Replace}");
+        }
+        else if (end < now.AddDays(Math.Max(NoticeDays, inputs.ValidityDays)))
+        {
+            yield return new Diagnostic(
+                "RI4646", where, $"it should be valid for {inputs.ValidityDays} days, and be renewed",
+                $"its authority ends on {day}, and no certificate is valid after that", $"Before that day, {Replace}",
+                Severity.Warning);
+        }
+    }
+
+    /// <summary>A certificate that ends with its authority gains nothing from a renewal.</summary>
+    private bool IsDue(PropertyBag outputs)
+    {
+        var ((start, end), now) = (Lifetime(outputs, "certificate"), environment.Time.GetUtcNow());
+        return end <= now || (end - now < (end - start) / PartLeft && end < Lifetime(outputs, "caCertificate").End);
+    }
+
+    private static (DateTimeOffset Start, DateTimeOffset End) Lifetime(PropertyBag outputs, string name)
+    {
+        using var certificate = X509Certificate2.CreateFromPem(Text(outputs, name));
+        return (certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
+    }
+
+    private static string Text(PropertyBag outputs, string name) => outputs.Text(name) ?? "";
+}

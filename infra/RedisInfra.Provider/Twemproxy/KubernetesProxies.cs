@@ -1,0 +1,85 @@
+using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Twemproxy;
+
+/// <summary>The proxies' pods: the agent in each asks its shards again.</summary>
+internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, string pool, TimeProvider time)
+    : IRingProxies
+{
+    /// <summary>
+    /// Kubernetes reports a running container within this time. One that starts later asks the shards by itself.
+    /// </summary>
+    private static readonly TimeSpan s_knownWithin = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
+
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        var all = await pods.PodsAsync(selector, cancellationToken);
+        var answers = await Task.WhenAll(all.Select(pod => StopAsync(pod, cancellationToken)));
+        var failed = answers.OfType<string>().ToList();
+        if (failed.Count == 0)
+            return;
+        throw new IOException(new Diagnostic(
+            "RI3464", $"proxies of pool \"{pool}\"", string.Join("; ", failed),
+            "a proxy that still serves the old ring would lose writes",
+            "Repair these pods, or delete them, and run up again: it continues").ToString());
+    }
+
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        var all = (await pods.PodsAsync(selector, cancellationToken))
+            .Where(pod => pod is { IsRunning: true, HasAgent: true }).ToList();
+        if (all.Count == 0)
+            return;
+        var answers = await Task.WhenAll(all.Select(pod => AskAsync(pod, isClosed: false, cancellationToken)));
+        // One is enough: the others learn of the new ring from the shards.
+        if (answers.Any(answer => answer is null))
+            return;
+        throw new IOException(new Diagnostic(
+            "RI3465", $"proxies of pool \"{pool}\"", string.Join("; ", answers),
+            "clients aren't served until one of these works", "Repair these pods and run up again: it continues")
+            .ToString());
+    }
+
+    /// <summary>Null when the proxy has stopped serving the old ring; else the reason why that isn't certain.</summary>
+    private async Task<string?> StopAsync(PodState proxy, CancellationToken cancellationToken)
+    {
+        if (proxy is { HasAgent: false, IsOver: false })
+            return $"{proxy.Name} has no agent yet: run up with the old ring first, which replaces it";
+        var start = time.GetTimestamp();
+        while (true)
+        {
+            var why = await AskAsync(proxy, isClosed: true, cancellationToken);
+            if (why is null)
+                return null;
+            var pod = (await pods.PodsAsync(selector, cancellationToken)).FirstOrDefault(one => one.Name == proxy.Name);
+            if (pod is null || pod.IsOver)
+                return null;
+            if (time.GetElapsedTime(start) > s_knownWithin)
+                return pod.IsRunning ? why : null;
+            await Task.Delay(s_lookAgain, time, cancellationToken);
+        }
+    }
+
+    private async Task<string?> AskAsync(PodState pod, bool isClosed, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var deadline = new CancellationTokenSource(Timeouts.Plan, time);
+            using var any = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+            var reply = await pods.CallAsync(pod.Agent, new AgentCall.FollowShards(pool, isClosed), any.Token);
+            return reply.Outcome == AgentOutcome.Done ? null : $"{pod.Name}: {reply.Message}";
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return $"{pod.Name}: its agent doesn't answer";
+        }
+        catch (Exception exception) when (exception is IOException || KubernetesPods.IsError(exception))
+        {
+            return $"{pod.Name}: {exception.Message.TrimEnd('.')}";
+        }
+    }
+}

@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Twemproxy;
+
+/// <summary>Connections to a pool's shards, over tunnels, and to its proxies.</summary>
+internal sealed class RingSession : IAsyncDisposable
+{
+    private readonly IKubernetesPods _pods;
+    private readonly ClusterConnections _connections;
+    private readonly ShardMasters _masters;
+    private readonly ImmutableDictionary<string, ImmutableArray<Member>> _members;
+
+    private RingSession(
+        IKubernetesPods pods, ShardMasters masters, ClusterConnections connections, RingInputs inputs,
+        ImmutableDictionary<string, ImmutableArray<Member>> members)
+    {
+        (_pods, _masters, _connections, _members) = (pods, masters, connections, members);
+        Serving = new RingSwitchover(connections, connections.Reach, inputs.Where, inputs.Ring);
+        Proxies = new KubernetesProxies(pods, inputs.Proxies, inputs.Ring.Name, connections.Time);
+    }
+
+    public RingSwitchover Serving { get; }
+
+    public KubernetesProxies Proxies { get; }
+
+    /// <param name="environment">The provider's environment.</param>
+    /// <param name="inputs">The declared inputs.</param>
+    /// <param name="old">The inputs that were declared before; null when there were none.</param>
+    /// <param name="access">The credentials for the shards.</param>
+    /// <param name="timeout">The limit for one connection or command.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    public static async Task<RingSession> OpenAsync(
+        ProviderEnvironment environment, RingInputs inputs, RingInputs? old, ClusterAccess access, TimeSpan timeout,
+        CancellationToken cancellationToken)
+    {
+        var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var reach = new KubernetesConnector(pods);
+        var how = access with { ConnectTimeout = timeout, CommandTimeout = timeout };
+        // Shards that leave are in the old inputs only.
+        var members = (old ?? inputs).Members.SetItems(inputs.Members);
+        var masters = new ShardMasters(reach, how, members);
+        return new RingSession(pods, masters, new ClusterConnections(masters, how, environment.Time), inputs, members);
+    }
+
+    /// <summary>The servers whose pods exist.</summary>
+    public async Task<List<RingServer>> StandingAsync(
+        IEnumerable<RingServer> servers, CancellationToken cancellationToken) =>
+        [.. servers.DistinctBy(server => server.Name).Where(await ExistsAsync(cancellationToken))];
+
+    /// <summary>Tells whether a server has a pod.</summary>
+    public async Task<Func<RingServer, bool>> ExistsAsync(CancellationToken cancellationToken)
+    {
+        var ips = await _pods.PodIpsAsync(cancellationToken);
+        return server => _members.TryGetValue(server.Name, out var members)
+            ? members.Any(one => ips.ContainsKey(one.Name)) : ips.ContainsKey(server.Name);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _connections.DisposeAsync();
+        await _masters.DisposeAsync();
+        await _pods.DisposeAsync();
+    }
+}

@@ -1,0 +1,65 @@
+using System.Runtime.CompilerServices;
+using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Twemproxy;
+
+/// <summary>
+/// redisinfra:index:RingTopology: runs after the shards' workload has changed and before the proxies' does. It makes
+/// the moves that need new shards, and notes on all shards which ring is served.
+/// </summary>
+internal sealed class RingTopologyResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<RingInputs>(RingInputs.Topology)
+{
+    private readonly RingWork _work = new(environment, log, RingInputs.Topology);
+
+    /// <summary>
+    /// Reports work when another ring is served than the declared one. A shard that lost its disk needs nothing: its
+    /// keys are lost.
+    /// </summary>
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        RingInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var session = await RingSession.OpenAsync(
+            environment, inputs, inputs, inputs.Access, Timeouts.Preview, cancellationToken);
+        if (await RingWork.UnseenAsync(session, inputs, cancellationToken) is [_, ..] unseen)
+            yield return Drift.Unknown(unseen);
+        else if (await _work.LookAsync(session, inputs, inputs, cancellationToken) is { Steps.IsEmpty: false })
+            yield return Drift.Work;
+    }
+
+    protected override Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken) =>
+        change.IsNew ? Task.CompletedTask : _work.PreviewAsync(change, cancellationToken);
+
+    protected override async Task RunAsync(Change<RingInputs> change, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        await using (var session = await RingSession.OpenAsync(
+            environment, inputs, change.Old, inputs.Access, Timeouts.Make, cancellationToken))
+        {
+            var view = await _work.LookAsync(session, inputs, change.Old, cancellationToken);
+            if (view is not { CanBegin: true })
+                throw new InvalidOperationException(Missing(inputs, view).ToString());
+            await _work.RunAsync(change, session, view, cancellationToken);
+        }
+
+        await new ClaimKeeper(environment, log).RemoveLeftAsync(
+            change.Urn, inputs.Kubernetes, change.Old?.Shards, inputs.Shards, cancellationToken);
+    }
+
+    private static Diagnostic Missing(RingInputs inputs, RingView? view)
+    {
+        var missing = (view?.Steps ?? []).SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
+            .Select(server => server.Name).Union(inputs.Shards)
+            .Where(shard => view?.Standing.Contains(shard) is not true).ToList();
+        // The claims of a destroyed pool were kept, and it is declared again with fewer shards.
+        return missing.Except(inputs.Shards).Any()
+            ? new("RI3471", inputs.Where, $"it is declared without {Amounts.List(missing.Except(inputs.Shards), 4)}",
+                "the data on its volumes was written with these shards",
+                "Declare the shards that the pool had, and run up. Remove shards after that: their keys then move")
+            : new("RI3468", inputs.Where, $"{Amounts.List(missing, 4)} can't be reached",
+                "every shard has to be asked for its keys", "Start them and run up again");
+    }
+}

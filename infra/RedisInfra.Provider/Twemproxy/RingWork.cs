@@ -1,0 +1,127 @@
+using Pulumi;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Model.Twemproxy.Ring.Reports;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Twemproxy;
+
+/// <summary>The common part of RingDrain and RingTopology: observes, previews and moves.</summary>
+internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, ObjectSchema resource)
+{
+    /// <summary>
+    /// Moving the keys of a big pool takes long. A move that this limit stops continues with the next up.
+    /// </summary>
+    private static readonly TimeSpan s_timeout = TimeSpan.FromHours(2);
+
+    /// <summary>The state that the shards report; null when no shard exists.</summary>
+    public async Task<RingView?> LookAsync(
+        RingSession session, RingInputs inputs, RingInputs? old, CancellationToken cancellationToken)
+    {
+        var known = await session.StandingAsync(inputs.Ring.Servers.Concat(old?.Ring.Servers ?? []), cancellationToken);
+        return known.Count == 0 ? null : await session.Serving.LookAsync(
+            known, old?.Ring, cancellationToken, await session.ExistsAsync(cancellationToken));
+    }
+
+    /// <summary>The shards that aren't asked, because they have no pod.</summary>
+    public static async Task<List<Unchecked>> UnseenAsync(
+        RingSession session, RingInputs inputs, CancellationToken cancellationToken)
+    {
+        var missing = inputs.Ring.Servers.Except(await session.StandingAsync(inputs.Ring.Servers, cancellationToken));
+        return [.. Unchecked.Of("the state", missing.Select(server => (server.Name, "there is no such pod")))];
+    }
+
+    /// <summary>Carries out the view's steps.</summary>
+    public async Task RunAsync(
+        Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
+    {
+        var (urn, inputs) = (change.Urn, change.Inputs);
+        using var late = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
+        using var any = CancellationTokenSource.CreateLinkedTokenSource(
+            cancellationToken, environment.EngineGone, late.Token);
+        var done = await session.Serving.RunAsync(view, session.Proxies, new RingMoveOptions
+        {
+            Mode = inputs.OnChange == "remap" ? RingMoveMode.Cache : RingMoveMode.Exact,
+            ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), inputs.Pool),
+            Say = line => log.Progress(urn, line),
+            Progress = ProgressPace.Of<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
+        }, any.Token);
+        foreach (var outcome in done)
+            await log.InfoAsync(urn, $"{inputs.Where}: {Summary(inputs, outcome)}");
+    }
+
+    /// <summary>Reports what would be done, unless the pool's other resource does and reports it.</summary>
+    public Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken)
+    {
+        var (urn, inputs, old) = (change.Urn, change.Inputs, change.Old);
+        environment.Plans.Take(PlanKey(urn), inputs.Pool); // an earlier preview is outdated
+        return environment.TryAsync(
+            Timeouts.Plan,
+            async token =>
+            {
+                await using var session = await RingSession.OpenAsync(
+                    environment, inputs, old, (old ?? inputs).Access, Timeouts.Preview, token);
+                if (old is not null)
+                    await log.UncheckedAsync(urn, await UnseenAsync(session, old, token));
+                RingView? view = null;
+                try
+                {
+                    view = await LookAsync(session, inputs, old, token);
+                }
+                catch (DiagnosticException refused)
+                {
+                    await log.WarnAsync(urn, EffectKind.Data, refused.Message);
+                }
+
+                if (view?.CanBegin == (resource == RingInputs.Drain))
+                    await TellAsync(change, session, view, token);
+            },
+            why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("its shards", why)),
+            cancellationToken);
+    }
+
+    private async Task TellAsync(
+        Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
+    {
+        var (urn, inputs) = (change.Urn, change.Inputs);
+        if (!view.Steps.IsEmpty)
+            environment.Plans.Keep(PlanKey(urn), inputs.Pool, view.Fingerprint);
+        foreach (var step in view.Steps)
+        {
+            var text = step switch
+            {
+                RingChangeStep.GiveUp => "the move that has begun is cancelled: copies are deleted",
+                RingChangeStep.Move move => await PlanAsync(session, change, view, move, cancellationToken),
+                _ => null,
+            };
+            if (text is not null)
+                await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {text}");
+        }
+    }
+
+    private string PlanKey(Urn urn) => PlanMemory.KindOf(resource, urn);
+
+    private static async Task<string> PlanAsync(
+        RingSession session, Change<RingInputs> change, RingView view, RingChangeStep.Move move,
+        CancellationToken cancellationToken)
+    {
+        var copiesKeys = change.Inputs.OnChange != "remap";
+        var plan = await session.Serving.PlanAsync(move, view, copiesKeys, cancellationToken);
+        if (plan is RingResult.Refused refused)
+            change.RefuseWhatDoesNotFit(refused.Diagnostics);
+        var how = copiesKeys ? "" : "\nthese keys are given up (onRingChange: remap)";
+        return string.Join('\n', RingPlanText.Lines(plan)) + how;
+    }
+
+    private static string Summary(RingInputs inputs, RingMoveOutcome outcome) => outcome.Result switch
+    {
+        RingMoveResult.Moved => $"{Amounts.Count(outcome.Keys, "key")} "
+            + $"{(inputs.OnChange == "remap" ? "given up" : "moved")} in {Amounts.Time(outcome.Elapsed)}, "
+            + $"{Amounts.Count(outcome.ChangedAgain)} of them once more because they changed; "
+            + $"writers waited {outcome.Pause.TotalMilliseconds:0} ms",
+        _ => "no key had to move; the proxies have the declared ring",
+    };
+}

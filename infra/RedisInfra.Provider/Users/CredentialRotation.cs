@@ -1,0 +1,146 @@
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Users;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Users;
+
+/// <summary>
+/// Gives the users and passwords of a Secret to the running pods that mount it, all at the same time. Pods that
+/// start read the Secret by themselves.
+/// </summary>
+internal sealed class CredentialRotation(ProviderEnvironment environment, IKubernetesPods pods, PodSecretInputs inputs)
+{
+    private const int MaxAtOnce = 32;
+
+    /// <summary>The time limit for one pod. Its kubelet may take almost two minutes to write a new Secret.</summary>
+    private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(2);
+
+    /// <summary>The time limit for one call.</summary>
+    private static readonly TimeSpan s_callTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
+
+    /// <summary>A server that is just starting may have read the old files, so it gets this time to answer.</summary>
+    private static readonly TimeSpan s_startsWithin = TimeSpan.FromSeconds(10);
+
+    /// <summary>Pods that didn't answer in time. They aren't waited for again.</summary>
+    private readonly HashSet<string> _silent = [];
+
+    /// <summary>Asks running servers whether they accept the users and settings that have changed.</summary>
+    /// <param name="now">The current content of the Secret.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <returns>A refusal, or the silence of a ready server if none answers; otherwise null.</returns>
+    public async Task<PodAnswer?> CheckAsync(PodSecretContent now, CancellationToken cancellationToken)
+    {
+        var running = await RunningAsync(cancellationToken);
+        foreach (var (file, lines) in inputs.Content.Users)
+        {
+            var rules = AclLines.NewRules(now.Users.GetValueOrDefault(file, ""), lines);
+            var container = file.StartsWith("sentinel", StringComparison.Ordinal)
+                ? ServerContainers.Sentinel : ServerContainers.Redis;
+            var servers = running.Where(pod => rules != "" && pod.Container == container);
+            if (await RefusalAsync(servers, new AgentCall.CheckUsers(rules), cancellationToken) is { } refusal)
+            {
+                return refusal.IsRefused
+                    ? refusal with { Reply = refusal.Reply with { Message = $"user {refusal.Why}" } } : refusal;
+            }
+        }
+
+        foreach (var (file, lines) in inputs.Content.Files.Where(file => PodSecretContent.IsSettings(file.Key)))
+        {
+            var old = now.Files.GetValueOrDefault(file, "").Split('\n');
+            var changed = string.Join('\n', lines.Split('\n').Except(old));
+            var servers = running.Where(pod => changed != "" && pod.Container == ServerContainers.Redis);
+            if (await RefusalAsync(servers, new AgentCall.CheckSettings(changed), cancellationToken) is { } refusal)
+                return refusal;
+        }
+
+        return null;
+    }
+
+    private async Task<PodAnswer?> RefusalAsync(
+        IEnumerable<PodState> servers, AgentCall check, CancellationToken cancellationToken)
+    {
+        PodAnswer? silence = null;
+        foreach (var pod in servers)
+        {
+            var answer = await CallAsync(pod, check, cancellationToken);
+            if (answer.IsDone || answer.IsRefused)
+                return answer.IsDone ? null : answer;
+            if (answer.IsReady)
+                silence = answer;
+        }
+
+        return silence;
+    }
+
+    /// <summary>Asks running servers once which users and settings were changed by hand.</summary>
+    public async Task<IReadOnlyList<PodAnswer>> FindDriftAsync(CancellationToken cancellationToken) =>
+        await AskAllAsync(
+            (await RunningAsync(cancellationToken))
+                .Where(pod => pod.Container is ServerContainers.Redis or ServerContainers.Sentinel or ""),
+            pod => CallAsync(pod, new AgentCall.FindDrift(), cancellationToken));
+
+    /// <summary>Waits until all running pods use a revision of the Secret.</summary>
+    /// <returns>The answers of pods that don't use it.</returns>
+    public async Task<IReadOnlyList<PodAnswer>> SpreadAsync(string revision, CancellationToken cancellationToken)
+    {
+        var answers = await AskAllAsync(
+            await RunningAsync(cancellationToken), pod => ConfirmAsync(pod, revision, cancellationToken));
+        answers.RemoveAll(answer => answer.IsDone);
+        _silent.UnionWith(answers.Where(answer => !answer.IsRefused).Select(answer => answer.Pod));
+        return answers;
+    }
+
+    private static async Task<List<PodAnswer>> AskAllAsync(
+        IEnumerable<PodState> running, Func<PodState, Task<PodAnswer>> ask)
+    {
+        var answers = new List<PodAnswer>();
+        foreach (var some in running.Chunk(MaxAtOnce))
+            answers.AddRange(await Task.WhenAll(some.Select(ask)));
+        return answers;
+    }
+
+    /// <summary>Asks a pod until it uses the revision, or has no running server that could use another one.</summary>
+    private async Task<PodAnswer> ConfirmAsync(PodState pod, string revision, CancellationToken cancellationToken)
+    {
+        var start = environment.Time.GetTimestamp();
+        while (true)
+        {
+            var answer = await CallAsync(pod, new AgentCall.Reload(revision), cancellationToken);
+            if (answer.IsDone || answer.IsRefused || pod.Container == "")
+                return answer;
+            var now = (await RunningAsync(cancellationToken)).Find(other => other.Name == pod.Name);
+            var waited = environment.Time.GetElapsedTime(start);
+            if (now is null || (answer.HasNoServer && waited > s_startsWithin))
+                return answer with { Reply = AgentReply.Done };
+            if (waited > s_podTimeout)
+                return answer;
+            pod = now;
+            await Task.Delay(s_askAgain, environment.Time, cancellationToken);
+        }
+    }
+
+    private async Task<PodAnswer> CallAsync(PodState pod, AgentCall call, CancellationToken cancellationToken)
+    {
+        var reason = ServerContainers.Missing;
+        var reply = pod.Container == "" ? null : await environment.AskAsync(
+            s_callTimeout,
+            async token =>
+            {
+                if (call is AgentCall.Reload)
+                    await pods.RefreshAsync(pod.Name, $"{environment.Time.GetTimestamp()}", token);
+                return await pods.CallAsync(pod.Agent, call, token);
+            },
+            why => Task.FromResult(reason = why), cancellationToken);
+        return new PodAnswer(pod.Name, pod.IsReady, reply ?? new AgentReply(AgentOutcome.Unavailable, reason));
+    }
+
+    /// <summary>The running pods that mount the Secret.</summary>
+    private async Task<List<PodState>> RunningAsync(CancellationToken cancellationToken) =>
+    [
+        .. from pod in await pods.PodsAsync(inputs.Pods, cancellationToken)
+           where pod.IsRunning && pod.Secrets.Contains(inputs.Name) && !_silent.Contains(pod.Name)
+           select pod,
+    ];
+}

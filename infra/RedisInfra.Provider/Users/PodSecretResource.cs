@@ -1,0 +1,165 @@
+using System.Runtime.CompilerServices;
+using Pulumi;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Users;
+
+/// <summary>
+/// redisinfra:index:PodSecret: a Secret that pods mount and whose changes reach them while they run. A change is
+/// several contents, one after the other, and each only when all running pods use the one before.
+/// </summary>
+internal sealed class PodSecretResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<PodSecretInputs>(PodSecretInputs.Schema)
+{
+    private const int MostNamed = 6;
+    private const string Progress = "running pods get the new users, certificates and settings";
+
+    public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
+    {
+        var inputs = Require(OldOf(request.Inputs, request.Outputs));
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        if (await objects.GetAsync(inputs.Secret, cancellationToken) is null)
+            return new ReadResponse { Id = "" };
+        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var answers = await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken);
+        var drift = ServerDrift.Of(answers);
+        foreach (var warning in drift.Warnings)
+            await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
+        await log.UncheckedAsync(request.Urn, drift.Unchecked);
+        // A broken pod must not stop the refresh that finds what it lacks.
+        if (ServerDrift.Unseen(answers.Where(answer => answer.IsReady)).FirstOrDefault() is { } unseen)
+            throw new DiagnosticException(unseen.At(request.Urn) with { Severity = Severity.Error });
+        return await base.ReadAsync(request, cancellationToken);
+    }
+
+    /// <summary>
+    /// Finds changes by hand, and a change that failed half way: the engine doesn't know of it when the stack file is
+    /// set back.
+    /// </summary>
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        PodSecretInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var found = await objects.GetAsync(inputs.Secret, cancellationToken);
+        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        yield return found is not null && inputs.Content.IsIn(found)
+            ? ServerDrift.Of(await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken))
+            : Drift.Work;
+    }
+
+    protected override async Task PreviewAsync(Change<PodSecretInputs> change, CancellationToken cancellationToken)
+    {
+        if (change.Old is not { } old || old.Content.Revision == change.Inputs.Content.Revision)
+            return;
+        await log.InfoAsync(change.Urn, Progress + (old.Content.ClosesConnections(change.Inputs.Content)
+            ? ": clients of twemproxy are disconnected once" : ": nothing restarts"));
+    }
+
+    protected override Task RunAsync(Change<PodSecretInputs> change, CancellationToken cancellationToken) => ActAsync(
+        change.Inputs, "written", async () =>
+        {
+            var inputs = change.Inputs;
+            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+            await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+            var credentials = new CredentialRotation(environment, pods, inputs);
+            var now = await objects.GetAsync(inputs.Secret, cancellationToken) is { } found
+                ? PodSecretContent.Read(found, inputs.Content.Users.Keys)
+                : null;
+            if (change.Old is null && now?.IsOfSameDeployment(inputs.Content) is false)
+            {
+                throw new DiagnosticException(new Diagnostic(
+                    "RI4643", inputs.Where, "it should be created",
+                    "it exists already, with passwords of other servers",
+                    "Run up with the state that created it, or choose another name or namespace"));
+            }
+
+            if (now is not null)
+                await CheckAsync(inputs, credentials, now, cancellationToken);
+            List<PodSecretContent> steps = [.. now?.To(inputs.Content) ?? [inputs.Content]];
+            foreach (var (index, step) in steps.Index())
+            {
+                await objects.ApplyAsync(inputs.With(step).Marked(change.Urn.ToString()), cancellationToken);
+                log.Progress(change.Urn, Progress);
+                var failed = await credentials.SpreadAsync(step.Revision, cancellationToken);
+                await JudgeAsync(change, failed, index + 1, steps.Count);
+            }
+        });
+
+    protected override Task RemoveAsync(Urn urn, PodSecretInputs inputs, CancellationToken cancellationToken) =>
+        ActAsync(inputs, "deleted", async () =>
+        {
+            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+            await objects.DeleteAsync(inputs.Secret, cancellationToken);
+        });
+
+    /// <summary>
+    /// Has a running server check users and settings before anything is written: with one that Redis refuses, no server
+    /// would start any more.
+    /// </summary>
+    private static async Task CheckAsync(
+        PodSecretInputs inputs, CredentialRotation credentials, PodSecretContent now,
+        CancellationToken cancellationToken)
+    {
+        if (await credentials.CheckAsync(now, cancellationToken) is not { } answer)
+            return;
+        throw new DiagnosticException(answer.IsRefused
+            ? new Diagnostic(
+                "RI4642", inputs.Where, $"Redis refuses {answer.Why}",
+                "servers wouldn't start with it", "Correct it. Nothing was changed")
+            : new Diagnostic(
+                "RI4648", inputs.Where, "a running server must check new rules and settings",
+                $"none did ({answer.Pod}: {answer.Why})", "Find out why, and run up again. Nothing was changed"));
+    }
+
+    /// <summary>
+    /// Stops at a step that pods haven't confirmed. If the declared content is that of the last successful update,
+    /// broken pods don't stop it: this resource comes before the workloads, whose update may repair them.
+    /// </summary>
+    private async Task JudgeAsync(Change<PodSecretInputs> change, IReadOnlyList<PodAnswer> failed, int step, int steps)
+    {
+        var isKept = change.Old?.Content.Revision == change.Inputs.Content.Revision;
+        // The first step of the way back still has what the pod refused.
+        var mayRefuse = isKept && step == 1 && steps > 1;
+        if (!mayRefuse && failed.FirstOrDefault(answer => answer.IsRefused) is { } refusal)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI4642", change.Inputs.Where,
+                $"{refusal.Pod} refuses new users, certificates or settings: {refusal.Why}", "it keeps the old ones",
+                "Correct them, or set the change back, and run up again"));
+        }
+
+        var silent = failed.Where(answer => !answer.IsRefused).ToList();
+        if (silent.All(answer => isKept && !answer.IsReady))
+        {
+            await log.UncheckedAsync(change.Urn, ServerDrift.Unseen(silent));
+            return;
+        }
+
+        var who = Amounts.List(silent.Select(answer => answer.Pod), MostNamed);
+        var left = step < steps ? "Servers still accept the old passwords"
+            : $"{who} may still use the old passwords, rules and settings";
+        throw new DiagnosticException(new Diagnostic(
+            "RI4641", change.Inputs.Where, "every running pod must confirm users, certificates and settings",
+            $"{who} didn't ({silent[0].Why})",
+            $"Step {step} of {steps} is written, and the other pods use it. {left}. Find out why, and run up again: it "
+            + $"continues{(isKept ? "" : ". If up must repair the pod, set this change back first")}"));
+    }
+
+    private static async Task ActAsync(PodSecretInputs inputs, string verb, Func<Task> act)
+    {
+        try
+        {
+            await act();
+        }
+        catch (Exception exception) when (exception is KubeException or IOException)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI4640", inputs.Where, $"it should be {verb}", $"that failed: {exception.Message.TrimEnd('.')}",
+                "Check that its namespace exists and that you have the right to do this, then run up again"));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+using RedisInfra.Model.Sentinel.Failover;
+
+namespace RedisInfra.Model.Tests.Sentinel.Failover;
+
+/// <summary>What <see cref="SetSimulationTests"/> can't reach, or only rarely.</summary>
+public sealed class SentinelSetPlannerTests
+{
+    private const int Port = 6379;
+    private static readonly Term s_first = new(1, "m0", "a"), s_second = new(2, "m1", "b");
+    private static readonly SentinelReport s_sentinel = new(new("s0", 26379, "id0"), new(2, "m1"));
+
+    private static readonly MemberReport s_master = new("m1", MemberPhase.Running, s_second)
+    {
+        IsMaster = true,
+        ReplicationId = "b",
+        PreviousId = "a",
+        PreviousOffset = 10,
+        Replicas = [],
+    };
+
+    [Theory]
+    [InlineData("s9", true, true, SentinelStep.Reset)]
+    [InlineData("s9", true, false, SentinelStep.Stay)]
+    [InlineData("s9", false, true, SentinelStep.Stay)]
+    [InlineData("s1", true, true, SentinelStep.Stay)]
+    public void Sentinel_ForgetsOnlyAnUndeclaredOneThatIsDown_WhileTheMasterAnswers(
+        string other, bool isDown, bool hasMaster, SentinelStep step)
+    {
+        var set = Set(s_sentinel, hasMaster ? [s_master] : []);
+        Assert.Equal(step, SentinelPlanner.Next(s_sentinel, [(new(other, 26379, "id1"), isDown)], set).Step);
+    }
+
+    [Fact]
+    public void TermHistory_OfAnOldSnapshot_IsTheTermInWhichItWasSaved()
+    {
+        var history = new TermHistory([]).With(s_first).With(s_second);
+        Assert.Equal([s_first, s_second, s_second], [history.Of("a"), history.Of("other"), history.Of(null)]);
+        Assert.Equal(Term.None, new TermHistory([]).Of("a"));
+    }
+
+    [Theory]
+    [InlineData("a", 10, MemberStep.Follow)]
+    [InlineData("b", 20, MemberStep.Follow)]
+    [InlineData("a", 11, MemberStep.Wait)]
+    [InlineData("other", 0, MemberStep.Wait)]
+    public void Member_FollowsAMasterWithoutKeys_OnlyIfThatHasHadItsData(string id, long offset, MemberStep step)
+    {
+        var self = Replica("m0", s_first) with { ReplicationId = id, Offset = offset };
+        Assert.Equal(step, StepAfterWaiting(self, Set(s_sentinel, self, s_master), 0));
+    }
+
+    [Theory]
+    [InlineData(0, MemberStep.Wait)]
+    [InlineData(15, MemberStep.Join)]
+    public void Member_WhileASentinelTakesTheMasterForAReplica_JoinsLater(int seconds, MemberStep step)
+    {
+        var self = Replica("m0", s_second) with { Upstream = "m1", UpstreamPort = Port, IsLinkUp = true };
+        var set = Set(s_sentinel with { HasSeenReplica = true }, self, s_master);
+        Assert.Equal(step, StepAfterWaiting(self, set, seconds));
+    }
+
+    [Theory]
+    [InlineData(true, MemberStep.Stand)]
+    [InlineData(false, MemberStep.Wait)]
+    public void MostMembers_ReplaceAMasterThatIsAway_UnlessAllHaveRestarted(bool hasJoined, MemberStep step)
+    {
+        var self = Replica("m0", s_second);
+        var set = Set(s_sentinel with { IsMasterDown = true }, self, self with { Host = "m2", HasJoined = hasJoined });
+        Assert.Equal(step, StepAfterWaiting(self, set, 3_600));
+    }
+
+    private static MemberReport Replica(string host, Term term) =>
+        new(host, MemberPhase.Running, term) { Contents = Contents.Keys, ReplicationId = term.ReplicationId };
+
+    private static SentinelObservation Set(SentinelReport sentinel, params MemberReport[] members) =>
+        new(["m0", "m1", "m2"], ["s0", "s1", "s2"], members, [sentinel]);
+
+    private static MemberStep StepAfterWaiting(MemberReport self, SentinelObservation set, int seconds)
+    {
+        var turn = new MemberTurn(self, set, Port, MemberDecision.Hold(""), TimeSpan.Zero, DateTimeOffset.UnixEpoch);
+        return MemberPlanner.Next(turn with { Last = MemberPlanner.Next(turn), Since = TimeSpan.FromSeconds(seconds) })
+            .Step;
+    }
+}

@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Provider.Tests.Storage;
+
+public sealed class ServerClaimTests
+{
+    private const string Claim = "PersistentVolumeClaim prod/cache-data";
+    private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:ServerClaim::cache-claim");
+    private readonly FakeObjects _cluster = new() { Served = { "v1/PersistentVolumeClaim" } };
+    private readonly FakeEngine _engine = new();
+
+    [Fact]
+    public async Task Create_AfterADeletionThatKeptTheClaim_UsesItAsItIs()
+    {
+        await CreateAsync(Inputs("retain"));
+        var kept = _cluster.Standing[Claim];
+        Assert.Equal("1Gi", (string?)kept["spec"]!["resources"]!["requests"]!["storage"]);
+
+        await DeleteAsync(Inputs("retain"));
+        await CreateAsync(Inputs("retain").SetItem("storageClass", new PropertyValue("other")));
+
+        Assert.Same(kept, _cluster.Standing[Claim]);
+        Assert.Contains("kubectl delete pvc -n prod cache-data", _engine.Lines[0].Message);
+        Assert.Contains("exists already, with its data", _engine.Lines[1].Message);
+    }
+
+    [Fact]
+    public async Task Delete_DeclaredSo_DeletesTheClaim()
+    {
+        await CreateAsync(Inputs("delete"));
+
+        await DeleteAsync(Inputs("delete"));
+
+        Assert.Empty(_cluster.Standing);
+    }
+
+    /// <summary>With --replace, the engine creates the resource again and then deletes the old one.</summary>
+    [Theory]
+    [InlineData("StatefulSet")]
+    [InlineData("Deployment")]
+    public async Task Delete_ItsServerStillExists_KeepsTheClaim(string kind)
+    {
+        var inputs = Inputs("delete").SetItem("kubernetes", Bags.Map(
+            ("namespace", new("prod")), ("deployment", new("cache")), ("claimPolicy", new("delete"))));
+        await CreateAsync(inputs);
+        _cluster.Add(kind, "cache");
+
+        await DeleteAsync(inputs);
+
+        Assert.Contains(Claim, _cluster.Standing);
+    }
+
+    [Fact]
+    public async Task Delete_NobodyKnowsWhetherItsServerExists_KeepsTheClaim()
+    {
+        var inputs = Inputs("delete").SetItem("kubernetes", Bags.Map(
+            ("namespace", new("prod")), ("deployment", new("cache")), ("claimPolicy", new("delete"))));
+        await CreateAsync(inputs);
+        _cluster.Forbidden = ["StatefulSet", "Deployment"];
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(inputs));
+
+        Assert.Contains(Claim, _cluster.Standing);
+    }
+
+    [Theory]
+    [InlineData("labels", "{}", "RI4701")]
+    [InlineData("deletionTimestamp", "\"2030-01-01T00:00:00Z\"", "RI4700")]
+    public async Task Create_ClaimOfOthersOrOneThatGoes_IsRefused(string field, string value, string code)
+    {
+        await CreateAsync(Inputs("retain"));
+        _cluster.Standing[Claim]["metadata"]![field] = JsonNode.Parse(value);
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Inputs("retain")));
+
+        Assert.StartsWith($"{code} claim \"prod/cache-data\": ", refused.Message);
+    }
+
+    private static ImmutableDictionary<string, PropertyValue> Inputs(string policy) => Bags.Of(
+        ("name", new PropertyValue("cache-data")), ("size", new PropertyValue("1Gi")),
+        ("kubernetes", Bags.Kubernetes(policy: policy)), ("labels", Bags.Map(("app", new PropertyValue("cache")))));
+
+    private Task<CreateResponse> CreateAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
+        _cluster.Provider(_engine).Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, false), default);
+
+    private Task DeleteAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
+        _cluster.Provider(_engine).Delete(new DeleteRequest(s_urn, "id", inputs, TimeSpan.Zero, inputs), default);
+}

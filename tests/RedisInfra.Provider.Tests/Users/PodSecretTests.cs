@@ -1,0 +1,399 @@
+using System.Collections.Immutable;
+using System.Text;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Users;
+
+namespace RedisInfra.Provider.Tests.Users;
+
+/// <summary>New users and passwords reach running pods in steps, and each step waits for the pods.</summary>
+public sealed class PodSecretTests
+{
+    private const string Secret = "cache-access";
+
+    /// <summary>The contents on the way from password 1 to 2: what servers accept, and what a proxy uses.</summary>
+    private static readonly string[] s_steps = ["#1 #2, 1", "#1 #2, 2", "#2, 2"];
+    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:PodSecret::cache-access");
+    private readonly FakeEngine _engine = new();
+    private readonly FakeObjects _cluster = new() { Served = { "v1/Secret" } };
+    private readonly FakePods _pods = new();
+    private readonly RedisInfraProvider _provider;
+
+    /// <summary>What each pod was asked, with the content of the Secret at that time.</summary>
+    private readonly List<string> _asked = [];
+
+    public PodSecretTests()
+    {
+        _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
+            new HastyTime(), (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None)
+        {
+            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
+        });
+        _pods.Exec = Answer;
+    }
+
+    [Fact]
+    public async Task Update_NewPassword_EachStepReachesAllPodsBeforeTheNext()
+    {
+        await CreateAsync("1");
+        Run("cache-0", "cache-1");
+
+        await UpdateAsync("1", "2");
+
+        Assert.Equal(
+            from step in s_steps from pod in new[] { "cache-0", "cache-1" } select $"{pod}: {step}", _asked);
+        Assert.Empty(Warnings);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Update_KilledAfterAStep_ContinuesFromThere(int step)
+    {
+        await KilledAsync(step);
+
+        await UpdateAsync("1", "2");
+
+        // Nobody knows whether the pods have confirmed the content that was reached.
+        Assert.Equal(s_steps[step..].Select(content => $"cache-0: {content}"), _asked);
+    }
+
+    /// <summary>The engine has no difference to see: the inputs are those of the last update that succeeded.</summary>
+    [Theory]
+    [InlineData(0, "#2 #1, 1")]
+    [InlineData(1, "#2 #1, 2", "#2 #1, 1")]
+    [InlineData(2, "#2 #1, 2", "#2 #1, 1")]
+    public async Task Update_SetBackHalfWay_RefusesTheNewPasswordAgain(int step, params string[] contents)
+    {
+        await KilledAsync(step);
+        Assert.True(await DiffersAsync("1"));
+
+        await UpdateAsync("1", "1");
+
+        Assert.Equal([.. contents.Append("#1, 1").Select(content => $"cache-0: {content}")], _asked);
+        Assert.False(await DiffersAsync("1"));
+    }
+
+    /// <summary>Its proxies also log in to shards with it, so the shards must accept it first.</summary>
+    [Fact]
+    public void To_PasswordOfTwemproxy_IsUsedWhenShardsAcceptIt_AndTheOldOneEndsLast()
+    {
+        static PodSecretContent With(string password) => new(
+            ImmutableSortedDictionary<string, string>.Empty.Add("users", $"user default reset on #{password} +@all\n"),
+            ImmutableSortedDictionary<string, string>.Empty.Add("password", password));
+
+        Assert.Equal(["1", "2\n1", "2"], With("1").To(With("2")).Select(step => step.Files["password"]));
+    }
+
+    [Fact]
+    public void To_FirstCertificate_ArrivesBeforeServersUseTls()
+    {
+        static PodSecretContent With(string transport, string certificate) => new(
+            ImmutableSortedDictionary<string, string>.Empty,
+            ImmutableSortedDictionary<string, string>.Empty
+                .Add("ports", transport).Add("internal", transport).Add("tls.crt", certificate));
+
+        var first = With("plain", "").To(With("tls", "certificate")).First().Files;
+
+        Assert.Equal(("plain", "certificate"), (first["internal"], first["tls.crt"]));
+    }
+
+    [Fact]
+    public async Task Update_NothingToDo_AsksOnce()
+    {
+        await CreateAsync("1");
+        Run("cache-0");
+        Assert.False(await DiffersAsync("1"));
+
+        await UpdateAsync("1", "1");
+
+        Assert.Equal(["cache-0: #1, 1"], _asked);
+    }
+
+    [Fact]
+    public async Task Update_PodThatIsGone_IsNotWaitedFor()
+    {
+        await CreateAsync("1");
+        Run("cache-0", "cache-1");
+        _pods.Exec = (pod, command) =>
+        {
+            if (pod == "cache-0")
+                return Answer(pod, command);
+            _pods.Running.RemoveAll(one => one.Name == pod);
+            throw new IOException("the connection was lost");
+        };
+
+        await UpdateAsync("1", "2");
+
+        Assert.Equal(s_steps.Select(content => $"cache-0: {content}"), _asked);
+        Assert.Empty(Warnings);
+    }
+
+    [Fact]
+    public async Task Update_PodThatStarts_IsAskedAgain()
+    {
+        await CreateAsync("1");
+        Run("cache-0");
+        var asked = 0;
+        _pods.Exec = (pod, command) => ++asked < 5 ? (2, "Could not connect") : Answer(pod, command);
+
+        await UpdateAsync("1", "2");
+
+        Assert.Equal(s_steps.Select(content => $"cache-0: {content}"), _asked);
+        Assert.Empty(Warnings);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Update_PodThatDoesntConfirm_StopsAtThatStepInEveryRun_UntilItDoes(int step)
+    {
+        await CreateAsync("1");
+        Run("cache-0", "cache-1");
+        _pods.Exec = (pod, command) =>
+            pod == "cache-1" && Content() == s_steps[step] ? throw new IOException("no route") : Answer(pod, command);
+
+        for (var run = 0; run < 2; run++)
+        {
+            var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+
+            Assert.StartsWith("RI4641 ", error.Message);
+            Assert.Equal(s_steps[step], Content());
+        }
+
+        _pods.Exec = Answer;
+        await UpdateAsync("1", "2");
+        Assert.Equal("cache-1: #2, 2", _asked[^1]);
+    }
+
+    [Fact]
+    public async Task Update_PodThatDoesntConfirm_SaysWhatIsDoneAndLeft_AndCanBeSetBack()
+    {
+        await CreateAsync("1");
+        Run("cache-0", "cache-1");
+        _pods.Exec = (pod, command) => pod == "cache-0" ? Answer(pod, command) : (2, "no answer\n");
+
+        var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+        _pods.Exec = Answer;
+        await UpdateAsync("1", "1");
+
+        Assert.Equal(
+            "RI4641 Secret \"prod/cache-access\": every running pod must confirm users, certificates and settings, but "
+            + "cache-1 didn't (no answer). Step 1 of 3 is written, and the other pods use it. Servers still accept the "
+            + "old passwords. Find out why, and run up again: it continues. If up must repair the pod, set this change "
+            + "back first.", error.Message);
+        Assert.Equal("#1, 1", Content());
+    }
+
+    /// <summary>It may hang, and still accept the old password afterwards.</summary>
+    [Theory]
+    [InlineData("redis")]
+    [InlineData("")]
+    public async Task Update_BrokenPodThatRuns_StopsAChange_ButNotTheRepairAfterItIsSetBack(string container)
+    {
+        await CreateAsync("1");
+        _pods.Running.Add(new PodState("cache-0", true, false) { Container = container, Secrets = [Secret] });
+        _pods.Exec = (pod, command) => container == "" ? Answer(pod, command) : (2, "");
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+        await UpdateAsync("1", "1");
+
+        Assert.Equal("#1, 1", Content());
+        Assert.StartsWith("RI4690 ", Assert.Single(Warnings));
+    }
+
+    /// <summary>Pending, a crash loop, a wrong image; or a script that waits before it starts the server.</summary>
+    [Theory]
+    [InlineData(false, "")]
+    [InlineData(true, "Could not connect to Redis at 127.0.0.1:6379: Connection refused")]
+    [InlineData(true, "the proxy is starting")]
+    public async Task Update_PodWhoseServerDoesntRun_DoesntStopTheChange(bool isRunning, string output)
+    {
+        await CreateAsync("1");
+        _pods.Running.Add(new PodState("cache-0", isRunning, false) { Container = "redis", Secrets = [Secret] });
+        _pods.Exec = (_, _) => (2, output);
+
+        await UpdateAsync("1", "2", "+get");
+
+        Assert.Equal("#2, 2", Content());
+    }
+
+    [Fact]
+    public async Task Update_PodRefusesTheSecondStep_CanBeSetBack()
+    {
+        await CreateAsync("1");
+        Run("cache-0");
+        _pods.Exec = (pod, command) => Text("proxy") == "2" ? (1, "needs perl") : Answer(pod, command);
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+        Assert.Equal(s_steps[1], Content());
+
+        await UpdateAsync("1", "1");
+
+        Assert.Equal("#1, 1", Content());
+    }
+
+    /// <summary>Otherwise a setting that servers refuse couldn't be corrected.</summary>
+    [Fact]
+    public void To_OtherSettings_NoStepHasTheOldOnes()
+    {
+        static PodSecretContent With(string password, string settings) => new(
+            ImmutableSortedDictionary<string, string>.Empty.Add("users", $"user default reset on #{password} +@all\n"),
+            ImmutableSortedDictionary<string, string>.Empty.Add("settings", settings));
+
+        Assert.All(With("1", "hz 0").To(With("2", "hz 5")), step => Assert.Equal("hz 5", step.Files["settings"]));
+    }
+
+    [Fact]
+    public async Task Update_NoServerChecksANewRule_ChangesNothing()
+    {
+        await CreateAsync("1");
+        Run("cache-0");
+        _pods.Exec = (_, _) => throw new IOException("no route");
+
+        var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2", "+nosuch"));
+
+        Assert.StartsWith("RI4648 ", error.Message);
+        Assert.Equal("#1, 1", Content());
+    }
+
+    [Fact]
+    public async Task Drift_NoRightToRunCommands_IsAChange_AndRefreshAndUpFail()
+    {
+        await CreateAsync("1");
+        Run("cache-0", "cache-1");
+        _pods.Exec = (_, _) => throw new KubeException(System.Net.HttpStatusCode.Forbidden, "Forbidden", "forbidden");
+
+        Assert.True(await DiffersAsync("1"));
+
+        Assert.Equal(
+            "RI4690 cache-access: the users and settings of cache-0, cache-1 should be checked, but that wasn't "
+            + "possible: forbidden. Make sure that the Kubernetes cluster answers, that the pods run, and that you "
+            + "have the rights that docs/production.md lists. Then run the command again. [effect: unknown]",
+            Assert.Single(Warnings));
+        await Assert.ThrowsAsync<DiagnosticException>(() => _provider.Read(
+            new ReadRequest(s_urn, $"prod/{Secret}", Inputs("1"), Inputs("1")), CancellationToken.None));
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "1"));
+    }
+
+    [Fact]
+    public async Task Drift_PodWithoutOurContainer_IsUnchecked()
+    {
+        await CreateAsync("1");
+        _pods.Running.Add(new PodState("cache-0", true, false) { Secrets = [Secret] });
+
+        Assert.True(await DiffersAsync("1"));
+
+        Assert.Contains("wasn't possible: it has no container with one of the names", Assert.Single(Warnings));
+    }
+
+    [Fact]
+    public async Task Update_RuleThatRedisRefuses_ChangesNothing()
+    {
+        await CreateAsync("1");
+        Run("cache-0");
+        string? rules = null;
+        _pods.Exec = (_, command) => (1, $"app: ERR {rules = command[^1]}");
+
+        var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2", "+nosuch"));
+
+        Assert.Equal("user app reset on +nosuch\n", rules);
+        Assert.StartsWith(
+            "RI4642 Secret \"prod/cache-access\": Redis refuses user app: ERR user app reset on +nosuch",
+            error.Message);
+        Assert.Equal("#1, 1", Content());
+    }
+
+    /// <summary>A second checkout without the state would give the running servers other passwords.</summary>
+    [Fact]
+    public async Task Create_SecretOfAnotherState_IsRefused()
+    {
+        await CreateAsync("1", "a");
+
+        var error = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync("2", "b"));
+
+        Assert.StartsWith("RI4643 Secret \"prod/cache-access\": it should be created, but it exists", error.Message);
+        Assert.Equal("#1, 1", Content());
+    }
+
+    [Fact]
+    public async Task Update_ApiServerRefuses_SaysWhatToDo()
+    {
+        await CreateAsync("1");
+        _cluster.Refusal = new KubeException(System.Net.HttpStatusCode.Forbidden, "Forbidden", "secrets is forbidden.");
+
+        var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
+
+        Assert.Equal(
+            "RI4640 Secret \"prod/cache-access\": it should be written, but that failed: secrets is forbidden. Check"
+            + " that its namespace exists and that you have the right to do this, then run up again.", error.Message);
+    }
+
+    private IEnumerable<string> Warnings =>
+        from line in _engine.Lines where line.Severity == LogSeverity.Warning select line.Message;
+
+    private void Run(params IEnumerable<string> pods) => _pods.Running.AddRange(
+        from pod in pods
+        select new PodState(pod, true, false) { Container = "redis", IsReady = true, Secrets = [Secret] });
+
+    /// <summary>Kills an update from password 1 to 2 while a pod gets the content of this step.</summary>
+    private async Task KilledAsync(int step)
+    {
+        await CreateAsync("1");
+        Run("cache-0");
+        _pods.Exec = (pod, command) =>
+            Content() == s_steps[step] ? throw new InvalidOperationException("killed") : Answer(pod, command);
+        await Assert.ThrowsAsync<InvalidOperationException>(() => UpdateAsync("1", "2"));
+        _pods.Exec = Answer;
+        _asked.Clear();
+    }
+
+    private (int Code, string Output) Answer(string pod, IReadOnlyList<string> command)
+    {
+        if (command[1] == "/etc/redisinfra/drift.sh")
+            return (0, "");
+        Assert.Equal(("/etc/redisinfra/access.sh", Text("revision")), (command[1], command[2] + "\n"));
+        _asked.Add($"{pod}: {Content()}");
+        return (0, "");
+    }
+
+    /// <summary>The default user's passwords, and the one with which proxies log in.</summary>
+    private string Content()
+    {
+        var line = Text("users").Split('\n')[0].Split(' ');
+        return $"{string.Join(' ', line.Where(word => word.StartsWith('#')))}, {Text("proxy")}";
+    }
+
+    private string Text(string file) => Encoding.UTF8.GetString(
+        Convert.FromBase64String((string)_cluster.Standing[$"Secret prod/{Secret}"]["data"]![file]!));
+
+    private static ImmutableDictionary<string, PropertyValue> Inputs(
+        string password, string? rules = null, string deployment = "a") => Bags.Of(
+        ("name", new PropertyValue(Secret)),
+        ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))),
+        ("pods", new PropertyValue("app.kubernetes.io/instance=cache")),
+        ("users", PropertyValues.Map(("users", new PropertyValue(
+            $"user default reset on #{password} +@all\nuser redisinfra-admin reset on #a +@all\n"
+            + (rules is null ? "" : $"user app reset on #b {rules}\n"))))),
+        ("files", PropertyValues.Map(
+            ("deployment", new PropertyValue(deployment)), ("proxy", new PropertyValue(password)))));
+
+    private Task CreateAsync(string password, string deployment = "a") => _provider.Create(
+        new CreateRequest(s_urn, Inputs(password, deployment: deployment), TimeSpan.Zero, preview: false),
+        CancellationToken.None);
+
+    private Task UpdateAsync(string old, string desired, string? rules = null) => _provider.Update(
+        new UpdateRequest(
+            s_urn, $"prod/{Secret}", Inputs(old), Inputs(desired, rules), TimeSpan.Zero, [], false, Inputs(old)),
+        CancellationToken.None);
+
+    private async Task<bool> DiffersAsync(string password) => (await _provider.Diff(
+        new DiffRequest(s_urn, $"prod/{Secret}", Inputs(password), Inputs(password), [], Inputs(password)),
+        CancellationToken.None)).Changes is true;
+}
