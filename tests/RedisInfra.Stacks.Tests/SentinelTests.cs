@@ -53,7 +53,7 @@ public sealed class SentinelTests
     [Fact]
     public async Task Read_Scenario_IsACacheBehindInternalLoadBalancers()
     {
-        var args = await Stack.ScenarioAsync<RedisSentinelArgs>("S4");
+        var args = await Stack.ScenarioAsync<RedisSentinelArgs>("sentinel-in-memory");
 
         Assert.IsType<RedisStorage.Ephemeral>(args.Storage);
         Assert.All(

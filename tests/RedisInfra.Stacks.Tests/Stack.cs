@@ -17,10 +17,10 @@ internal static class Stack
     public static async Task<T> ArgsAsync<T>(string redis, string? images = null) where T : ResourceArgs =>
         Assert.IsType<T>(Assert.Single(await ReadAsync(redis, images)).Args);
 
-    /// <summary>The arguments of a deployment in one of the scenarios' files, <c>stacks/seeds</c>.</summary>
+    /// <summary>The arguments of a deployment in one of the scenarios' files, <c>examples/stacks</c>.</summary>
     public static async Task<T> ScenarioAsync<T>(string scenario, string? images = null) where T : ResourceArgs
     {
-        var file = TextFile($"../../../stacks/seeds/{scenario}/Pulumi.{scenario.ToLowerInvariant()}.yaml");
+        var file = TextFile($"../../../examples/stacks/Pulumi.{scenario}.yaml");
         var yaml = new DeserializerBuilder().WithAttemptingUnquotedStringTypeDeserialization().Build();
         var config = yaml.Deserialize<Dictionary<string, Dictionary<string, object>>>(File.ReadAllText(file))["config"];
         var deployments = await ReadAsync(JsonSerializer.Serialize(Plain(config["redis-infra:redis"])), images);

@@ -131,7 +131,7 @@ public sealed class StackFileTests
     [Fact]
     public async Task Read_SixthScenario_IsAClusterOnNfs()
     {
-        var args = await Stack.ScenarioAsync<RedisClusterArgs>("S6");
+        var args = await Stack.ScenarioAsync<RedisClusterArgs>("cluster-on-nfs");
 
         Assert.Equal(
             (3, 1, RedisWorkload.Single, RedisSpread.Preferred),

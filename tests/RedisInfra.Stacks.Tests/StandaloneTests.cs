@@ -54,7 +54,7 @@ public sealed class StandaloneTests
     [Fact]
     public async Task Read_Scenario_IsADeploymentOnNfs()
     {
-        var args = await Stack.ScenarioAsync<RedisStandaloneArgs>("S5");
+        var args = await Stack.ScenarioAsync<RedisStandaloneArgs>("standalone-on-nfs");
 
         Assert.Equal(RedisStandaloneWorkload.Deployment, args.Workload);
         Assert.IsType<RedisStorage.Nfs>(args.Storage);

@@ -60,7 +60,7 @@ public sealed class TwemproxyTests
     [Fact]
     public async Task Read_Scenario_IsARingOnNfs()
     {
-        var args = await Stack.ScenarioAsync<TwemproxyPoolArgs>("S1", SiteImage);
+        var args = await Stack.ScenarioAsync<TwemproxyPoolArgs>("twemproxy-on-nfs", SiteImage);
 
         var pool = Assert.Single(args.Pools);
         Assert.Equal((4, TwemproxyHash.Fnv1a64, TwemproxyDistribution.Ketama, "{}", 400.0),

@@ -37,7 +37,7 @@ public sealed class ZookeeperTests
     [Fact]
     public async Task Read_Scenario_IsAnEnsembleWithNodePorts()
     {
-        var args = await Stack.ScenarioAsync<ZookeeperEnsembleArgs>("S7");
+        var args = await Stack.ScenarioAsync<ZookeeperEnsembleArgs>("zookeeper-on-nfs");
 
         Assert.Equal(3, args.Servers);
         Assert.IsType<RedisStorage.Nfs>(args.Storage);

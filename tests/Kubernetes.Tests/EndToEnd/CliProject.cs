@@ -95,7 +95,7 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     /// <summary>Writes a scenario's stack file as it is, but small, and changed as a test wants.</summary>
     public void WriteScenario(string id, params (string Text, string Other)[] changes)
     {
-        var file = Path.Combine(SeedFolder(), id, $"Pulumi.{id.ToLowerInvariant()}.yaml");
+        var file = Path.Combine(ExampleFolder(), $"Pulumi.{id}.yaml");
         var text = SizeOfClaims().Replace(File.ReadAllText(file), "size: 100Mi");
         foreach (var (old, other) in changes.Append(("cpu: 50m, memory: 256Mi", "cpu: 20m, memory: 128Mi")))
         {
@@ -243,8 +243,8 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
     private void Save(string text) =>
         File.WriteAllText(StackFile, LineOfTopology().Replace(text, "$0\n$1clients: [ { cidr: 10.250.0.0/24 } ]"));
 
-    private static string SeedFolder([CallerFilePath] string here = "") =>
-        Path.GetFullPath(Path.Combine(here, "../../../../stacks/seeds"));
+    private static string ExampleFolder([CallerFilePath] string here = "") =>
+        Path.GetFullPath(Path.Combine(here, "../../../../examples/stacks"));
 
     [GeneratedRegex("^( +)topology: .*$", RegexOptions.Multiline)]
     private static partial Regex LineOfTopology();

@@ -3,9 +3,12 @@ using System.Globalization;
 
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>Scenario S3: pods get new addresses, one or all at once, and nobody has to do anything about it.</summary>
+/// <summary>
+/// The example cluster-changing-ips: pods get new addresses, one or all at once, and nobody has to do anything about
+/// it.
+/// </summary>
 [Collection(LabCollection.Name)]
-public sealed class HealTests(ScenarioS3 scenario) : IClassFixture<ScenarioS3>
+public sealed class HealTests(ChangingIpsCluster scenario) : IClassFixture<ChangingIpsCluster>
 {
     private static readonly TimeSpan s_replacing = TimeSpan.FromSeconds(180);
     private static readonly TimeSpan s_healing = TimeSpan.FromSeconds(20);
@@ -14,13 +17,14 @@ public sealed class HealTests(ScenarioS3 scenario) : IClassFixture<ScenarioS3>
 
     [LabFact]
     public Task AllPodsDeleted_HealsWithEveryKey() => ScenarioRuns.OfAsync(
-        "S3", "all pods deleted at once", HealsAsync);
+        "cluster-changing-ips", "all pods deleted at once", HealsAsync);
 
     [LabTheory]
     [Rounds(20)]
     [Trait("Category", "Soak")]
     public Task AllPodsDeleted_AgainAndAgain_HealsWithEveryKey(int round) => ScenarioRuns.OfAsync(
-        "S3", "all pods deleted at once, again and again", async () => $"round {round}, {await HealsAsync()}");
+        "cluster-changing-ips", "all pods deleted at once, again and again", async () =>
+            $"round {round}, {await HealsAsync()}");
 
     /// <summary>Once as the kubelet does, with a handover, and once with too little time for one.</summary>
     [LabTheory]

@@ -4,7 +4,7 @@ using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>Scenario S6 from its stack file: a Redis Cluster on static NFS volumes, one for each pod.</summary>
+/// <summary>The example cluster-on-nfs: a Redis Cluster on static NFS volumes, one for each pod.</summary>
 [Collection(LabCollection.Name)]
 public sealed class NfsClusterTests(LabCluster lab) : IAsyncLifetime
 {
@@ -37,7 +37,7 @@ public sealed class NfsClusterTests(LabCluster lab) : IAsyncLifetime
 
     [LabFact]
     public Task Up_Scenario_FindsEachPodsVolumeAgain_AndGoesOutAndInWithItsKeys() => ScenarioRuns.OfAsync(
-        "S6", "all pods deleted, then 6 to 8 to 6 members under load", FindsVolumesAndGoesOutAndInAsync);
+        "cluster-on-nfs", "all pods deleted, then 6 to 8 to 6 members under load", FindsVolumesAndGoesOutAndInAsync);
 
     private async Task<string> FindsVolumesAndGoesOutAndInAsync()
     {

@@ -8,7 +8,7 @@ public sealed class NodeAgentTests(SentinelSet set) : IClassFixture<SentinelSet>
 {
     [LabFact]
     public Task NodeAgent_IsAwayForAWhile_ClientsGoOn() => ScenarioRuns.OfAsync(
-        "S4", "the node's agent ended and started again", AgentAsync);
+        "sentinel-in-memory", "the node's agent ended and started again", AgentAsync);
 
     private async Task<string> AgentAsync()
     {

@@ -3,7 +3,9 @@ using RedisInfra.Admin.Resp;
 
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>Scenario S2: shards and replicas come and go by a number in the stack file, under steady writes.</summary>
+/// <summary>
+/// The example cluster-on-claims: shards and replicas come and go by a number in the stack file, under steady writes.
+/// </summary>
 [Collection(LabCollection.Name)]
 public sealed partial class ScaleTests(LabCluster lab)
 {
@@ -12,7 +14,7 @@ public sealed partial class ScaleTests(LabCluster lab)
 
     [LabFact]
     public Task Up_ShardsOutAndInAndOutAgain_MovesWhatPreviewSaidAndLosesNothing() => ScenarioRuns.OfAsync(
-        "S2", "3 to 4 to 3 to 4 to 3 shards under load, up killed once", OutAndInAndOutAgainAsync);
+        "cluster-on-claims", "3 to 4 to 3 to 4 to 3 shards under load, up killed once", OutAndInAndOutAgainAsync);
 
     [LabFact]
     public async Task PlainPulumi_ShardsOutAndInAndKilledInAMove_LosesNothing()
@@ -134,7 +136,7 @@ public sealed partial class ScaleTests(LabCluster lab)
     }
 
     private static void WriteScenario(CliProject project, int shards) =>
-        project.WriteScenario("S2", ("shards: 3", $"shards: {shards}"));
+        project.WriteScenario("cluster-on-claims", ("shards: 3", $"shards: {shards}"));
 
     private static Task ScaleScenarioAsync(CliProject project, int shards)
     {

@@ -11,7 +11,7 @@ internal static class ScenarioRuns
 {
     private static readonly string? s_file = Environment.GetEnvironmentVariable("REDISINFRA_RUNS");
 
-    /// <param name="scenario">S1 to S7.</param>
+    /// <param name="scenario">The name of its stack in examples/stacks.</param>
     /// <param name="ran">What is done, the same words each time.</param>
     /// <param name="step">Does it, and tells figures that are worth knowing.</param>
     public static async Task OfAsync(string scenario, string ran, Func<Task<string>> step)

@@ -56,7 +56,7 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
     [LabFact]
     [Trait("Category", "Soak")]
     public Task Up_OtherRules_HoldAfterwards_AndNoWriteIsLost() => ScenarioRuns.OfAsync(
-        "S4", "a user's rules changed under load", OtherRulesAsync);
+        "sentinel-in-memory", "a user's rules changed under load", OtherRulesAsync);
 
     private async Task<string> OtherRulesAsync()
     {
@@ -77,18 +77,19 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
 
     [LabFact]
     public Task AllPodsDeleted_FormsAgainWithTheNewestData() =>
-        ScenarioRuns.OfAsync("S4", "all pods deleted at once", () => AllPodsAsync(1));
+        ScenarioRuns.OfAsync("sentinel-in-memory", "all pods deleted at once", () => AllPodsAsync(1));
 
     [LabTheory]
     [Rounds(10)]
     [Trait("Category", "Soak")]
     public Task AllPodsDeleted_AgainAndAgain_FormsWithTheNewestData(int round) =>
-        ScenarioRuns.OfAsync("S4", "all pods deleted at once, again and again", () => AllPodsAsync(round));
+        ScenarioRuns.OfAsync("sentinel-in-memory", "all pods deleted at once, again and again", () =>
+            AllPodsAsync(round));
 
     [LabFact]
     [Trait("Category", "Soak")]
     public Task Up_FiveAndBackToThree_ClientsGoOn() => ScenarioRuns.OfAsync(
-        "S4", "3 to 5 to 3 members and Sentinels under load", OutAndInAsync);
+        "sentinel-in-memory", "3 to 5 to 3 members and Sentinels under load", OutAndInAsync);
 
     private async Task<string> OutAndInAsync()
     {
@@ -117,7 +118,7 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
     /// </summary>
     private Task ThroughAsync(
         string fault, Func<Task<IWorkloadClient>> connect, int mayBeLost, Func<string, Task<PodFaults?>> cause) =>
-        ScenarioRuns.OfAsync("S4", fault, () => FailsOverAsync(connect, mayBeLost, cause));
+        ScenarioRuns.OfAsync("sentinel-in-memory", fault, () => FailsOverAsync(connect, mayBeLost, cause));
 
     private async Task<string> FailsOverAsync(
         Func<Task<IWorkloadClient>> connect, int mayBeLost, Func<string, Task<PodFaults?>> cause)

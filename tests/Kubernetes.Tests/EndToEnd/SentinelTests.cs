@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>Scenario S4.</summary>
+/// <summary>The example sentinel-in-memory.</summary>
 [Collection(LabCollection.Name)]
 public sealed class SentinelTests(LabCluster lab) : IAsyncLifetime
 {
@@ -28,7 +28,7 @@ public sealed class SentinelTests(LabCluster lab) : IAsyncLifetime
 
     [LabFact]
     public Task Up_Scenario_MastersPodDeleted_LosesNothing() => ScenarioRuns.OfAsync(
-        "S4", "the stack file, and the master's pod deleted under load", LosesNothingAsync);
+        "sentinel-in-memory", "the stack file, and the master's pod deleted under load", LosesNothingAsync);
 
     private async Task<string> LosesNothingAsync()
     {

@@ -3,7 +3,7 @@ using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>Scenario S5 from its stack file: one Redis on an NFS export, behind a node port with affinity.</summary>
+/// <summary>The example standalone-on-nfs: one Redis on an NFS export, behind a node port with affinity.</summary>
 [Collection(LightLabCollection.Name)]
 public sealed class StandaloneTests(LabCluster lab) : IAsyncLifetime
 {
@@ -51,7 +51,8 @@ public sealed class StandaloneTests(LabCluster lab) : IAsyncLifetime
         await using (var client = await ConnectAsync())
         {
             await client.WriteAsync("key", Keys, Poll.Healing);
-            await ScenarioRuns.OfAsync("S5", $"the pod of a {workload} deleted", () => DeleteThePodAsync(client));
+            await ScenarioRuns.OfAsync("standalone-on-nfs", $"the pod of a {workload} deleted", () =>
+                DeleteThePodAsync(client));
             await client.WriteAsync("after", Keys, Poll.Healing);
 
             var old = await PodAsync();

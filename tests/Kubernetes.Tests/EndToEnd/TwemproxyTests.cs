@@ -2,7 +2,7 @@ using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>Scenario S1 from its stack file: shards on one NFS export behind two proxies.</summary>
+/// <summary>The example twemproxy-on-nfs: shards on one NFS export behind two proxies.</summary>
 [Collection(LabCollection.Name)]
 public sealed class TwemproxyTests(LabCluster lab) : IAsyncLifetime
 {
@@ -64,9 +64,10 @@ public sealed class TwemproxyTests(LabCluster lab) : IAsyncLifetime
 
         await PreviewRingChangesAsync();
         await ScenarioRuns.OfAsync(
-            "S1", "4 to 6 to 4 shards under load, up killed twice", () => OutAndInAsync(client));
-        await ScenarioRuns.OfAsync("S1", "the pods of all shards deleted", () => MoveAllShardsAsync(client));
-        await ScenarioRuns.OfAsync("S1", "a proxy's pod deleted", () => LoseAProxyAsync(client));
+            "twemproxy-on-nfs", "4 to 6 to 4 shards under load, up killed twice", () => OutAndInAsync(client));
+        await ScenarioRuns.OfAsync("twemproxy-on-nfs", "the pods of all shards deleted", () =>
+            MoveAllShardsAsync(client));
+        await ScenarioRuns.OfAsync("twemproxy-on-nfs", "a proxy's pod deleted", () => LoseAProxyAsync(client));
     }
 
     /// <summary>4 -> 6 -> 4 shards, with clients all the time: every key has its last acknowledged value.</summary>

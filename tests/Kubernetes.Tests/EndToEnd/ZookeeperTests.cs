@@ -4,8 +4,8 @@ using RedisInfra.Model.Zookeeper;
 
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>Scenario S7: three ZooKeeper servers on NFS, with a node port each. Their data is on exports of their own,
-/// the log in folders of one that they share.</summary>
+/// <summary>The example zookeeper-on-nfs: three ZooKeeper servers on NFS, with a node port each. Their data is on
+/// exports of their own, the log in folders of one that they share.</summary>
 [Collection(LightLabCollection.Name)]
 public sealed class ZookeeperTests(LabCluster lab) : IAsyncLifetime
 {
@@ -60,9 +60,9 @@ public sealed class ZookeeperTests(LabCluster lab) : IAsyncLifetime
         (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
         await RefuseEvenAsync();
-        await ScenarioRuns.OfAsync("S7", "the leader's pod deleted", () => LoseTheLeaderAsync(session));
-        await ScenarioRuns.OfAsync("S7", "3 to 5 to 3 servers under load", () => OutAndInAsync(session));
-        await ScenarioRuns.OfAsync("S7", "all pods deleted at once", LoseAllPodsAsync);
+        await ScenarioRuns.OfAsync("zookeeper-on-nfs", "the leader's pod deleted", () => LoseTheLeaderAsync(session));
+        await ScenarioRuns.OfAsync("zookeeper-on-nfs", "3 to 5 to 3 servers under load", () => OutAndInAsync(session));
+        await ScenarioRuns.OfAsync("zookeeper-on-nfs", "all pods deleted at once", LoseAllPodsAsync);
 
         (await _project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Empty(await _project.ObjectsAsync());

@@ -53,7 +53,8 @@ public sealed class RingProofTests(ITestOutputHelper output) : IAsyncLifetime
     [Fact]
     public async Task KeyRing_ManyServersAndOne_RoundsAsNutcrackerDoes()
     {
-        // Sizes at which C's float takes four points from every server, those next to them, S1's 108, and one server.
+        // Sizes at which C's float takes four points from every server, those next to them, the example's 108, and one
+        // server.
         int[] rounded = [.. Enumerable.Range(2, 200).Where(size => PointsOf(size) < 160).Take(6)];
         Assert.NotEmpty(rounded);
         int[] sizes = [1, 2, 3, 4, 6, 108, .. rounded, .. rounded.Select(size => size + 1)];

@@ -9,8 +9,8 @@ public class ScenarioTableTests
     {
         var first = ScenarioTable.Merge(
             $"before\n{ScenarioTable.Begin}\n{ScenarioTable.End}\nafter\n",
-            ["S2\tout\t9\tfailed", "S1\tin\t2\tpassed", "S1\tin\t11\tpassed: all"]);
-        var second = ScenarioTable.Merge(first, ["S2\tout\t7\tpassed: nothing lost"]);
+            ["orders\tout\t9\tfailed", "cache\tin\t2\tpassed", "cache\tin\t11\tpassed: all"]);
+        var second = ScenarioTable.Merge(first, ["orders\tout\t7\tpassed: nothing lost"]);
         Assert.Equal(
             $"""
             before
@@ -18,8 +18,8 @@ public class ScenarioTableTests
 
             | | what was run | took | result |
             |---|---|---|---|
-            | S1 | in | 11 s | 2 of 2 passed; the slowest passed: all |
-            | S2 | out | 7 s | passed: nothing lost |
+            | cache | in | 11 s | 2 of 2 passed; the slowest passed: all |
+            | orders | out | 7 s | passed: nothing lost |
 
             {ScenarioTable.End}
             after

@@ -1,7 +1,8 @@
-# Scenario S7: three ZooKeeper servers on static NFS volumes, a Service for clients and one with a node port for each
+# Three ZooKeeper servers on static NFS volumes, a Service for clients and one with a node port for each
 # server. Clients keep their sessions when the leader fails, and the ensemble grows and shrinks one server at a time. See
 # docs/zookeeper.md.
-#   cp stacks/seeds/S7/Pulumi.s7.yaml . && ./redisinfra up --stack s7
+#   cp examples/stacks/Pulumi.zookeeper-on-nfs.yaml .
+#   ./redisinfra up --stack zookeeper-on-nfs
 config:
   redis-infra:redis:
     zookeeper:

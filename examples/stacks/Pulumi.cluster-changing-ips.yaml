@@ -1,6 +1,7 @@
-# Scenario S3: a Redis Cluster whose pods may all get new addresses at once. They find one another by their names, with
+# A Redis Cluster whose pods may all get new addresses at once. They find one another by their names, with
 # no rights at the API server, no image of its own, no order and no first pod.
-#   cp stacks/seeds/S3/Pulumi.s3.yaml . && ./redisinfra up --stack s3
+#   cp examples/stacks/Pulumi.cluster-changing-ips.yaml .
+#   ./redisinfra up --stack cluster-changing-ips
 config:
   redis-infra:redis:
     orders:

@@ -1,7 +1,8 @@
-# Scenario S2: a Redis Cluster of three shards with a replica each, on claims, created by one command. To change to four
+# A Redis Cluster of three shards with a replica each, on claims, created by one command. To change to four
 # shards, and back to three, change the one number below: slots move to a new shard when its pods are ready, and away
 # from a shard before its pods are removed.
-#   cp stacks/seeds/S2/Pulumi.s2.yaml . && ./redisinfra up --stack s2
+#   cp examples/stacks/Pulumi.cluster-on-claims.yaml .
+#   ./redisinfra up --stack cluster-on-claims
 config:
   redis-infra:redis:
     orders:

@@ -1,7 +1,7 @@
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>Scenario S3 from its stack file, made by <c>up</c>, with keys that must stay.</summary>
-public sealed class ScenarioS3(LabCluster lab) : IAsyncLifetime
+/// <summary>The example cluster-changing-ips, made by <c>up</c>, with keys that must stay.</summary>
+public sealed class ChangingIpsCluster(LabCluster lab) : IAsyncLifetime
 {
     private const int Keys = 1000;
     private readonly Random _values = new(3);
@@ -20,7 +20,7 @@ public sealed class ScenarioS3(LabCluster lab) : IAsyncLifetime
 
         Project = await CliProject.CreateAsync(lab);
         Cluster = new LiveCluster(Project);
-        Project.WriteScenario("S3");
+        Project.WriteScenario("cluster-changing-ips");
         (await Project.UpAsync()).Succeeded();
         await Cluster.IsWholeAsync(CliProject.Limit);
         await using var client = new KeyClient(Cluster);

@@ -1,6 +1,7 @@
-# Scenario S5: one Redis on a static NFS volume, behind a node port that sends a client's address to the same pod for
+# One Redis on a static NFS volume, behind a node port that sends a client's address to the same pod for
 # three hours. After a crash it restarts with its data; previews say what a crash may lose. See docs/standalone.md.
-#   cp stacks/seeds/S5/Pulumi.s5.yaml . && ./redisinfra up --stack s5
+#   cp examples/stacks/Pulumi.standalone-on-nfs.yaml .
+#   ./redisinfra up --stack standalone-on-nfs
 config:
   redis-infra:redis:
     devops:

@@ -1,6 +1,7 @@
-# Scenario S1: single Redis servers on one NFS export, a folder each, behind two proxies that any client may use.
+# Single Redis servers on one NFS export, a folder each, behind two proxies that any client may use.
 # A production unit has 108 shards: change the one number. See docs/twemproxy.md.
-#   cp stacks/seeds/S1/Pulumi.s1.yaml . && ./redisinfra up --stack s1
+#   cp examples/stacks/Pulumi.twemproxy-on-nfs.yaml .
+#   ./redisinfra up --stack twemproxy-on-nfs
 config:
   redis-infra:redis:
     sessions:
