@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// with, and refuses a change after which they would lose data or wouldn't start. The provider
 /// <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class DataCheck : CustomResource
+internal sealed class DataCheck : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:DataCheck";

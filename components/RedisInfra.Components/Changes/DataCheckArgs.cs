@@ -4,7 +4,7 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="DataCheck"/>.</summary>
-public sealed class DataCheckArgs : ResourceArgs
+internal sealed class DataCheckArgs : ResourceArgs
 {
     /// <summary>The name of the component in messages.</summary>
     [Input("subject", required: true)]

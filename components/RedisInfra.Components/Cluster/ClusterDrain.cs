@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// their slots and roles, are forgotten by the others, and are emptied. Use <see cref="SafeMembers"/> for the size of
 /// each workload, so that no pod is deleted too early. The provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class ClusterDrain : CustomResource
+internal sealed class ClusterDrain : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:ClusterDrain";

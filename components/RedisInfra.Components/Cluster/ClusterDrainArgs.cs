@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="ClusterDrain"/>.</summary>
-public sealed class ClusterDrainArgs : ResourceArgs
+internal sealed class ClusterDrainArgs : ResourceArgs
 {
     /// <summary>The name of the Redis Cluster, for messages and the id of the resource.</summary>
     [Input("clusterName", required: true)]

@@ -4,7 +4,7 @@ namespace RedisInfra.Components;
 
 /// <summary>A declared member and its shard.</summary>
 [OutputType]
-public sealed class ClusterDrainMember
+internal sealed class ClusterDrainMember
 {
     [OutputConstructor]
     private ClusterDrainMember(string name, int shard, int index, string host, int port) =>

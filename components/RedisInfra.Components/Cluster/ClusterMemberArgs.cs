@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>A Redis server of a <see cref="ClusterTopology"/>.</summary>
-public sealed class ClusterMemberArgs : ResourceArgs
+internal sealed class ClusterMemberArgs : ResourceArgs
 {
     /// <summary>The stable name of the member, which is the name of its pod.</summary>
     [Input("name", required: true)]

@@ -4,7 +4,7 @@ namespace RedisInfra.Components;
 
 /// <summary>A node of a running Redis Cluster.</summary>
 [OutputType]
-public sealed class ClusterNode
+internal sealed class ClusterNode
 {
     [OutputConstructor]
     private ClusterNode(string name, string id, int shard, string role) =>

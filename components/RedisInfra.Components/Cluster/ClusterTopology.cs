@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// result. <see cref="RedisCluster"/> contains one; use it directly for servers that RedisInfra doesn't deploy. The
 /// provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class ClusterTopology : CustomResource
+internal sealed class ClusterTopology : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:ClusterTopology";

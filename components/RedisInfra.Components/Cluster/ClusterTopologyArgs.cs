@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="ClusterTopology"/>.</summary>
-public sealed class ClusterTopologyArgs : ResourceArgs
+internal sealed class ClusterTopologyArgs : ResourceArgs
 {
     /// <summary>The name of the Redis Cluster, for messages and the id of the resource.</summary>
     [Input("clusterName", required: true)]

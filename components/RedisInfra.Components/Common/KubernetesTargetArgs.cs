@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The Kubernetes cluster and namespace of the pods that a resource of the provider manages.</summary>
-public sealed class KubernetesTargetArgs : ResourceArgs
+internal sealed class KubernetesTargetArgs : ResourceArgs
 {
     /// <summary>The namespace of the members' pods.</summary>
     [Input("namespace", required: true)]

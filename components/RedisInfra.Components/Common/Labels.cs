@@ -3,7 +3,7 @@ using System.Globalization;
 namespace RedisInfra.Components;
 
 /// <summary>The labels of all objects, and selectors by these labels.</summary>
-public static class Labels
+internal static class Labels
 {
     /// <summary>The key of the label that holds the component's name.</summary>
     public const string Instance = "app.kubernetes.io/instance";

@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// created if the kind is supported; otherwise the preview says so. The provider <c>pulumi-resource-redisinfra</c>
 /// implements it.
 /// </summary>
-public sealed class MonitoringObjects : CustomResource
+internal sealed class MonitoringObjects : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:MonitoringObjects";

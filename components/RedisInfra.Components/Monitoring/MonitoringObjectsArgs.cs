@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="MonitoringObjects"/>.</summary>
-public sealed class MonitoringObjectsArgs : ResourceArgs, IDeclaresObjects
+internal sealed class MonitoringObjectsArgs : ResourceArgs, IDeclaresObjects
 {
     /// <summary>The name of the component in messages.</summary>
     [Input("component", required: true)]

@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// <c>up</c> it creates the namespace if that is declared, and replaces pods that can't start. Every component declares
 /// one. The provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class Preflight : CustomResource
+internal sealed class Preflight : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:Preflight";

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The requirements of a component's objects for the Kubernetes cluster.</summary>
-public sealed class PreflightArgs : ResourceArgs
+internal sealed class PreflightArgs : ResourceArgs
 {
     /// <summary>The name of the component in messages.</summary>
     /// <value>For example RedisCluster "cache".</value>

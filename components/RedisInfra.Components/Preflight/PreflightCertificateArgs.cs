@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>An existing Secret with a certificate for servers, for <see cref="PreflightArgs"/>.</summary>
-public sealed class PreflightCertificateArgs : ResourceArgs
+internal sealed class PreflightCertificateArgs : ResourceArgs
 {
     /// <summary>The component's argument with the Secret, for messages.</summary>
     [Input("argument", required: true)]

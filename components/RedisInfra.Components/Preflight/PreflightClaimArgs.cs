@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>A storage class that claims use, for <see cref="PreflightArgs"/>.</summary>
-public sealed class PreflightClaimArgs : ResourceArgs
+internal sealed class PreflightClaimArgs : ResourceArgs
 {
     /// <summary>The component's argument with the storage class, for messages.</summary>
     [Input("argument", required: true)]

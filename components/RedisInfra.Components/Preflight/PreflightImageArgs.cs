@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>An image, for <see cref="PreflightArgs"/>.</summary>
-public sealed class PreflightImageArgs : ResourceArgs
+internal sealed class PreflightImageArgs : ResourceArgs
 {
     /// <summary>The component's argument with the image, for messages.</summary>
     [Input("argument", required: true)]

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>A declared node port of a Service, for <see cref="PreflightArgs"/>.</summary>
-public sealed class PreflightNodePortArgs : ResourceArgs
+internal sealed class PreflightNodePortArgs : ResourceArgs
 {
     /// <summary>The component's argument with the port, for messages.</summary>
     [Input("argument", required: true)]

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The nodes or zones that pods need, for <see cref="PreflightArgs"/>.</summary>
-public sealed class PreflightPlacesArgs : ResourceArgs
+internal sealed class PreflightPlacesArgs : ResourceArgs
 {
     /// <summary>The name of the pods in messages.</summary>
     /// <value>For example "members".</value>

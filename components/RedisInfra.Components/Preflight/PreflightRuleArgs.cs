@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>Permissions for some kinds of objects, in the form of a rule of a Role.</summary>
-public sealed class PreflightRuleArgs : ResourceArgs
+internal sealed class PreflightRuleArgs : ResourceArgs
 {
     /// <summary>The API group.</summary>
     /// <value>The core group unless set.</value>

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>A taint that the pods tolerate, for <see cref="PreflightPlacesArgs"/>.</summary>
-public sealed class PreflightTolerationArgs : ResourceArgs
+internal sealed class PreflightTolerationArgs : ResourceArgs
 {
     /// <summary>The key of the taint.</summary>
     [Input("key", required: true)]

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// and only while all others are ready. The StatefulSets have the update strategy OnDelete. The provider
 /// <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class Rollout : CustomResource
+internal sealed class Rollout : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:Rollout";

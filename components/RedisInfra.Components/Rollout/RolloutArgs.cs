@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="Rollout"/>.</summary>
-public sealed class RolloutArgs : ResourceArgs
+internal sealed class RolloutArgs : ResourceArgs
 {
     /// <summary>The name of the deployment that has the StatefulSets, for messages.</summary>
     [Input("deployment", required: true)]

@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// <see cref="MemberCount"/> and <see cref="SentinelCount"/> for the sizes of the StatefulSets, so that no pod is
 /// deleted too early. The provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class SentinelDrain : CustomResource
+internal sealed class SentinelDrain : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:SentinelDrain";

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>A Redis server or a Sentinel of a <see cref="SentinelTopology"/>.</summary>
-public sealed class SentinelMemberArgs : ResourceArgs
+internal sealed class SentinelMemberArgs : ResourceArgs
 {
     /// <summary>The stable name of the server, which is the name of its pod.</summary>
     [Input("name", required: true)]

@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// the declared settings, verifies the result, and makes the Sentinels forget removed servers. The provider
 /// <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class SentinelTopology : CustomResource
+internal sealed class SentinelTopology : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:SentinelTopology";

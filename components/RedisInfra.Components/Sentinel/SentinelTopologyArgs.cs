@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// The arguments of <see cref="SentinelDrain"/> and <see cref="SentinelTopology"/>: Redis servers and the Sentinels
 /// that monitor them.
 /// </summary>
-public sealed class SentinelTopologyArgs : ResourceArgs
+internal sealed class SentinelTopologyArgs : ResourceArgs
 {
     /// <summary>The name of the master in Sentinel.</summary>
     [Input("masterName", required: true)]

@@ -4,7 +4,7 @@ namespace RedisInfra.Components;
 
 /// <summary>The address that a load balancer has given to a Service.</summary>
 [OutputType]
-public sealed class ServiceAddress
+internal sealed class ServiceAddress
 {
     [OutputConstructor]
     private ServiceAddress(string service, string host) => (Service, Host) = (service, host);

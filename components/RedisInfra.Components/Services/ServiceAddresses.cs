@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// Waits until load balancers have given an address to each of these Services, whether or not their pods exist. The
 /// provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class ServiceAddresses : CustomResource
+internal sealed class ServiceAddresses : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:ServiceAddresses";

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="ServiceAddresses"/>.</summary>
-public sealed class ServiceAddressesArgs : ResourceArgs
+internal sealed class ServiceAddressesArgs : ResourceArgs
 {
     /// <summary>The Kubernetes cluster, and the namespace of the Services.</summary>
     [Input("kubernetes", required: true)]

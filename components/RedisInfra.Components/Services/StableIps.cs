@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// An IP for each pod that never changes: that of the Service "POD-ip". The Services of removed pods are kept until
 /// this resource is deleted. The provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class StableIps : CustomResource
+internal sealed class StableIps : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:StableIps";

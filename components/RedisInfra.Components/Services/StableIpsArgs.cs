@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="StableIps"/>.</summary>
-public sealed class StableIpsArgs : ResourceArgs
+internal sealed class StableIpsArgs : ResourceArgs
 {
     /// <summary>The name of the ConfigMap that has the IP of each pod.</summary>
     [Input("name", required: true)]

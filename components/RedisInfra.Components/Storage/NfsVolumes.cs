@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// create their own from <see cref="RedisStorage.Nfs"/>; use this for other workloads. A pod that uses the claim of a
 /// shared export mounts the folder with its name (subPathExpr).
 /// </summary>
-public sealed class NfsVolumes : ComponentResource
+internal sealed class NfsVolumes : ComponentResource
 {
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:NfsVolumes";

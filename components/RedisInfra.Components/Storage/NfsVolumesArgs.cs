@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="NfsVolumes"/>.</summary>
-public sealed class NfsVolumesArgs : ResourceArgs
+internal sealed class NfsVolumesArgs : ResourceArgs
 {
     /// <summary>The NFS server, the path, and whether the members share an export.</summary>
     public required RedisStorage.Nfs Export { get; set; }

@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// because a claim template can't change: the new StatefulSet takes over the running pods. The provider
 /// <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class VolumeExpansion : CustomResource
+internal sealed class VolumeExpansion : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:VolumeExpansion";

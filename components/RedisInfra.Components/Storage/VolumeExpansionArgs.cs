@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="VolumeExpansion"/>.</summary>
-public sealed class VolumeExpansionArgs : ResourceArgs
+internal sealed class VolumeExpansionArgs : ResourceArgs
 {
     /// <summary>The name of the StatefulSet, or of another workload that uses the claims.</summary>
     [Input("workload", required: true)]

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>A claim template or a claim of <see cref="VolumeExpansionArgs"/>.</summary>
-public sealed class VolumeExpansionClaimArgs : ResourceArgs
+internal sealed class VolumeExpansionClaimArgs : ResourceArgs
 {
     /// <summary>The name of the claim template or claim.</summary>
     [Input("name", required: true)]

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// A Certificate of cert-manager and its Secret. An update returns when the Secret contains a certificate that servers
 /// can use. The provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class IssuedCertificate : CustomResource
+internal sealed class IssuedCertificate : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:IssuedCertificate";

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="IssuedCertificate"/>.</summary>
-public sealed class IssuedCertificateArgs : ResourceArgs
+internal sealed class IssuedCertificateArgs : ResourceArgs
 {
     /// <summary>The Kubernetes cluster.</summary>
     [Input("kubernetes", required: true)]

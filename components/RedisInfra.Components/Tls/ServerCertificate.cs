@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// A certificate for servers, and the certificate authority that signed it. Both are in the state. Updates renew them
 /// before they expire. The provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class ServerCertificate : CustomResource
+internal sealed class ServerCertificate : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:ServerCertificate";

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="ServerCertificate"/>.</summary>
-public sealed class ServerCertificateArgs : ResourceArgs
+internal sealed class ServerCertificateArgs : ResourceArgs
 {
     /// <summary>The name of the certificate authority.</summary>
     [Input("name", required: true)]

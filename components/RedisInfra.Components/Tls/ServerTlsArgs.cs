@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The TLS settings of connections to Redis servers.</summary>
-public sealed class ServerTlsArgs : ResourceArgs
+internal sealed class ServerTlsArgs : ResourceArgs
 {
     /// <summary>Whether the members use TLS.</summary>
     [Input("enabled", required: true)]

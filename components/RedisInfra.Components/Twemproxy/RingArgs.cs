@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>
 /// The arguments of <see cref="RingDrain"/> and <see cref="RingTopology"/>: a ring of shards and its proxies.
 /// </summary>
-public sealed class RingArgs : ResourceArgs
+internal sealed class RingArgs : ResourceArgs
 {
     /// <summary>
     /// The name of the pool for messages. The part after the last slash is its name in nutcracker.yml.

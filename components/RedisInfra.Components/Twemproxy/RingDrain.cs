@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// that no key is lost with a removed shard. The preview shows what moves. The provider
 /// <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class RingDrain : CustomResource
+internal sealed class RingDrain : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:RingDrain";

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// Runs after a change of a pool's shards and before the proxies change. It moves keys to new shards, and records in
 /// all shards which ring the proxies must use. The provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class RingTopology : CustomResource
+internal sealed class RingTopology : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:RingTopology";

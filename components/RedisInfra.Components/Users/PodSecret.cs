@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// the new content. Meanwhile, servers accept old and new passwords, so no client and no other server is refused. The
 /// provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class PodSecret : CustomResource
+internal sealed class PodSecret : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:PodSecret";

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="PodSecret"/>.</summary>
-public sealed class PodSecretArgs : ResourceArgs
+internal sealed class PodSecretArgs : ResourceArgs
 {
     /// <summary>The name of the Secret.</summary>
     [Input("name", required: true)]

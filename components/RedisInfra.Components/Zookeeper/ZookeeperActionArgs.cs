@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of <see cref="ZookeeperDrain"/> and <see cref="ZookeeperTopology"/>.</summary>
-public sealed class ZookeeperActionArgs : ResourceArgs
+internal sealed class ZookeeperActionArgs : ResourceArgs
 {
     /// <summary>The name of the ensemble in messages.</summary>
     [Input("ensemble", required: true)]

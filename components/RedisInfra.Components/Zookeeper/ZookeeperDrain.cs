@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// Removes the votes of removed servers, one at a time, before their pods are deleted. The preview shows the steps. The
 /// provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class ZookeeperDrain : CustomResource
+internal sealed class ZookeeperDrain : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:ZookeeperDrain";

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// Gives new servers their votes, one at a time, after their pods have started. The preview shows the steps. The
 /// provider <c>pulumi-resource-redisinfra</c> implements it.
 /// </summary>
-public sealed class ZookeeperTopology : CustomResource
+internal sealed class ZookeeperTopology : CustomResource
 {
     /// <summary>The token of the resource.</summary>
     public const string Token = "redisinfra:index:ZookeeperTopology";
