@@ -1,4 +1,4 @@
-# Publishes the packages, the provider and the image of twemproxy for a tag such as v1.2.3: docs/releases.md.
+# Publishes the packages, the provider and the image of twemproxy for a tag such as v1.2.3: docs/how-to/release.md.
 name: Release
 on:
   push:

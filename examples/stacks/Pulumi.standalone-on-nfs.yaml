@@ -1,5 +1,5 @@
 # One Redis on a static NFS volume, behind a node port that sends a client's address to the same pod for
-# three hours. After a crash it restarts with its data; previews say what a crash may lose. See docs/standalone.md.
+# three hours. After a crash it restarts with its data; previews say what a crash may lose. See docs/reference/standalone.md.
 #   cp examples/stacks/Pulumi.standalone-on-nfs.yaml .
 #   ./redisinfra up --stack standalone-on-nfs
 config:

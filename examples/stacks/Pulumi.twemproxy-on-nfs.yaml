@@ -1,5 +1,5 @@
 # Single Redis servers on one NFS export, a folder each, behind two proxies that any client may use.
-# A production unit has 108 shards: change the one number. See docs/twemproxy.md.
+# A production unit has 108 shards: change the one number. See docs/reference/twemproxy.md.
 #   cp examples/stacks/Pulumi.twemproxy-on-nfs.yaml .
 #   ./redisinfra up --stack twemproxy-on-nfs
 config:

@@ -1,6 +1,6 @@
 # Three ZooKeeper servers on static NFS volumes, a Service for clients and one with a node port for each
 # server. Clients keep their sessions when the leader fails, and the ensemble grows and shrinks one server at a time. See
-# docs/zookeeper.md.
+# docs/reference/zookeeper.md.
 #   cp examples/stacks/Pulumi.zookeeper-on-nfs.yaml .
 #   ./redisinfra up --stack zookeeper-on-nfs
 config:

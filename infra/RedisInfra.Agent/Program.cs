@@ -47,7 +47,8 @@ switch (args)
             Upgrade.WatchAsync(supervisor), ReturnMemoryAsync());
         return 1;
     default:
-        await Console.Error.WriteLineAsync("This program only runs in the pods of RedisInfra: see docs/agent.md.");
+        await Console.Error.WriteLineAsync(
+            "This program only runs in the pods of RedisInfra: see docs/explanation/agent.md.");
         return 2;
 }
 

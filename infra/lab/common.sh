@@ -28,7 +28,7 @@ RCLONE_IMAGE=docker.io/lab/rclone:$RCLONE_VERSION
 IMPOSSIBLE=3 # exit code: this machine can't run a lab
 export CONTAINERD_ADDRESS=$L/run/containerd.sock
 
-# refuse CODE EXIT TEXT: prints an error with its code from docs/errors.md, and exits
+# refuse CODE EXIT TEXT: prints an error with its code from docs/reference/errors.md, and exits
 refuse() {
   echo "$1 lab: $3" >&2
   exit "$2"

@@ -7,7 +7,7 @@ using RedisInfra.Stacks.Reading;
 
 namespace RedisInfra.Stacks.Tests;
 
-/// <summary>The tables of docs/stack-file.md, made of the documentation of the components' arguments.</summary>
+/// <summary>The tables of docs/reference/stack-file.md, made of the documentation of the arguments.</summary>
 internal sealed partial class StackFileDocument
 {
     private static readonly Dictionary<Type, string> s_types = new()

@@ -1,6 +1,6 @@
 namespace RedisInfra.Stacks.Tests;
 
-/// <summary>docs/stack-file.md names every key.</summary>
+/// <summary>docs/reference/stack-file.md names every key.</summary>
 public sealed class StackFileDocumentTests
 {
     private const string Begin =
@@ -10,7 +10,7 @@ public sealed class StackFileDocumentTests
     [Fact]
     public void Document_Always_IsWhatTheArgumentsSay()
     {
-        var file = Stack.TextFile("../../../docs/stack-file.md");
+        var file = Stack.TextFile("../../../docs/reference/stack-file.md");
         var text = File.ReadAllText(file);
 
         var written = text[..(text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length)];

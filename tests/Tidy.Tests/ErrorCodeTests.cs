@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Tidy.Tests;
 
-/// <summary>docs/errors.md lists exactly the codes that the sources use, each once.</summary>
+/// <summary>docs/reference/errors.md lists exactly the codes that the sources use, each once.</summary>
 public class ErrorCodeTests
 {
     private static IEnumerable<string> Used =>
@@ -14,7 +14,8 @@ public class ErrorCodeTests
 
     private static IReadOnlyList<string> Listed =>
         [.. Regex.Matches(
-            SourceTree.Files.Single(f => f.Path == "docs/errors.md").Text, @"^\| (RI\d{4}) \|", RegexOptions.Multiline)
+            SourceTree.Files.Single(f => f.Path == "docs/reference/errors.md").Text,
+            @"^\| (RI\d{4}) \|", RegexOptions.Multiline)
             .Select(m => m.Groups[1].Value)];
 
     [Fact]

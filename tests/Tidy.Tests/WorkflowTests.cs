@@ -30,12 +30,12 @@ public partial class WorkflowTests
     [Fact]
     public void Setting_Always_IsInTheGuide()
     {
-        var guide = SourceTree.Files.Single(file => file.Path == "docs/production.md").Text;
+        var guide = SourceTree.Files.Single(file => file.Path == "docs/how-to/production.md").Text;
         Findings.None(
             from file in Workflows
             from Match match in Setting().Matches(file.Text)
             where !guide.Contains($"`{match.Groups[1].Value}`")
-            select $"{file.Path}: {match.Value} isn't in docs/production.md");
+            select $"{file.Path}: {match.Value} isn't in docs/how-to/production.md");
     }
 
     [Fact]

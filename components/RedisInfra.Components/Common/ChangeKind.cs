@@ -1,6 +1,6 @@
 namespace RedisInfra.Components;
 
-/// <summary>What changing an argument does to a running deployment (docs/changes.md).</summary>
+/// <summary>What changing an argument does to a running deployment (docs/reference/changes.md).</summary>
 [Flags]
 internal enum ChangeKind
 {

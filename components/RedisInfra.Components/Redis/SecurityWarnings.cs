@@ -3,7 +3,7 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>Warnings about arguments that open a deployment to attacks. docs/security.md explains each.</summary>
+/// <summary>Warnings about arguments that open a deployment to attacks: docs/explanation/security.md.</summary>
 internal static class SecurityWarnings
 {
     /// <summary>The channel on which Sentinels find one another.</summary>

@@ -48,7 +48,7 @@ internal static class DamagedServers
         null => new(
             "RI6061", $"{place.Namespace}/{pod}", "it isn't ready, so its files should be checked",
             $"that wasn't possible: {reply.Message.TrimEnd('.')}",
-            "Make sure that the pod runs and that you have the rights that docs/production.md lists"),
+            "Make sure that the pod runs and that you have the rights that docs/how-to/production.md lists"),
         { LoadFailure: { } failure } => new(
             "RI6067", pod, failure, "no damage was found in them",
             "The server's log says why. If the image or a setting has changed, set it back, and run up"),

@@ -30,5 +30,5 @@ internal sealed record BackupRecord(string CronJob, PodPlace Pods)
 
     public Diagnostic Unreadable(string why) => new(
         "RI7012", Name, "the CronJob of its backups should be read", $"that failed: {why.TrimEnd('.')}",
-        "Run up --refresh, and make sure that you have the rights that docs/production.md lists");
+        "Run up --refresh, and make sure that you have the rights that docs/how-to/production.md lists");
 }

@@ -43,7 +43,7 @@ internal static class ServerFindings
         {
             yield return new(
                 "RI6066", pod, "its memory should be checked", $"that wasn't possible: {reply.Message.TrimEnd('.')}",
-                "Make sure that the server answers and that you have the rights that docs/production.md lists");
+                "Make sure that the server answers and that you have the rights that docs/how-to/production.md lists");
             yield break;
         }
 

@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Backups;
 /// <param name="settings">The deployment that gets the keys, and its request.</param>
 public sealed class RestorePlanner(BackupSettings settings)
 {
-    /// <summary>A little slower than in docs/benchmarks.md, where no network is in between.</summary>
+    /// <summary>A little slower than in docs/explanation/benchmarks.md, where no network is in between.</summary>
     private const double KeysPerSecond = 25_000, BytesPerSecond = 20 << 20;
 
     /// <summary>Files are compressed, and small keys have much overhead in memory.</summary>

@@ -4,7 +4,7 @@ using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Model.Changes;
 
-/// <summary>Decides which risks of a change the user has allowed (docs/changes.md). Pure.</summary>
+/// <summary>Decides which risks of a change the user has allowed (docs/reference/changes.md). Pure.</summary>
 /// <param name="Allowed">The argument AllowDataLoss: "always" and codes of changes, separated by commas.</param>
 /// <param name="Change">The id of the change: see <see cref="Next"/>.</param>
 public sealed record Consent(string Allowed, string Change)

@@ -2,7 +2,7 @@ namespace RedisInfra.Model.Changes;
 
 /// <summary>
 /// Divides the memory limit of a Redis server, so that nothing gets it killed. All amounts are bytes. The measurements
-/// are in docs/memory.md.
+/// are in docs/explanation/memory.md.
 /// </summary>
 /// <param name="Data">maxmemory. It includes the backlog.</param>
 /// <param name="Clients">maxmemory-clients: the buffers of all clients together.</param>

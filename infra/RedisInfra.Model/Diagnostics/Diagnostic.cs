@@ -2,8 +2,8 @@ namespace RedisInfra.Model.Diagnostics;
 
 /// <summary>
 /// One finding about a declaration or an observation: code, place, what is wrong, why, and how to fix it.
-/// docs/errors.md lists the codes: RI1 stack files and configuration, RI2 component arguments, RI3 Redis and its
-/// topology, RI4 Kubernetes, RI5 state, RI6 lab and command line, RI7 backups.
+/// docs/reference/errors.md lists the codes: RI1 stack files and configuration, RI2 component arguments, RI3 Redis
+/// and its topology, RI4 Kubernetes, RI5 state, RI6 lab and command line, RI7 backups.
 /// </summary>
 /// <param name="Code">"RI" and four digits; never changes, so that it can be looked up.</param>
 /// <param name="Where">The place as the user knows it: <c>RedisCluster "cache"</c>,

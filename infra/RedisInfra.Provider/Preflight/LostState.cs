@@ -67,7 +67,7 @@ internal static class LostState
                 "RI4703", needs.Subject, "it isn't in the state of this stack",
                 $"it exists in the cluster: {string.Join(", ", found.Keys.Select(place => place.Words))}",
                 "Use the stack and the backend that deployed it, or choose another name. If its state is lost, follow "
-                + $"docs/lost-state.md: run up once with what was deployed last, and with {Variable}={id} and "
+                + $"docs/how-to/lost-state.md: run up once with what was deployed last, and with {Variable}={id} and "
                 + "PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed");
         }
 
@@ -76,7 +76,8 @@ internal static class LostState
         {
             return new Diagnostic(
                 "RI4704", needs.Subject, "it should be taken over with its passwords", $"{copies.Words} doesn't exist",
-                "Restore that Secret or the state from a backup, or see docs/lost-state.md. Nothing was changed");
+                "Restore that Secret or the state from a backup, or see docs/how-to/lost-state.md. "
+                + "Nothing was changed");
         }
 
         var sets = needs.Sizes.IsEmpty ? [] : await objects.ListAsync(

@@ -15,7 +15,7 @@ internal sealed record Unchecked(string What, string Why)
     /// <summary>What the user can do.</summary>
     public string Fix { get; init; } =
         "Make sure that the Kubernetes cluster answers, that the pods run, and that you have the rights that "
-        + "docs/production.md lists. Then run the command again";
+        + "docs/how-to/production.md lists. Then run the command again";
 
     /// <summary>One for all these servers, or none without any. If their reasons differ, it has the first.</summary>
     /// <param name="what">What should be checked at each.</param>

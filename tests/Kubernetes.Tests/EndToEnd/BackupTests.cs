@@ -4,7 +4,7 @@ namespace Kubernetes.Tests.EndToEnd;
 [Collection(LabCollection.Name)]
 public sealed class BackupTests(LabCluster lab) : BackupLab(lab)
 {
-    /// <summary>The commands of docs/backups.md.</summary>
+    /// <summary>The commands of docs/how-to/backups.md.</summary>
     [LabFact]
     public async Task Cluster_InABucket_IsBackedUpBeforeItShrinks_AndAFlippedByteIsFound()
     {

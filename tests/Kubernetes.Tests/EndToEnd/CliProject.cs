@@ -120,7 +120,7 @@ internal sealed partial class CliProject(LabCluster lab) : IAsyncDisposable
             : new(CliRun.Launcher, words, Environment);
     }
 
-    /// <summary>From now on, commands go to plain <c>pulumi</c>, as docs/command-line.md describes it.</summary>
+    /// <summary>From now on, commands go to plain <c>pulumi</c>, as in docs/reference/command-line.md.</summary>
     public async Task UsePlainPulumiAsync()
     {
         var file = Path.Combine(_folder, "Pulumi.yaml");

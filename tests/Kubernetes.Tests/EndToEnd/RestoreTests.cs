@@ -1,6 +1,6 @@
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>The steps of docs/restore.md. Each topology gets a restore.</summary>
+/// <summary>The steps of docs/how-to/restore.md. Each topology gets a restore.</summary>
 [Collection(LabCollection.Name)]
 public sealed class RestoreTests(LabCluster lab) : BackupLab(lab)
 {

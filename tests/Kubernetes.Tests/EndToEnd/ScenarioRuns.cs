@@ -5,7 +5,7 @@ namespace Kubernetes.Tests.EndToEnd;
 
 /// <summary>
 /// What was run of a scenario, how long it took and what came of it: a line each of the file that REDISINFRA_RUNS
-/// names, for the table in docs/scenarios.md.
+/// names, for the table in docs/reference/example-stacks.md.
 /// </summary>
 internal static class ScenarioRuns
 {

@@ -1,6 +1,6 @@
 namespace Kubernetes.Tests.EndToEnd;
 
-/// <summary>The state of running deployments is lost. The steps of docs/lost-state.md, with plain pulumi.</summary>
+/// <summary>The state is lost. The steps of docs/how-to/lost-state.md, with plain pulumi.</summary>
 [Collection(LightLabCollection.Name)]
 public sealed class TakeOverTests(LabCluster lab)
 {

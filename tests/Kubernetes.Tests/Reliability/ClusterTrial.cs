@@ -5,7 +5,7 @@ using RedisInfra.Cli.Common;
 namespace Kubernetes.Tests.Reliability;
 
 /// <summary>
-/// A test of a new Redis Cluster while two applications write. Each is a row of the table in docs/reliability.md.
+/// A test of a new Redis Cluster while two applications write: a row of docs/explanation/reliability.md.
 /// </summary>
 public abstract class ClusterTrial(LabCluster lab) : IAsyncLifetime
 {

@@ -5,7 +5,7 @@ namespace Kubernetes.Tests.Reliability;
 
 /// <summary>
 /// Changes and faults of Sentinel sets, single servers and pools while applications write. Each step is a row of the
-/// table in docs/reliability.md.
+/// table in docs/explanation/reliability.md.
 /// </summary>
 [Collection(WholeLabCollection.Name)]
 [Trait("Category", "Soak")]

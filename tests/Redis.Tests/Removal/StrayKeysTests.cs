@@ -68,7 +68,7 @@ public sealed class StrayKeysTests : IAsyncLifetime
         await AssertStayingAsync(501);
     }
 
-    /// <summary>As docs/moving-slots.md tells how to bring one to its owner.</summary>
+    /// <summary>As docs/explanation/moving-slots.md tells how to bring one to its owner.</summary>
     [Fact]
     public async Task RunAsync_WhatTheOwnerLackedIsBroughtToIt_Leaves()
     {

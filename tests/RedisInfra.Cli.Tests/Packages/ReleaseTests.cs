@@ -77,7 +77,7 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
     public async Task TestingExample_Passes() => Assert.Contains(
         "Passed!", await SucceedsAsync(release.DotNetAsync(release.NewProject("testing", "testing"), "test")));
 
-    /// <summary>What README.md and docs/program.md tell a new user.</summary>
+    /// <summary>What README.md and docs/how-to/csharp.md tell a new user.</summary>
     [Fact]
     public async Task ProgramOfTheReadme_InANewProject_IsPreviewed()
     {

@@ -275,7 +275,7 @@ public sealed class PodSecretTests
         Assert.Equal(
             "RI4690 cache-access: the users and settings of cache-0, cache-1 should be checked, but that wasn't "
             + "possible: forbidden. Make sure that the Kubernetes cluster answers, that the pods run, and that you "
-            + "have the rights that docs/production.md lists. Then run the command again. [effect: unknown]",
+            + "have the rights that docs/how-to/production.md lists. Then run the command again. [effect: unknown]",
             Assert.Single(Warnings));
         await Assert.ThrowsAsync<DiagnosticException>(() => _provider.Read(
             new ReadRequest(s_urn, $"prod/{Secret}", Inputs("1"), Inputs("1")), CancellationToken.None));

@@ -69,5 +69,5 @@ internal sealed class StrayKeys(INodes nodes, RemovalRequest request)
         $"it owns no slots any more and still holds {keys} key(s), {which}",
         "a crash or a failover brought them back, and they may be the last copies of lost keys",
         "If they aren't needed, run FLUSHALL there: no client reads a node without slots. Otherwise "
-            + "copy them to their owners first (docs/moving-slots.md). Then run again");
+            + "copy them to their owners first (docs/explanation/moving-slots.md). Then run again");
 }

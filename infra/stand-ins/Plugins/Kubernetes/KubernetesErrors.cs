@@ -3,7 +3,7 @@ using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.StandIns.Plugins.Kubernetes;
 
-/// <summary>The provider's findings, worded for users. docs/errors.md lists them.</summary>
+/// <summary>The provider's findings, worded for users. docs/reference/errors.md lists them.</summary>
 internal static class KubernetesErrors
 {
     /// <summary>
