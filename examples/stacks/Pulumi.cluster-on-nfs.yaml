@@ -1,6 +1,6 @@
 # A Redis Cluster of 3 masters and 3 replicas on static NFS volumes, one for each pod, that nothing else can
 # bind. The server must have a folder with each pod's name: mkdir -p /export/redis/orders-{0,1,2,3,4,5}.
-# See docs/reference/storage.md.
+# See docs/how-to/nfs.md.
 #   cp examples/stacks/Pulumi.cluster-on-nfs.yaml .
 #   ./redisinfra up --stack cluster-on-nfs
 config:

@@ -19,7 +19,7 @@ public class ClusterCommandTests
         where token.IsKind(SyntaxKind.StringLiteralToken) || token.IsKind(SyntaxKind.InterpolatedStringTextToken)
         from command in s_never
         where token.ValueText.Contains(command, StringComparison.Ordinal)
-        // Only on behalf of a master whose agent keeps it from starting: docs/reference/cluster.md.
+        // Only on behalf of a master whose agent keeps it from starting: docs/explanation/cluster-healing.md.
         where (file.Path, command) is not ("infra/RedisInfra.Agent/Cluster/NodeMessage.cs", "TAKEOVER")
         select file.At(token.Parent!, command));
 }

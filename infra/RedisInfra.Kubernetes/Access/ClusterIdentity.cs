@@ -10,7 +10,7 @@ namespace RedisInfra.Kubernetes;
 /// <param name="Uid">The identity; null when the namespace or its account doesn't exist.</param>
 public sealed record ClusterIdentity(KubeContext Context, string? Uid)
 {
-    private const string WayOut = "see \"Another cluster\" in docs/reference/command-line.md";
+    private const string WayOut = "see docs/how-to/replaced-cluster.md";
 
     /// <summary>Refuses a cluster that has another identity, or none.</summary>
     /// <exception cref="DiagnosticException">RI4010.</exception>

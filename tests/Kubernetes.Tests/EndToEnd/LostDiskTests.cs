@@ -131,7 +131,7 @@ public sealed class LostDiskTests(LabCluster lab)
 
         Assert.DoesNotContain(await project.PodsAsync(), pod => pod.Ready);
 
-        // As docs/reference/zookeeper.md advises.
+        // As docs/how-to/repair-data.md advises.
         var files = await InAsync("zk-2", "tar -czC / data/conf data/version-2 log/version-2 | gzip | base64 -w0");
         await InAsync("zk-1", $"echo {files} | base64 -d | gunzip | tar -xzC /");
         await project.DeletePodsAsync("zk-1");

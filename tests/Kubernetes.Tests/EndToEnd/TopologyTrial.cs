@@ -10,7 +10,7 @@ internal static class TopologyTrial
     public const string Small = "resources: { cpu: 20m, memory: 128Mi }";
     public const string Claims = "storage: { claims: { size: 100Mi } }";
 
-    /// <summary>The user of docs/explanation/security.md. The connection string has it: default is off.</summary>
+    /// <summary>The user of docs/how-to/users.md. The connection string has it: default is off.</summary>
     public static string User(string more = "") => $$"""
         defaultUser: false
         users: [ { name: app, rules: "~app:* &app.* +@read +@write +@connection -@dangerous -@scripting{{more}}" } ]

@@ -56,7 +56,7 @@ public sealed class IdentityGuardTests : IDisposable
         Assert.Equal(
             $"RI4010 namespace \"prod\": it was deployed to the cluster with the identity {_own.Identity}, but context "
             + $"\"own\" ({_other.Server}) has the identity {_other.Identity}. Select the cluster that it was deployed "
-            + "to. If that one was rebuilt or is gone, see \"Another cluster\" in docs/reference/command-line.md.",
+            + "to. If that one was rebuilt or is gone, see docs/how-to/replaced-cluster.md.",
             refused.Message);
         Assert.Empty(_other.Requests);
     }

@@ -123,7 +123,7 @@ public static class MemberPlanner
         if (WouldLoseData(self, master, turn.Set.Latest))
         {
             var reason = $"it doesn't copy {master.Host}, which is empty. To keep the data here, see \"If the newest "
-                + "data was missing\" in docs/reference/sentinel.md";
+                + "data was missing\" in docs/explanation/sentinel-failover.md";
             return self.HasJoined || self.Upstream == master.Host ? new(MemberStep.Detach, reason) : Hold(reason);
         }
 
