@@ -25,7 +25,7 @@ internal sealed record Topology(
                     new StackEndpoint(
                         name, cluster.Endpoint, cluster.ConnectionString, Own(args.Tls, cluster.CaCertificate)),
                     .. Outside(
-                        name, args.External, cluster.ExternalMembers.Apply(members => string.Join(',', members)),
+                        name, args.External, cluster.ExternalMembers.Apply(string? (all) => string.Join(',', all)),
                         cluster.ExternalConnectionString),
                 ];
             }),
@@ -74,11 +74,11 @@ internal sealed record Topology(
     ];
 
     private static IEnumerable<StackEndpoint> Outside(
-        string name, RedisExternalArgs? external, Output<string> endpoint, Output<string> connectionString) =>
-        external is null ? [] : [new StackEndpoint($"{name}/external", endpoint, connectionString)];
+        string name, RedisExternalArgs? external, Output<string?> endpoint, Output<string?> connectionString) =>
+        external is null ? [] : [new StackEndpoint($"{name}/external", endpoint!, connectionString!)];
 
-    private static Output<string>? Own(RedisTlsArgs? tls, Output<string> caCertificate) =>
-        tls is { Secret: null } ? caCertificate : null;
+    private static Output<string>? Own(RedisTlsArgs? tls, Output<string?> caCertificate) =>
+        tls is { Secret: null } ? caCertificate.Apply(pem => pem!) : null;
 
     private static Topology Of<T>(
         string word, Func<string, T, Violations> check,

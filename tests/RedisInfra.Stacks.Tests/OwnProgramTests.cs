@@ -140,13 +140,13 @@ public sealed class OwnProgramTests
         access ??= new();
         _ = topology switch
         {
-            "cluster" => (Resource)new RedisCluster("cache", new() { Access = access }, options),
-            "sentinel" => new RedisSentinel("cache", new() { Access = access }, options),
-            "standalone" => new RedisStandalone("cache", new() { Access = access }, options),
-            "zookeeper" => new ZookeeperEnsemble("cache", new() { Access = access }, options),
+            "cluster" => (Resource)new RedisCluster("cache", new() { Kubernetes = access }, options),
+            "sentinel" => new RedisSentinel("cache", new() { Kubernetes = access }, options),
+            "standalone" => new RedisStandalone("cache", new() { Kubernetes = access }, options),
+            "zookeeper" => new ZookeeperEnsemble("cache", new() { Kubernetes = access }, options),
             _ => new TwemproxyPool(
                 "cache",
-                new() { Access = access, Proxy = { Image = "proxy:1" }, Pools = [new() { Shards = 2, Replicas = 1 }] },
+                new() { Kubernetes = access, Proxy = { Image = "proxy:1" }, Pools = [new() { Shards = 2, Replicas = 1 }] },
                 options),
         };
     }

@@ -14,7 +14,7 @@ internal sealed class BackupJobs
 {
     private const int DigestLength = 8;
 
-    private readonly MonitoredScope _scope;
+    private readonly RedisScope _scope;
     private readonly RedisBackupArgs _args;
     private readonly BackupPod _pod;
     private readonly IReadOnlyList<BackupSource> _sources;
@@ -22,7 +22,7 @@ internal sealed class BackupJobs
 
     /// <summary>Declares the first part. The users, agent files and NetworkPolicies must have been declared.</summary>
     public BackupJobs(
-        MonitoredScope scope, ComponentArgs component, RedisAgentArgs agent, RedisBackupArgs args,
+        RedisScope scope, ComponentArgs component, RedisAgentArgs agent, RedisBackupArgs args,
         params IReadOnlyList<BackupSource> sources)
     {
         (_scope, _args, _sources) = (scope, args, sources);
@@ -31,7 +31,7 @@ internal sealed class BackupJobs
     }
 
     /// <summary>The scope for all that is declared later: it waits for the checks, and watches the backups.</summary>
-    public T After<T>(T scope) where T : MonitoredScope => scope with
+    public T After<T>(T scope) where T : RedisScope => scope with
     {
         First = _check,
         OfBackups = BackupAlerts.Of(scope.Name, [.. _sources.Select(NameOf)], _args),

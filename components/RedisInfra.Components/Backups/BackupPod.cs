@@ -13,14 +13,14 @@ internal sealed class BackupPod
     private const string KeyEntry = "key", Run = "run", Scratch = "scratch", Target = "target";
     private const int GraceSeconds = 5, DigestLength = 8;
 
-    private readonly MonitoredScope _scope;
+    private readonly RedisScope _scope;
     private readonly ComponentArgs _component;
     private readonly RedisAgentArgs _agent;
     private readonly RedisJobArgs _args;
 
     /// <summary>Declares what the pods need: a ServiceAccount, a NetworkPolicy, and the claim of an export.</summary>
     public BackupPod(
-        MonitoredScope scope, ComponentArgs component, RedisAgentArgs agent, RedisJobArgs args,
+        RedisScope scope, ComponentArgs component, RedisAgentArgs agent, RedisJobArgs args,
         RedisBackupTarget target, string role)
     {
         (_scope, _component, _agent, _args) = (scope, component, agent, args);

@@ -13,7 +13,7 @@ internal sealed class RestoreJob
 {
     private const int UsualDatabases = 16;
 
-    private readonly MonitoredScope _scope;
+    private readonly RedisScope _scope;
     private readonly RedisRestoreArgs _args;
     private readonly BackupSource _source;
     private readonly BackupPod _pod;
@@ -22,7 +22,7 @@ internal sealed class RestoreJob
 
     /// <summary>Declares the first part. It waits for all that is declared so far.</summary>
     public RestoreJob(
-        MonitoredScope scope, ComponentArgs component, RedisAgentArgs agent, IRedisServer server, BackupSource source,
+        RedisScope scope, ComponentArgs component, RedisAgentArgs agent, IRedisServer server, BackupSource source,
         string? ring = null)
     {
         (_scope, _args, _source) = (scope, server.Restore!, source);
@@ -49,7 +49,7 @@ internal sealed class RestoreJob
     public static string RoleOf(string? pool) => pool is null ? "restore" : $"{pool}-restore";
 
     /// <summary>The scope for all that is declared later: it waits for the check.</summary>
-    public T After<T>(T scope) where T : MonitoredScope => scope with { First = _check };
+    public T After<T>(T scope) where T : RedisScope => scope with { First = _check };
 
     /// <summary>Declares the second part.</summary>
     /// <param name="servers">The resource after which the servers accept keys.</param>

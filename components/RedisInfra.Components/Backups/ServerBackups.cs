@@ -15,7 +15,7 @@ internal static class ServerBackups
     /// <returns>The scope for the servers, and what is declared of both.</returns>
     public static (T Scope, RestoreJob? Restore, BackupJobs? Backups) Of<T>(
         T scope, RedisServerArgs args, BackupTopology topology, Output<IEnumerable<(string Shard, string Host)>> hosts)
-        where T : MonitoredScope
+        where T : RedisScope
     {
         var source = SourceOf(scope, args, args.Image, topology, Labels.Text(Labels.Selector(scope.Name)), hosts);
         var restore = args.Restore is null ? null : new RestoreJob(scope, args, args.Agent, args, source);
@@ -25,7 +25,7 @@ internal static class ServerBackups
     }
 
     public static BackupSource SourceOf(
-        MonitoredScope scope, IRedisServer server, Input<string> image, BackupTopology topology, string pods,
+        RedisScope scope, IRedisServer server, Input<string> image, BackupTopology topology, string pods,
         Output<IEnumerable<(string Shard, string Host)>> hosts) => new(
         topology,
         hosts.Apply(all => all.Select(one => new BackupServer(one.Shard, one.Host, scope.Credentials.Port))

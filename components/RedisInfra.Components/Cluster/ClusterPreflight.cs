@@ -13,7 +13,6 @@ internal static class ClusterPreflight
             options);
         needs.ClusterDomain = args.ClusterDomain;
         needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
-        PreflightBuilder.AddAgent(needs, args.Agent);
         PreflightBuilder.AddStorage(needs, "", spec.Storage);
         foreach (var set in scope.Layout.Workloads)
             PreflightBuilder.AddSize(needs, set.Name, set.Replicas);

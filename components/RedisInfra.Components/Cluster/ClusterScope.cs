@@ -12,7 +12,8 @@ namespace RedisInfra.Components;
 /// <param name="Access">The Kubernetes cluster.</param>
 internal sealed record ClusterScope(
     RedisCluster Component, RedisClusterArgs Args, RedisClusterSpec Spec, RedisClusterLayout Layout,
-    Output<string> Namespace, KubernetesAccessArgs Access) : MonitoredScope(Spec.Name, Component, Namespace, Access)
+    Output<string> Namespace, KubernetesAccessArgs Access)
+    : RedisScope(Spec.Name, Component, Namespace, Access, Args)
 {
     /// <summary>The domain of the members' stable names.</summary>
     public Output<string> Domain => Output.Tuple(Namespace, Args.ClusterDomain.ToOutput())

@@ -5,10 +5,10 @@ using RedisInfra.Model.Backups;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// A Redis Cluster on Kubernetes. It creates the Kubernetes objects, and <see cref="ClusterTopology"/> forms the
+/// A Redis Cluster on Kubernetes. It creates the Kubernetes objects, forms the
 /// cluster and verifies it. The outputs are known when the cluster works.
 /// </summary>
-public sealed class RedisCluster : ComponentResource
+public sealed class RedisCluster : RedisComponent
 {
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:RedisCluster";
@@ -28,8 +28,6 @@ public sealed class RedisCluster : ComponentResource
         var scope = new ClusterScope(this, args, spec, RedisClusterLayout.Of(spec), accepted, access);
         scope = scope with { First = ClusterPreflight.Of(scope, options) };
         var users = ServerUsers.Of(scope, args, scope.Layout.AuthSecretName);
-        scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
-        scope = scope with { Restores = args.Restore is null ? [] : [RestoreJob.RoleOf(pool: null)] };
         var external = ClusterExternal.Of(scope);
         scope = scope with { Credentials = CredentialsOf(scope, users, external) };
         ClusterServices.Protect(scope);
@@ -55,22 +53,14 @@ public sealed class RedisCluster : ComponentResource
             RedisExporter.Route(scope, scope.Layout.Members.Select(member => member.Pod), scope.Domain),
             [.. workloads]);
 
-        // The outputs depend on the URN of the last step: resources that use them wait for the cluster, and previews
-        // can show them.
-        var namespaceName = Output.Tuple(last.Urn, scope.Namespace).Apply(pair => pair.Item2);
-        Namespace = namespaceName;
-        Endpoint = namespaceName.Apply(ns => $"{scope.Layout.ServiceName}.{ns}.svc:{scope.Credentials.Port}");
+        Publish(
+            scope, users.Auth, [.. ServiceBinding.Of(users, scope.Layout.ServiceName, scope.Credentials.Port)], "",
+            last);
         Members = Output.Tuple(last.Urn, scope.Domain).Apply(pair => scope.Layout.Members
             .Select(member => $"{member.Pod}.{pair.Item2}:{scope.Credentials.Port}").ToImmutableArray());
-        ConnectionString = scope.Credentials.ConnectionString(users.Auth, Endpoint);
-        ExternalMembers = Output.Tuple(last.Urn, external.Endpoints).Apply(pair => pair.Item2);
-        ExternalConnectionString = args.External is null ? Output.Create("")
-            : scope.Credentials.ConnectionString(
-                users.Auth, ExternalMembers.Apply(members => string.Join(',', members)));
-        AuthSecretName = namespaceName.Apply(_ => scope.Layout.AuthSecretName);
-        UsersSecretName = RedisUsers.SecretOf(users.Declared, namespaceName);
-        CaCertificate = scope.Credentials.CaCertificate(namespaceName);
-        ConfigMapName = config.Name;
+        ExternalMembers = external.Endpoints.After(last.Urn);
+        ExternalConnectionString = Inputs.OrNull(args.External is null ? null : scope.Credentials.ConnectionString(
+            users.Auth, ExternalMembers.Apply(members => string.Join(',', members))));
         State = topology.State;
         Masters = topology.Masters;
         Replicas = topology.Replicas;
@@ -100,20 +90,9 @@ public sealed class RedisCluster : ComponentResource
             [scope.Layout.ServiceName, $"*.{scope.Layout.HeadlessName}"], external.Hosts),
         external: external.File);
 
-    /// <summary>The address of the Service for clients inside the Kubernetes cluster: "host:port".</summary>
-    [Output("endpoint")]
-    public Output<string> Endpoint { get; private set; }
-
     /// <summary>The addresses of all members, with stable DNS names: "host:port".</summary>
     [Output("members")]
     public Output<ImmutableArray<string>> Members { get; private set; }
-
-    /// <summary>
-    /// The connection string for StackExchange.Redis: "host:port,password=…", with "user=…" if the default user can't
-    /// log in. It is a secret.
-    /// </summary>
-    [Output("connectionString")]
-    public Output<string> ConnectionString { get; private set; }
 
     /// <summary>
     /// The addresses of all members for clients outside of the Kubernetes cluster: "host:port". Empty without
@@ -123,38 +102,11 @@ public sealed class RedisCluster : ComponentResource
     public Output<ImmutableArray<string>> ExternalMembers { get; private set; }
 
     /// <summary>
-    /// The connection string for clients outside of the Kubernetes cluster; "" without
+    /// The connection string for clients outside of the Kubernetes cluster; null without
     /// <see cref="RedisClusterArgs.External"/>. It is a secret.
     /// </summary>
     [Output("externalConnectionString")]
-    public Output<string> ExternalConnectionString { get; private set; }
-
-    /// <summary>The name of the Secret with the password, in the key "password".</summary>
-    [Output("authSecretName")]
-    public Output<string> AuthSecretName { get; private set; }
-
-    /// <summary>
-    /// The name of the Secret with the passwords of <see cref="RedisServerArgs.Users"/>, with a key for each user; ""
-    /// if there are none.
-    /// </summary>
-    [Output("usersSecretName")]
-    public Output<string> UsersSecretName { get; private set; }
-
-    /// <summary>
-    /// The certificate authority that clients must trust, as PEM; "" without TLS, or if the certificate is in a Secret.
-    /// </summary>
-    [Output("caCertificate")]
-    public Output<string> CaCertificate { get; private set; }
-
-    /// <summary>
-    /// The name of the ConfigMap with redis.conf. It ends with a digest of the files.
-    /// </summary>
-    [Output("configMapName")]
-    public Output<string> ConfigMapName { get; private set; }
-
-    /// <summary>The namespace of all objects.</summary>
-    [Output("namespace")]
-    public Output<string> Namespace { get; private set; }
+    public Output<string?> ExternalConnectionString { get; private set; }
 
     /// <summary>The state of the running cluster: "ok", or "degraded" if a member has failed.</summary>
     [Output("state")]

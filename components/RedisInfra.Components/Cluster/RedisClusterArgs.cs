@@ -20,16 +20,6 @@ public sealed class RedisClusterArgs : RedisServerArgs
     [OnChange(ChangeKind.Refused)]
     public RedisWorkload Workload { get; set; } = RedisWorkload.PerShard;
 
-    /// <summary>Whether members of the same shard may share a node or zone.</summary>
-    /// <value><see cref="RedisSpread.Preferred"/> unless set.</value>
-    [OnChange(ChangeKind.Restart)]
-    public RedisSpread Spread { get; set; } = RedisSpread.Preferred;
-
-    /// <summary>The node label over whose values the pods are spread.</summary>
-    /// <value>For example topology.kubernetes.io/zone; kubernetes.io/hostname unless set.</value>
-    [OnChange(ChangeKind.Restart)]
-    public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
-
     /// <summary>The kind of address in redirects to clients.</summary>
     /// <value><see cref="RedisEndpointType.Ip"/> unless set.</value>
     [OnChange(ChangeKind.Restart)]
@@ -51,9 +41,4 @@ public sealed class RedisClusterArgs : RedisServerArgs
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisExternalArgs? External { get; set; }
-
-    /// <summary>The DNS domain of the Kubernetes cluster.</summary>
-    /// <value>cluster.local unless set.</value>
-    [OnChange(ChangeKind.Restart)]
-    public Input<string> ClusterDomain { get; set; } = "cluster.local";
 }

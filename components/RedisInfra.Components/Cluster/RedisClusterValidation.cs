@@ -49,7 +49,6 @@ internal static class RedisClusterValidation
             }
         });
         ServerRules.Check(args, name, ManagedDirectives.OfCluster, found);
-        AgentRules.Check(args.Agent, found);
         CheckMinReplicas(args, found);
         ServiceRules.Check("Service", args.Service, found);
         ServiceRules.External(args.External, found, first =>

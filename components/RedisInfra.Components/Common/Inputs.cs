@@ -29,6 +29,14 @@ internal static class Inputs
         return quantity.Apply(value => value.ToString());
     }
 
+    /// <summary>The value for an output of a component; null if there is none.</summary>
+    public static Output<string?> OrNull(Output<string>? value) =>
+        value?.Apply(string? (text) => text) ?? Output.Create<string?>(default(string));
+
+    /// <summary>The value, which also depends on the resources of <paramref name="other"/>.</summary>
+    public static Output<T> After<T, TOther>(this Output<T> value, Output<TOther> other) =>
+        Output.Tuple(value, other).Apply(pair => pair.Item1);
+
     /// <summary>Waits for the value. Returns null if it isn't set or isn't known yet.</summary>
     public static async Task<T?> KnownAsync<T>(Input<T>? input) where T : class
     {

@@ -51,7 +51,7 @@ internal static class StackCluster
         {
             rules.Add(
                 "RI2060", "it has a Kubernetes provider of its own",
-                "Access isn't set, so passwords and commands could go to another cluster than its objects",
+                "Kubernetes isn't set, so passwords and commands could go to another cluster than its objects",
                 "Set Access to the kubeconfig and the context of that provider");
             return declared;
         }
@@ -66,10 +66,10 @@ internal static class StackCluster
 
         var (context, kubeconfig) = (Context, Kubeconfig);
         rules.Check(declared.Context, value => Compare(
-            value, context, $"Access.Context is \"{value}\"", "context", $"is \"{context}\"", rules));
+            value, context, $"Kubernetes.Context is \"{value}\"", "context", $"is \"{context}\"", rules));
         // A kubeconfig may contain keys, so it isn't shown.
         rules.Check(declared.Kubeconfig, value => Compare(
-            value, kubeconfig, "Access.Kubeconfig is set", "kubeconfig", "is another one", rules));
+            value, kubeconfig, "Kubernetes.Kubeconfig is set", "kubeconfig", "is another one", rules));
         return Access;
     }
 

@@ -31,7 +31,7 @@ internal sealed record Exporter(
     public VolumeArgs? Certificates { get; init; }
 
     /// <summary>Declares its Deployment, Secret, Service and NetworkPolicy.</summary>
-    public void Declare(MonitoredScope scope, ComponentArgs args)
+    public void Declare(RedisScope scope, ComponentArgs args)
     {
         var name = scope.ChildName(Role);
         var (labels, selector) = (Labels.OfExporter(name), Labels.ExporterSelector(name));
@@ -76,7 +76,7 @@ internal sealed record Exporter(
     private Output<string> Digest =>
         Output.Unsecret(Inputs.Text((InputMap<string>)Files).Apply(text => Naming.Digest(text, DigestLength)));
 
-    private PodSpecArgs Pod(MonitoredScope scope, ComponentArgs args)
+    private PodSpecArgs Pod(RedisScope scope, ComponentArgs args)
     {
         var container = new ContainerArgs
         {

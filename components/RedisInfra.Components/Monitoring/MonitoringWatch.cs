@@ -10,7 +10,7 @@ internal static class MonitoringWatch
 {
     /// <summary>Declares them for Redis servers; nothing if monitoring isn't declared.</summary>
     public static void OfServers(
-        MonitoredScope scope, ComponentArgs component, Monitored monitored, ExporterRoute route,
+        RedisScope scope, ComponentArgs component, Monitored monitored, ExporterRoute route,
         params Resource[] dependsOn)
     {
         if (scope.Monitoring is { } args)
@@ -27,9 +27,9 @@ internal static class MonitoringWatch
         params Resource[] dependsOn)
     {
         new NetworkPolicies(scope, component).WarnOfClosedMetrics();
-        if (scope is MonitoredScope servers)
+        if (scope is RedisScope servers)
             RedisExporter.Declare(servers, component, watched);
-        if (scope is MonitoredScope { OfBackups: { } backups })
+        if (scope is RedisScope { OfBackups: { } backups })
             watched = watched.And(backups);
         var services = watched.Sources.Select(source => Service(scope, source, dependsOn)).ToArray();
         if (args.Dashboard)

@@ -14,11 +14,11 @@ internal static class RedisExporter
     /// <param name="domain">The domain of their headless Service.</param>
     /// <param name="port">Their port without TLS.</param>
     public static ExporterRoute Route(
-        MonitoredScope scope, IEnumerable<string> pods, Output<string> domain, int port = ServerDefaults.Port) =>
+        RedisScope scope, IEnumerable<string> pods, Output<string> domain, int port = ServerDefaults.Port) =>
         Route(scope, domain.Apply(name => $"{ExporterRoute.Pod}.{name}"), port) with { Pods = pods };
 
     /// <summary>The route to the only server of a component, at this host.</summary>
-    public static ExporterRoute Route(MonitoredScope scope, Output<string> host, int port = ServerDefaults.Port)
+    public static ExporterRoute Route(RedisScope scope, Output<string> host, int port = ServerDefaults.Port)
     {
         var ports = scope.Credentials.Ports;
         var address = host.Apply(name => $"{(ports.HasTls ? "rediss" : "redis")}://{name}:{ports.Of(port)}");
@@ -26,7 +26,7 @@ internal static class RedisExporter
     }
 
     /// <summary>Declares it for the sources whose route leads to it; nothing if there are none.</summary>
-    public static void Declare(MonitoredScope scope, ComponentArgs args, MonitoringSpec watched)
+    public static void Declare(RedisScope scope, ComponentArgs args, MonitoringSpec watched)
     {
         var routes = watched.Sources.Select(source => source.Route).OfType<ExporterRoute>().ToList();
         if (routes.Count == 0)

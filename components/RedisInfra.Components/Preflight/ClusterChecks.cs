@@ -14,7 +14,7 @@ internal static class ClusterChecks
     public static (Output<string> Namespace, KubernetesAccessArgs Access) Accept(
         this ComponentResource component, Violations rules, ComponentArgs args, ComponentResourceOptions? options)
     {
-        var access = StackCluster.AccessOf(args.Access, options, rules);
+        var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
         return (component.Accept(rules, args.Namespace), access);
     }
 

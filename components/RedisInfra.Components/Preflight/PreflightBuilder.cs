@@ -41,6 +41,9 @@ internal static class PreflightBuilder
         args.Rules.Add(Made("", "pods"));
         args.Rules.Add(Rule("", ["resourcequotas"], ["list"]));
         args.Rules.Add(Rule("apps", ["controllerrevisions", "replicasets"], ["list"]));
+        // Needed to call the agents.
+        args.Rules.Add(Streams("portforward"));
+        args.Images.Add(Image("Agent.Image", component.Agent.Image));
         if (component.NetworkPolicy)
             args.Rules.Add(Made("networking.k8s.io", "networkpolicies"));
         if (!component.CreateNamespace)
@@ -160,13 +163,6 @@ internal static class PreflightBuilder
             Secret = secret,
             Hosts = domain.Apply(name => hosts.Select(host => $"{host}.{name}").ToImmutableArray()),
         });
-    }
-
-    /// <summary>Adds the agent's image, and the permissions to call it.</summary>
-    public static void AddAgent(PreflightArgs needs, RedisAgentArgs agent)
-    {
-        needs.Images.Add(Image("Agent.Image", agent.Image));
-        needs.Rules.Add(Streams("portforward"));
     }
 
     /// <summary>Adds the permissions for static volumes and their claims. Volumes have no namespace.</summary>

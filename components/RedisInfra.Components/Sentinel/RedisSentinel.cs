@@ -12,7 +12,7 @@ namespace RedisInfra.Components;
 /// and reads, so that clients need no support for Sentinel. Members find their master by themselves, even after all of
 /// them were unavailable. The outputs are known when everything works.
 /// </summary>
-public sealed class RedisSentinel : ComponentResource
+public sealed class RedisSentinel : RedisComponent
 {
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:RedisSentinel";
@@ -34,8 +34,6 @@ public sealed class RedisSentinel : ComponentResource
         scope = args.First is null
             ? scope with { First = RedisSentinelPreflight.Of(scope, options) }
             : scope with { First = args.First, Declared = options!.Parent! };
-        scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
-        scope = scope with { Restores = args.Restore is null ? [] : [RestoreJob.RoleOf(pool: null)] };
         var external = SentinelExternal.Of(scope);
         var users = SentinelUsers.Of(scope, external);
         scope = scope with { Credentials = users.Credentials };
@@ -47,33 +45,24 @@ public sealed class RedisSentinel : ComponentResource
             scope.Domain.Apply(domain => scope.Layout.MemberPods.Select(pod => (name, $"{pod}.{domain}"))));
         var topology = Servers(scope, account, agent);
         var filled = restore?.Run(topology) ?? topology;
-        var ways = new List<Service> { SentinelServices.Sentinels(scope, filled) };
+        var services = new List<Service> { SentinelServices.Sentinels(scope, filled) };
         if (args.Proxy is { } proxy)
         {
             // The proxies depend on everything else, because they are only ready when they find a working member.
             var proxies = SentinelProxies.Workload(scope, proxy, account, filled);
-            ways.Add(SentinelServices.Write(scope, proxy.WriteService, proxies));
-            ways.Add(SentinelServices.Read(scope, proxy.ReadService, proxies));
+            services.Add(SentinelServices.Write(scope, proxy.WriteService, proxies));
+            services.Add(SentinelServices.Read(scope, proxy.ReadService, proxies));
         }
 
         backups?.Schedule();
         if (args.Monitoring is { } monitoring)
             MonitoringWatch.Declare(scope, args, monitoring, SentinelMonitoring.MonitoringSpec(scope), topology);
 
-        SetOutputs(scope, users, ways);
-        ExternalEndpoint = Output.Tuple(Namespace, external.Endpoint).Apply(pair => pair.Item2);
-        ExternalConnectionString = args.External is null ? Output.Create("")
-            : scope.Credentials.ConnectionString(users.Members.Auth, ExternalEndpoint);
+        State = topology.State;
+        SetOutputs(scope, users, external, [.. services]);
         ClusterChecks.Last(scope);
         RegisterOutputs();
     }
-
-    /// <summary>
-    /// The address for writes, and for reads that need the latest data: "host:port". Without proxies, the address of
-    /// the Sentinels.
-    /// </summary>
-    [Output("endpoint")]
-    public Output<string> Endpoint { get; private set; }
 
     /// <summary>The address for reads: "host:port". Without proxies, the address of the Sentinels.</summary>
     [Output("readEndpoint")]
@@ -83,15 +72,17 @@ public sealed class RedisSentinel : ComponentResource
     [Output("sentinelEndpoint")]
     public Output<string> SentinelEndpoint { get; private set; }
 
+    /// <summary>The addresses of all Sentinels, with stable DNS names: "host:port".</summary>
+    [Output("sentinelAddresses")]
+    public Output<ImmutableArray<string>> SentinelAddresses { get; private set; }
+
+    /// <summary>The state of the running set: "ok", or "degraded" if a member or a Sentinel has failed.</summary>
+    [Output("state")]
+    public Output<string> State { get; private set; }
+
     /// <summary>The name of the master in Sentinel.</summary>
     [Output("masterName")]
     public Output<string> MasterName { get; private set; }
-
-    /// <summary>
-    /// The connection string for StackExchange.Redis, through the proxies if there are any. It is a secret.
-    /// </summary>
-    [Output("connectionString")]
-    public Output<string> ConnectionString { get; private set; }
 
     /// <summary>
     /// The connection string through Sentinel: "host:port,serviceName=…,password=…". It is a secret.
@@ -101,80 +92,60 @@ public sealed class RedisSentinel : ComponentResource
     public Output<string> SentinelConnectionString { get; private set; }
 
     /// <summary>
-    /// The address of the master for clients outside of the Kubernetes cluster: "host:port"; "" without
+    /// The address of the master for clients outside of the Kubernetes cluster: "host:port"; null without
     /// <see cref="RedisSentinelArgs.External"/>.
     /// </summary>
     [Output("externalEndpoint")]
-    public Output<string> ExternalEndpoint { get; private set; }
+    public Output<string?> ExternalEndpoint { get; private set; }
 
-    /// <summary>The connection string for <see cref="ExternalEndpoint"/>, or "". It is a secret.</summary>
+    /// <summary>The connection string for <see cref="ExternalEndpoint"/>, or null. It is a secret.</summary>
     [Output("externalConnectionString")]
-    public Output<string> ExternalConnectionString { get; private set; }
+    public Output<string?> ExternalConnectionString { get; private set; }
 
     /// <summary>The addresses of all members, with stable DNS names: "host:port".</summary>
     [Output("members")]
     public Output<ImmutableArray<string>> Members { get; private set; }
 
-    /// <summary>The name of the Secret with the members' password, in the key "password".</summary>
-    [Output("authSecretName")]
-    public Output<string> AuthSecretName { get; private set; }
-
-    /// <summary>
-    /// The name of the Secret with the passwords of <see cref="RedisServerArgs.Users"/>, with a key for each user; ""
-    /// if there are none.
-    /// </summary>
-    [Output("usersSecretName")]
-    public Output<string> UsersSecretName { get; private set; }
-
-    /// <summary>
-    /// The name of the Secret with the passwords of <see cref="RedisSentinelArgs.SentinelUsers"/>; "" if there are
-    /// none.
-    /// </summary>
-    [Output("sentinelUsersSecretName")]
-    public Output<string> SentinelUsersSecretName { get; private set; }
-
-    /// <summary>
-    /// The certificate authority that clients must trust, as PEM; "" without TLS, or if the certificate is in a Secret.
-    /// </summary>
-    [Output("caCertificate")]
-    public Output<string> CaCertificate { get; private set; }
-
-    /// <summary>The namespace of all objects.</summary>
-    [Output("namespace")]
-    public Output<string> Namespace { get; private set; }
-
-    /// <summary>
-    /// Sets the outputs. They depend on the Services' URNs: resources that use them wait for the servers, and previews
-    /// can show them.
-    /// </summary>
     [MemberNotNull(
-        nameof(Namespace), nameof(Endpoint), nameof(ReadEndpoint), nameof(SentinelEndpoint), nameof(MasterName),
-        nameof(ConnectionString), nameof(SentinelConnectionString), nameof(Members), nameof(AuthSecretName),
-        nameof(UsersSecretName), nameof(SentinelUsersSecretName), nameof(CaCertificate))]
-    private void SetOutputs(RedisSentinelScope scope, SentinelUsers users, IEnumerable<Service> ways)
+        nameof(ReadEndpoint), nameof(SentinelEndpoint), nameof(SentinelAddresses), nameof(MasterName),
+        nameof(SentinelConnectionString), nameof(Members), nameof(ExternalEndpoint), nameof(ExternalConnectionString))]
+    private void SetOutputs(
+        RedisSentinelScope scope, SentinelUsers users, SentinelExternal external, Resource[] services)
     {
-        var (spec, layout) = (scope.Spec, scope.Layout);
-        var served = Output.All(ways.Select(way => way.Urn));
-        var namespaceName = Output.Tuple(served, scope.Namespace).Apply(pair => pair.Item2);
-        Namespace = namespaceName;
-        SentinelEndpoint = EndpointOf(layout.SentinelName, scope.Credentials.Ports.Of(SentinelDefaults.Port));
-        Endpoint = spec.HasProxies ? EndpointOf(layout.WriteName, scope.Credentials.Port) : SentinelEndpoint;
-        ReadEndpoint = spec.HasProxies ? EndpointOf(layout.ReadName, scope.Credentials.Port) : SentinelEndpoint;
-        MasterName = namespaceName.Apply(_ => layout.MasterName);
-        var auth = users.Members.Auth;
-        SentinelConnectionString = scope.Credentials.ConnectionString(
-            auth, SentinelEndpoint.Apply(endpoint => $"{endpoint},serviceName={layout.MasterName}"));
-        ConnectionString = spec.HasProxies ? scope.Credentials.ConnectionString(auth, Endpoint)
-            : SentinelConnectionString;
-        Members = Output.Tuple(served, scope.Domain).Apply(pair => layout.MemberPods
-            .Select(pod => $"{pod}.{pair.Item2}:{scope.Credentials.Port}").ToImmutableArray());
-        AuthSecretName = namespaceName.Apply(_ => auth.SecretName);
-        UsersSecretName = RedisUsers.SecretOf(users.Members.Declared, namespaceName);
-        SentinelUsersSecretName = RedisUsers.SecretOf(users.Sentinels, namespaceName);
-        CaCertificate = scope.Credentials.CaCertificate(namespaceName);
+        var (layout, credentials, auth) = (scope.Layout, scope.Credentials, users.Members.Auth);
+        var (hasProxies, service) = (scope.Spec.HasProxies, $",serviceName={layout.MasterName}");
+        var sentinelPort = credentials.Ports.Of(SentinelDefaults.Port);
+        var sentinels = Addresses(scope.SentinelDomain, layout.SentinelPods, sentinelPort);
+        var bindings = hasProxies
+            ? ServiceBinding.Of(users.Members, layout.WriteName, credentials.Port)
+            : ServiceBinding.Of(users.Members, layout.SentinelName, sentinelPort);
+        bindings = bindings.Select(binding => binding with
+        {
+            MasterName = hasProxies ? null : layout.MasterName,
+            More =
+            [
+                ("sentinels", sentinels.Apply(all => string.Join(',', all))),
+                ("masterName", Output.Create(layout.MasterName)), .. users.AtSentinels(binding.User!),
+            ],
+            // Applications reach the shard of a twemproxy only through its proxies.
+            HasSecret = scope.Args.Shared is null,
+        });
+        Publish(scope, auth, [.. bindings], hasProxies ? "" : service, services);
 
-        Output<string> EndpointOf(string service, int port) => namespaceName.Apply(ns => $"{service}.{ns}.svc:{port}");
+        SentinelEndpoint = Namespace.Apply(ns => $"{layout.SentinelName}.{ns}.svc:{sentinelPort}");
+        SentinelAddresses = sentinels.After(Namespace);
+        ReadEndpoint = hasProxies ? Namespace.Apply(ns => $"{layout.ReadName}.{ns}.svc:{credentials.Port}") : Endpoint;
+        MasterName = Namespace.Apply(_ => layout.MasterName);
+        SentinelConnectionString = credentials.ConnectionString(auth, SentinelEndpoint.Apply(at => at + service));
+        Members = Addresses(scope.Domain, layout.MemberPods, credentials.Port).After(Namespace);
+        var outside = scope.Args.External is null ? null : external.Endpoint.After(Namespace);
+        ExternalEndpoint = Inputs.OrNull(outside);
+        ExternalConnectionString = Inputs.OrNull(outside is null ? null : credentials.ConnectionString(auth, outside));
     }
+
+    private static Output<ImmutableArray<string>> Addresses(
+        Output<string> domain, IEnumerable<string> pods, int port) =>
+        domain.Apply(name => pods.Select(pod => $"{pod}.{name}:{port}").ToImmutableArray());
 
     /// <summary>Declares members and Sentinels, and the resources that manage them.</summary>
     private static SentinelTopology Servers(RedisSentinelScope scope, ServiceAccount account, AgentFiles agent)

@@ -44,18 +44,6 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     [OnChange(ChangeKind.Restart)]
     public int? MinReplicasToWrite { get; set; }
 
-    /// <summary>
-    /// Whether an even distribution over nodes or zones is required, separately for members, Sentinels and proxies.
-    /// </summary>
-    /// <value><see cref="RedisSpread.Preferred"/> unless set.</value>
-    [OnChange(ChangeKind.Restart)]
-    public RedisSpread Spread { get; set; } = RedisSpread.Preferred;
-
-    /// <summary>The node label over whose values the pods are spread.</summary>
-    /// <value>For example topology.kubernetes.io/zone; kubernetes.io/hostname unless set.</value>
-    [OnChange(ChangeKind.Restart)]
-    public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
-
     /// <summary>Memory and CPU of each Sentinel.</summary>
     /// <value>64Mi and 50m unless set.</value>
     public RedisResourcesArgs SentinelResources { get; set; } = new()
@@ -101,11 +89,6 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisExternalArgs? External { get; set; }
-
-    /// <summary>The DNS domain of the Kubernetes cluster.</summary>
-    /// <value>cluster.local unless set.</value>
-    [OnChange(ChangeKind.Restart)]
-    public Input<string> ClusterDomain { get; set; } = "cluster.local";
 
     /// <summary>
     /// A resource that all objects depend on if this component is part of another one, which has its own preflight;

@@ -38,7 +38,6 @@ internal static class RedisSentinelPreflight
             ? PreflightBuilder.Awaited("apps", "deployments", "statefulsets")
             : PreflightBuilder.Awaited("apps", "statefulsets"));
         needs.Rules.Add(PreflightBuilder.Made("policy", "poddisruptionbudgets"));
-        PreflightBuilder.AddAgent(needs, args.Agent);
         if (args.Monitoring is not null)
             needs.Rules.Add(PreflightBuilder.Made("apps", "deployments"));
         PreflightBuilder.AddCertificate(

@@ -11,7 +11,8 @@ namespace RedisInfra.Components;
 /// <param name="Access">The Kubernetes cluster.</param>
 internal sealed record RedisSentinelScope(
     RedisSentinel Component, RedisSentinelArgs Args, RedisSentinelSpec Spec, RedisSentinelLayout Layout,
-    Output<string> Namespace, KubernetesAccessArgs Access) : MonitoredScope(Spec.Name, Component, Namespace, Access)
+    Output<string> Namespace, KubernetesAccessArgs Access)
+    : RedisScope(Spec.Name, Component, Namespace, Access, Args)
 {
     /// <summary>The domain of the members' DNS names.</summary>
     public Output<string> Domain => DomainOf(Layout.NodesName);

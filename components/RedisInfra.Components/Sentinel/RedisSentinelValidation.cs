@@ -28,7 +28,6 @@ internal static class RedisSentinelValidation
         CheckCounts(args, found);
         CheckTimes(args, found);
         ServerRules.Check(args, name, s_managed, found);
-        AgentRules.Check(args.Agent, found);
         ValueRules.Memory(
             "SentinelResources.Memory", "a Sentinel", SentinelDefaults.MinSentinelMebibytes,
             args.SentinelResources.Memory, found);

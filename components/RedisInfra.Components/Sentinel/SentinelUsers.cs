@@ -8,6 +8,18 @@ namespace RedisInfra.Components;
 /// <param name="Credentials">All users, for the pods.</param>
 internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels, PodCredentials Credentials)
 {
+    /// <summary>The password of the Sentinels' default user; null if it can't log in.</summary>
+    private Output<string>? DefaultPassword { get; init; }
+
+    /// <summary>
+    /// The keys of a user's <see cref="ServiceBinding"/> for the Sentinels. There are none if the Sentinels don't know
+    /// the user: their default password may be that of the members, and allow more than the user's own.
+    /// </summary>
+    public IEnumerable<(string Key, Output<string> Value)> AtSentinels(string user) =>
+        (user == ServerUsers.Default ? DefaultPassword : Sentinels?.Passwords.GetValueOrDefault(user)) is { } password
+            ? [("sentinelUsername", Output.Create(user)), ("sentinelPassword", password)]
+            : [];
+
     /// <summary>The users; those of the component that contains this one, if there is one.</summary>
     public static SentinelUsers Of(RedisSentinelScope scope, SentinelExternal external)
     {
@@ -41,6 +53,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
                     layout.WriteName, layout.ReadName, layout.SentinelName, $"*.{layout.NodesName}",
                     $"*.{layout.SentinelNodesName}",
                 ],
-                external.Hosts)));
+                external.Hosts)))
+        { DefaultPassword = args.DefaultUser ? password : null };
     }
 }

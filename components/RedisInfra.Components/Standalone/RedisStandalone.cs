@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// A single Redis server on a persistent volume. It doesn't answer while its pod restarts; to avoid this, use a
 /// <see cref="RedisSentinel"/> or a <see cref="RedisCluster"/>. The outputs are known when the server is ready.
 /// </summary>
-public sealed class RedisStandalone : ComponentResource
+public sealed class RedisStandalone : RedisComponent
 {
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:RedisStandalone";
@@ -31,14 +31,12 @@ public sealed class RedisStandalone : ComponentResource
         var scope = new RedisStandaloneScope(this, args, spec, accepted, access);
         scope = scope with { First = RedisStandalonePreflight.Of(scope, options) };
         var users = ServerUsers.Of(scope, args, spec.AuthSecretName);
-        scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
-        scope = scope with { Restores = args.Restore is null ? [] : [RestoreJob.RoleOf(pool: null)] };
         scope = scope with
         {
             Credentials = PodCredentials.Of(
                 scope, Labels.Text(spec.Selector), [SystemUser.Admin, .. scope.OptionalUsers], users.Lines,
                 [(LiveSettings.File, LiveSettings.Of(scope, args))], args.SystemUsersRevision,
-                tls: ServerTls.Of(scope, args.Tls, "cluster.local", [spec.ServiceName, $"*.{spec.NodesName}"])),
+                tls: ServerTls.Of(scope, args.Tls, args.ClusterDomain, [spec.ServiceName, $"*.{spec.NodesName}"])),
         };
         var network = new NetworkPolicies(scope, args);
         network.Declare(
@@ -47,7 +45,7 @@ public sealed class RedisStandalone : ComponentResource
             scope.FromJobs());
         var agent = AgentFiles.Of(scope);
         // The pod of a Deployment has no DNS name, so backups and the exporter use the Service.
-        var host = scope.Namespace.Apply(ns => HostOf(spec, args, ns));
+        var host = HostOf(scope);
         (scope, var restore, var backups) = ServerBackups.Of(
             scope, args, BackupTopology.Standalone, host.Apply(own => Enumerable.Repeat((name, own), 1)));
         var config = VersionedConfig.Of(
@@ -63,16 +61,8 @@ public sealed class RedisStandalone : ComponentResource
             scope, args, new Monitored(1, IsCluster: false, HasReplicas: false, !spec.Persistence.IsNone),
             RedisExporter.Route(scope, host), server);
 
-        // The outputs depend on the Service's URN: resources that use them wait for the server, and previews can show
-        // them.
-        var namespaceName = Output.Tuple(service.Urn, scope.Namespace).Apply(pair => pair.Item2);
-        Namespace = namespaceName;
-        Endpoint = namespaceName.Apply(ns => $"{spec.ServiceName}.{ns}.svc:{scope.Credentials.Port}");
-        ConnectionString = scope.Credentials.ConnectionString(users.Auth, Endpoint);
-        AuthSecretName = namespaceName.Apply(_ => spec.AuthSecretName);
-        UsersSecretName = RedisUsers.SecretOf(users.Declared, namespaceName);
-        CaCertificate = scope.Credentials.CaCertificate(namespaceName);
-        ConfigMapName = config.Name;
+        Publish(
+            scope, users.Auth, [.. ServiceBinding.Of(users, spec.ServiceName, scope.Credentials.Port)], "", service);
         DataLoss = Output.Create(loss);
         ClusterChecks.Last(scope);
         RegisterOutputs();
@@ -110,46 +100,9 @@ public sealed class RedisStandalone : ComponentResource
     /// The name of the Service. The preflight only checks the full name in a given certificate. All other certificates
     /// also have the name without the domain, which works in every Kubernetes cluster.
     /// </summary>
-    private static string HostOf(RedisStandaloneSpec spec, RedisStandaloneArgs args, string ns) =>
-        $"{spec.ServiceName}.{ns}.svc{(args.Tls?.Secret is null ? "" : ".cluster.local")}";
-
-    /// <summary>The address of the Service inside the Kubernetes cluster: "host:port".</summary>
-    [Output("endpoint")]
-    public Output<string> Endpoint { get; private set; }
-
-    /// <summary>
-    /// The connection string for StackExchange.Redis: "host:port,password=…", with "user=…" if the default user can't
-    /// log in. It is a secret.
-    /// </summary>
-    [Output("connectionString")]
-    public Output<string> ConnectionString { get; private set; }
-
-    /// <summary>The name of the Secret with the password, in the key "password".</summary>
-    [Output("authSecretName")]
-    public Output<string> AuthSecretName { get; private set; }
-
-    /// <summary>
-    /// The name of the Secret with the passwords of <see cref="RedisServerArgs.Users"/>, with a key for each user; ""
-    /// if there are none.
-    /// </summary>
-    [Output("usersSecretName")]
-    public Output<string> UsersSecretName { get; private set; }
-
-    /// <summary>
-    /// The certificate authority that clients must trust, as PEM; "" without TLS, or if the certificate is in a Secret.
-    /// </summary>
-    [Output("caCertificate")]
-    public Output<string> CaCertificate { get; private set; }
-
-    /// <summary>
-    /// The name of the ConfigMap with redis.conf. It ends with a digest of the files.
-    /// </summary>
-    [Output("configMapName")]
-    public Output<string> ConfigMapName { get; private set; }
-
-    /// <summary>The namespace of all objects.</summary>
-    [Output("namespace")]
-    public Output<string> Namespace { get; private set; }
+    private static Output<string> HostOf(RedisStandaloneScope scope) => scope.Args.Tls?.Secret is null
+        ? Output.Format($"{scope.Spec.ServiceName}.{scope.Namespace}.svc")
+        : Output.Format($"{scope.Spec.ServiceName}.{scope.Namespace}.svc.{scope.Args.ClusterDomain}");
 
     /// <summary>A description of the acknowledged writes that a crash can lose.</summary>
     [Output("dataLoss")]

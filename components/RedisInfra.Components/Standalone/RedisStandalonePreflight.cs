@@ -20,10 +20,9 @@ internal static class RedisStandalonePreflight
             "apps", scope.Spec.Workload == RedisStandaloneWorkload.Deployment ? "deployments" : "statefulsets"));
         if (scope.Spec.Workload == RedisStandaloneWorkload.StatefulSet)
             PreflightBuilder.AddSize(needs, scope.Name, 1);
-        PreflightBuilder.AddAgent(needs, args.Agent);
         if (args.Monitoring is not null)
             needs.Rules.Add(PreflightBuilder.Made("apps", "deployments"));
-        PreflightBuilder.AddCertificate(needs, scope, args.Tls, "cluster.local", scope.Spec.ServiceName);
+        PreflightBuilder.AddCertificate(needs, scope, args.Tls, args.ClusterDomain, scope.Spec.ServiceName);
         if (scope.Spec.Storage is RedisStorage.Claims)
             needs.Rules.Add(PreflightBuilder.Awaited("", "persistentvolumeclaims"));
         if (scope.Spec.Storage is RedisStorage.Nfs)

@@ -10,4 +10,5 @@ namespace RedisInfra.Components;
 /// <param name="Access">The Kubernetes cluster.</param>
 internal sealed record RedisStandaloneScope(
     RedisStandalone Component, RedisStandaloneArgs Args, RedisStandaloneSpec Spec,
-    Output<string> Namespace, KubernetesAccessArgs Access) : MonitoredScope(Spec.Name, Component, Namespace, Access);
+    Output<string> Namespace, KubernetesAccessArgs Access)
+    : RedisScope(Spec.Name, Component, Namespace, Access, Args);

@@ -16,7 +16,6 @@ internal static class RedisStandaloneValidation
         var found = new Violations(Where(name));
         ValueRules.ComponentName(name, name, found);
         ServerRules.Check(args, name, s_managed, found);
-        AgentRules.Check(args.Agent, found);
         ServiceRules.Check("Service", args.Service, found);
         if (args.Workload == RedisStandaloneWorkload.Deployment
             && args.Storage is RedisStorage.Nfs { Exports: NfsExports.PerMember })

@@ -79,11 +79,11 @@ internal sealed record ServerTls(
             ServerPorts.With(args), issued.CaCertificate.Apply(_ => name), null, issued.CaCertificate);
     }
 
-    /// <summary>The certificate authority as PEM; "" without TLS, or if only the Secret has it.</summary>
+    /// <summary>The certificate authority as PEM; null without TLS, or if only the Secret has it.</summary>
     /// <param name="tls">The TLS settings; null without TLS.</param>
     /// <param name="known">Known when it may be known.</param>
-    public static Output<string> AuthorityOf(ServerTls? tls, Output<string> known) =>
-        Output.Tuple(known, tls?.CaCertificate ?? Output.Create("")).Apply(pair => pair.Item2);
+    public static Output<string?> AuthorityOf(ServerTls? tls, Output<string> known) =>
+        Inputs.OrNull(tls?.CaCertificate?.After(known));
 
     /// <summary>All names of a Service that the search list of a pod completes.</summary>
     private static IEnumerable<string> Names(string service, string ns, string domain) =>

@@ -52,7 +52,7 @@ internal static class ReplicatedShards
         if (pool.DeclaredImagePullSecrets is { } secrets)
             args.ImagePullSecrets = secrets;
         (args.Pod, args.ClusterDomain) = (pool.Pod, pool.ClusterDomain);
-        (args.Access, args.Monitoring, args.First) = (scope.Access!, pool.Monitoring, drain);
+        (args.Kubernetes, args.Monitoring, args.First) = (scope.Access!, pool.Monitoring, drain);
         (args.Resources, args.Config, args.Modules) = (ours.Resources, ours.Config, ours.Modules);
         (args.MaxMemoryPercent, args.MaxMemoryPolicy) = (ours.MaxMemoryPercent, ours.MaxMemoryPolicy);
         args.AllowDataLoss = ours.AllowDataLoss;

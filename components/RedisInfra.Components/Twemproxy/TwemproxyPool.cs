@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// Redis servers (shards) behind twemproxy (nutcracker). The proxies distribute the keys over the shards and store
 /// nothing. The outputs are known when the proxies serve.
 /// </summary>
-public sealed class TwemproxyPool : ComponentResource
+public sealed class TwemproxyPool : RedisComponent
 {
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:TwemproxyPool";
@@ -26,8 +26,6 @@ public sealed class TwemproxyPool : ComponentResource
 
         var scope = new TwemproxyScope(this, args, spec, TwemproxyLayout.Of(spec), accepted, access);
         scope = scope with { First = TwemproxyPreflight.Of(scope, options) };
-        scope = scope with { Monitoring = args.Monitoring, HasBackups = args.Backups is not null };
-        scope = scope with { Restores = RingBackups.RolesOfRestores(args) };
         var auth = RedisAuth.Of(scope, args.Password, scope.Layout.AuthSecretName, Labels.Of(name, "auth"));
         scope = scope with { Credentials = TwemproxyUsers.Of(scope, auth) };
         var account = PodBuilder.Account(scope, Labels.Of(name, "account"));
@@ -53,23 +51,19 @@ public sealed class TwemproxyPool : ComponentResource
         if (args.Monitoring is { } monitoring)
             ProxyMonitoring.Declare(scope, monitoring, proxies);
 
-        // The outputs depend on the Service's URN: resources that use them wait for the proxies, and previews can show
-        // them.
-        var namespaceName = Output.Tuple(service.Urn, scope.Namespace).Apply(pair => pair.Item2);
-        Namespace = namespaceName;
-        Endpoints = namespaceName.Apply(ns => spec.Rings.ToImmutableDictionary(
-            ring => ring.Name, ring => $"{scope.Layout.ServiceName}.{ns}.svc:{ring.Port}"));
+        const string Options = ",proxy=Twemproxy";
+        var bindings = spec.Rings.Select(
+            ring => new ServiceBinding(ring.Name, scope.Layout.ServiceName, ring.Port, User: null, auth.Password));
+        Publish(scope, auth, [.. bindings], Options, service);
+        Endpoints = Host.Apply(
+            host => spec.Rings.ToImmutableDictionary(ring => ring.Name, ring => $"{host}:{ring.Port}"));
         // The same options for all pools, and the endpoint before them.
-        ConnectionStrings = Output.Tuple(Endpoints, scope.Credentials.ConnectionString(auth, Output.Create(""))).Apply(
-            pair => pair.Item1.ToImmutableDictionary(
-                entry => entry.Key, entry => $"{entry.Value}{pair.Item2},proxy=Twemproxy"));
+        ConnectionStrings = Output.Tuple(Endpoints, scope.Credentials.ConnectionString(auth, Output.Create(Options)))
+            .Apply(pair => pair.Item1.ToImmutableDictionary(entry => entry.Key, entry => entry.Value + pair.Item2));
         Shards = service.Urn.Apply(_ => Output.All(scope.Layout.Rings.Select(ring => ShardsOf(scope, ring)))).Apply(
             rings => rings.Select((shards, i) => (scope.Layout.Rings[i].Spec.Name, Shards: shards))
                 .ToImmutableDictionary(ring => ring.Name, ring => ring.Shards));
-        StatsEndpoint = namespaceName.Apply(ns => $"{scope.Layout.StatsName}.{ns}.svc:{spec.StatsPort}");
-        AuthSecretName = namespaceName.Apply(_ => scope.Layout.AuthSecretName);
-        CaCertificate = scope.Credentials.CaCertificate(namespaceName);
-        ConfigMapName = config.Name;
+        StatsEndpoint = Namespace.Apply(ns => $"{scope.Layout.StatsName}.{ns}.svc:{spec.StatsPort}");
         ClusterChecks.Last(scope);
         RegisterOutputs();
     }
@@ -79,7 +73,7 @@ public sealed class TwemproxyPool : ComponentResource
     public Output<ImmutableDictionary<string, string>> Endpoints { get; private set; }
 
     /// <summary>
-    /// The connection strings for StackExchange.Redis, by pool: "host:port,password=…,proxy=Twemproxy". They are
+    /// The connection strings for StackExchange.Redis, by pool: "host:port,proxy=Twemproxy,password=…". They are
     /// secret.
     /// </summary>
     [Output("connectionStrings")]
@@ -95,26 +89,6 @@ public sealed class TwemproxyPool : ComponentResource
     /// <summary>The address of the headless Service for the proxies' metrics, which are JSON: "host:port".</summary>
     [Output("statsEndpoint")]
     public Output<string> StatsEndpoint { get; private set; }
-
-    /// <summary>The name of the Secret with the password, in the key "password".</summary>
-    [Output("authSecretName")]
-    public Output<string> AuthSecretName { get; private set; }
-
-    /// <summary>
-    /// The certificate authority that clients must trust, as PEM; "" without TLS, or if the certificate is in a Secret.
-    /// </summary>
-    [Output("caCertificate")]
-    public Output<string> CaCertificate { get; private set; }
-
-    /// <summary>
-    /// The name of the ConfigMap with nutcracker.yml and the proxies' start script. It ends with a digest of the files.
-    /// </summary>
-    [Output("configMapName")]
-    public Output<string> ConfigMapName { get; private set; }
-
-    /// <summary>The namespace of all objects.</summary>
-    [Output("namespace")]
-    public Output<string> Namespace { get; private set; }
 
     private const int ShardPort = ServerDefaults.Port;
 

@@ -27,7 +27,6 @@ internal static class TwemproxyPreflight
         foreach (var ring in scope.Spec.Rings)
             AddPlaces($"shards of pool \"{ring.Name}\"", ring.Shards, Labels.Selector(scope.Name, pool: ring.Name));
         PreflightBuilder.AddCertificate(needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName);
-        PreflightBuilder.AddAgent(needs, args.Agent);
         AddRules(needs, scope.Spec);
         BackupRules.AddNeeds(needs, args.Backups);
         foreach (var pool in args.Pools)

@@ -11,8 +11,11 @@ namespace RedisInfra.Components;
 /// <param name="Access">The Kubernetes cluster.</param>
 internal sealed record TwemproxyScope(
     TwemproxyPool Component, TwemproxyPoolArgs Args, TwemproxySpec Spec, TwemproxyLayout Layout,
-    Output<string> Namespace, KubernetesAccessArgs Access) : MonitoredScope(Spec.Name, Component, Namespace, Access)
+    Output<string> Namespace, KubernetesAccessArgs Access)
+    : RedisScope(Spec.Name, Component, Namespace, Access, Args)
 {
+    public override IReadOnlyList<string> Restores => RingBackups.RolesOfRestores(Args);
+
     /// <summary>The domain of the shards' DNS names.</summary>
     public Output<string> Domain => NamespaceDomain.Apply(domain => $"{Layout.ShardsName}.{domain}");
 

@@ -27,7 +27,6 @@ internal static class TwemproxyValidation
         CheckPorts(args, found);
         CheckProxy(args.Proxy, found);
         PodRules.Check(args, found);
-        AgentRules.Check(args.Agent, found);
         ValueRules.Image("Image", args.Image, found);
         ValueRules.Password("Password", args.Password, found);
         ValueRules.Password("PreviousPassword", args.PreviousPassword, found);

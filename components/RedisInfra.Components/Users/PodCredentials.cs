@@ -126,10 +126,6 @@ internal sealed record PodCredentials(
     /// <summary>The Secret with the certificate authority of the servers; null without TLS.</summary>
     public Output<string>? CaSecret => Tls is null ? null : Tls.Secret ?? SecretName;
 
-    /// <summary>The certificate authority that clients must trust, as PEM; "" if only a Secret has it.</summary>
-    /// <param name="known">Known when it may be known.</param>
-    public Output<string> CaCertificate(Output<string> known) => ServerTls.AuthorityOf(OfClients, known);
-
     /// <summary>The ports for clients.</summary>
     public ServerPorts Ports => PortsOf(Tls);
 
@@ -182,7 +178,7 @@ internal sealed record PodCredentials(
     private static ServerPorts PortsOf(ServerTls? tls) => tls?.Ports ?? ServerPorts.With(null);
 
     /// <summary>The TLS settings for clients; null without TLS.</summary>
-    private ServerTls? OfClients => Proxies is null ? Tls : Proxies.Tls;
+    public ServerTls? OfClients => Proxies is null ? Tls : Proxies.Tls;
 
     private VolumeArgs Files(IEnumerable<(string Key, string File)> files) => Files(files, "", Tls);
 

@@ -40,13 +40,6 @@ internal sealed record RedisUsers(
         return new RedisUsers(passwords, name, lines.Apply(all => string.Concat(all)));
     }
 
-    /// <summary>The name of the Secret; "" without users.</summary>
-    /// <param name="users">The users; null if none are declared.</param>
-    /// <param name="known">Known when the name may be known.</param>
-    public static Output<string> SecretOf(RedisUsers? users, Output<string> known) => users is null
-        ? known.Apply(_ => "")
-        : Output.Tuple(known, users.SecretName).Apply(pair => pair.Item2);
-
     private static Output<string> Password(
         ComponentScope scope, RedisUserArgs user, string role, RedisUsers? known)
     {

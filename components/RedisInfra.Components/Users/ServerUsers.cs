@@ -9,7 +9,7 @@ namespace RedisInfra.Components;
 internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<string> Lines)
 {
     /// <summary>The name of the user with which clients log in if they only send a password.</summary>
-    private const string Default = "default";
+    public const string Default = "default";
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The component's arguments.</param>

@@ -61,10 +61,12 @@ public sealed class ZookeeperEnsemble : ComponentResource
 
         // The outputs depend on the Service's URN: resources that use them wait for the servers, and previews can show
         // them.
-        var namespaceName = Output.Tuple(service.Urn, scope.Namespace).Apply(pair => pair.Item2);
+        var namespaceName = scope.Namespace.After(service.Urn);
         Namespace = namespaceName;
         var port = scope.Ports.Of(ZookeeperDefaults.ClientPort);
-        Endpoint = namespaceName.Apply(ns => $"{spec.ServiceName}.{ns}.svc:{port}");
+        Host = namespaceName.Apply(ns => $"{spec.ServiceName}.{ns}.svc");
+        Port = namespaceName.Apply(_ => port);
+        Endpoint = Host.Apply(host => $"{host}:{port}");
         ConnectionString = Output.Tuple(service.Urn, scope.Domain).Apply(pair => string.Join(
             ',', Enumerable.Range(0, spec.Servers).Select(
                 ordinal => $"{spec.Pod(ordinal)}.{pair.Item2}:{port}")));
@@ -74,7 +76,15 @@ public sealed class ZookeeperEnsemble : ComponentResource
         RegisterOutputs();
     }
 
-    /// <summary>The address of the Service for clients inside the Kubernetes cluster: "host:port".</summary>
+    /// <summary>The DNS name of the Service for clients.</summary>
+    [Output("host")]
+    public Output<string> Host { get; private set; }
+
+    /// <summary>The port of this Service.</summary>
+    [Output("port")]
+    public Output<int> Port { get; private set; }
+
+    /// <summary>The address of this Service: "host:port".</summary>
     [Output("endpoint")]
     public Output<string> Endpoint { get; private set; }
 
@@ -83,10 +93,11 @@ public sealed class ZookeeperEnsemble : ComponentResource
     public Output<string> ConnectionString { get; private set; }
 
     /// <summary>
-    /// The certificate authority that clients must trust, as PEM; "" without TLS, or if the certificate is in a Secret.
+    /// The certificate authority that clients must trust, as PEM; null without TLS, or if the certificate is in a
+    /// Secret.
     /// </summary>
     [Output("caCertificate")]
-    public Output<string> CaCertificate { get; private set; }
+    public Output<string?> CaCertificate { get; private set; }
 
     /// <summary>The name of the Secret with the password of the user super, in the key "password".</summary>
     [Output("authSecretName")]

@@ -30,16 +30,6 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     [OnChange(ChangeKind.Nothing)]
     public string? AllowDataLoss { get; set; }
 
-    /// <summary>Whether servers may share a node or zone.</summary>
-    /// <value><see cref="RedisSpread.Preferred"/> unless set.</value>
-    [OnChange(ChangeKind.Restart)]
-    public RedisSpread Spread { get; set; } = RedisSpread.Preferred;
-
-    /// <summary>The node label over whose values the pods are spread.</summary>
-    /// <value>For example topology.kubernetes.io/zone; kubernetes.io/hostname unless set.</value>
-    [OnChange(ChangeKind.Restart)]
-    public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
-
     /// <summary>
     /// The image, with ZooKeeper 3.6 or newer, java and sh. zkServer.sh must be on the PATH, like in the official
     /// image, or CLASSPATH must be set.
@@ -47,10 +37,6 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// <value>repository:tag, never latest; <see cref="Images.Zookeeper"/> unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public Input<string> Image { get; set; } = Images.Zookeeper;
-
-    /// <summary>The agent beside each server.</summary>
-    /// <value>Microsoft's image of the .NET runtime with 64Mi unless set.</value>
-    public RedisAgentArgs Agent { get; set; } = new();
 
     /// <summary>Memory and CPU of each server.</summary>
     /// <value>At least 256Mi; 1Gi and 250m unless set.</value>
@@ -118,5 +104,5 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// </summary>
     /// <value>cluster.local unless set.</value>
     [OnChange(ChangeKind.Refused)]
-    public Input<string> ClusterDomain { get; set; } = "cluster.local";
+    public override Input<string> ClusterDomain { get; set; } = "cluster.local";
 }

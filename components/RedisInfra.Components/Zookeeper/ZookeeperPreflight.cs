@@ -25,7 +25,6 @@ internal static class ZookeeperPreflight
             needs, scope, args.Tls, args.ClusterDomain, spec.ServiceName, $"{spec.Pod(0)}.{spec.ServersName}");
         needs.Rules.Add(PreflightBuilder.Awaited("apps", "statefulsets"));
         needs.Rules.Add(PreflightBuilder.Made("policy", "poddisruptionbudgets"));
-        PreflightBuilder.AddAgent(needs, args.Agent);
         if (spec.Storage is RedisStorage.Nfs || spec.LogStorage is RedisStorage.Nfs)
             PreflightBuilder.AddVolumes(needs);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;

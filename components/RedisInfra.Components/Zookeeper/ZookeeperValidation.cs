@@ -57,7 +57,6 @@ internal static class ZookeeperValidation
         ServiceRules.Check("Service", args.Service, found);
         PodRules.Check(args, found);
         ValueRules.Image("Image", args.Image, found);
-        AgentRules.Check(args.Agent, found);
         ValueRules.AllowDataLoss("AllowDataLoss", args.AllowDataLoss, found);
         ValueRules.Memory(
             "Resources.Memory", "ZooKeeper", ZookeeperDefaults.MinMemoryMebibytes, args.Resources.Memory, found);

@@ -78,7 +78,6 @@ public sealed class RedisClusterTests
         Assert.Equal(3, await OutputUtilities.GetValueAsync(cluster.Masters));
         Assert.Equal(3, await OutputUtilities.GetValueAsync(cluster.Replicas));
         Assert.Equal(16384, await OutputUtilities.GetValueAsync(cluster.SlotsAssigned));
-        Assert.StartsWith("cache-config-", await OutputUtilities.GetValueAsync(cluster.ConfigMapName));
         var members = await OutputUtilities.GetValueAsync(cluster.Members);
         Assert.Equal(6, members.Length);
         Assert.Equal("cache-0-0.cache-nodes.data.svc.cluster.local:6379", members[0]);

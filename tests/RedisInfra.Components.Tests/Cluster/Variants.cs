@@ -98,6 +98,6 @@ internal static class Variants
             GroupId = 1002,
         },
         ClusterDomain = "example.internal",
-        Access = new KubernetesAccessArgs { Context = "lab", Kubeconfig = "/etc/kubeconfig" },
+        Kubernetes = new KubernetesAccessArgs { Context = "lab", Kubeconfig = "/etc/kubeconfig" },
     };
 }

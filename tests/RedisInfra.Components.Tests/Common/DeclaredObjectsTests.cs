@@ -58,7 +58,7 @@ public sealed class DeclaredObjectsTests
     {
         Cluster("cache");
         Standalone("cache", "other");
-        var elsewhere = new RedisSentinelArgs { Access = { Context = "another" } };
+        var elsewhere = new RedisSentinelArgs { Kubernetes = { Context = "another" } };
         _ = new RedisSentinel("cache", elsewhere, ClusterRun.OptionsFor(elsewhere));
         _ = new NfsVolumes(
             "cache", s_volumes, new ComponentResourceOptions { Parent = new RedisCluster("last", new()) });

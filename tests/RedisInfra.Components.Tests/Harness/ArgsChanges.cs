@@ -79,9 +79,9 @@ internal static class ArgsChanges
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),
         ["Restore"] = args => args.Restore = Backups.RestoreTests.Usual(),
-        ["Access.Context"] = args => (args.Monitoring, args.Access.Context) = (new MonitoringArgs(), "lab"),
-        ["Access.Kubeconfig"] = args =>
-            (args.Monitoring, args.Access.Kubeconfig) = (new MonitoringArgs(), "/etc/kubeconfig"),
+        ["Kubernetes.Context"] = args => (args.Monitoring, args.Kubernetes.Context) = (new MonitoringArgs(), "lab"),
+        ["Kubernetes.Kubeconfig"] = args =>
+            (args.Monitoring, args.Kubernetes.Kubeconfig) = (new MonitoringArgs(), "/etc/kubeconfig"),
     };
 
     /// <summary>A change of each argument that all components have, by its path.</summary>

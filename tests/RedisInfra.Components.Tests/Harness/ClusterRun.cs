@@ -12,9 +12,9 @@ internal sealed record ClusterRun(RecordingMocks Mocks, ImmutableArray<Resource>
     public static Task<ClusterRun> OfAsync(RedisClusterArgs args, string name = "cache", bool preview = false) =>
         OfAsync(() => _ = new RedisCluster(name, args, OptionsFor(args)), preview);
 
-    /// <summary>Access needs a Kubernetes provider.</summary>
+    /// <summary>The argument Kubernetes needs a Kubernetes provider.</summary>
     public static ComponentResourceOptions? OptionsFor(ComponentArgs args) =>
-        args.Access is { Context: null, Kubeconfig: null } ? null
+        args.Kubernetes is { Context: null, Kubeconfig: null } ? null
             : new() { Provider = new Pulumi.Kubernetes.Provider("own") };
 
     public static async Task<ClusterRun> OfAsync(Action program, bool preview = false)

@@ -41,8 +41,6 @@ public sealed class ManifestTests
         var run = await RunAsync(Variants.Args("everything"));
 
         var set = SetOf(run);
-        Assert.Equal("cache-users", await OutputUtilities.GetValueAsync(set.UsersSecretName));
-        Assert.Equal("cache-sentinel-users", await OutputUtilities.GetValueAsync(set.SentinelUsersSecretName));
         Assert.Equal(Variants.UserPassword, DataOf(run, "cache-users")["app"]);
         Assert.Equal(Variants.UserPassword, DataOf(run, "cache-sentinel-users")["app"]);
         Assert.Equal(
@@ -66,8 +64,6 @@ public sealed class ManifestTests
     {
         var set = SetOf(await RunAsync(new()));
 
-        Assert.Equal("", await OutputUtilities.GetValueAsync(set.UsersSecretName));
-        Assert.Equal("", await OutputUtilities.GetValueAsync(set.SentinelUsersSecretName));
     }
 
     /// <summary>Another size is another list, which is mounted: pods that run stay.</summary>

@@ -103,7 +103,6 @@ public sealed class RedisStandaloneTests
             await OutputUtilities.GetValueAsync(server.ConnectionString));
         Assert.True(await Output.IsSecretAsync(server.ConnectionString));
         Assert.Equal("cache-auth", await OutputUtilities.GetValueAsync(server.AuthSecretName));
-        Assert.StartsWith("cache-config-", await OutputUtilities.GetValueAsync(server.ConfigMapName));
         Assert.Contains("up to 2 s", await OutputUtilities.GetValueAsync(server.DataLoss));
         Assert.Contains(
             await OutputUtilities.GetDependenciesAsync(server.Endpoint),

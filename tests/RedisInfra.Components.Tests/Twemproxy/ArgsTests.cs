@@ -48,8 +48,8 @@ public sealed class ArgsTests
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =
             (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
-        ["Access.Context"] = args => args.Access.Context = "lab",
-        ["Access.Kubeconfig"] = args => args.Access.Kubeconfig = "/etc/kubeconfig",
+        ["Kubernetes.Context"] = args => args.Kubernetes.Context = "lab",
+        ["Kubernetes.Kubeconfig"] = args => args.Kubernetes.Kubeconfig = "/etc/kubeconfig",
         ["Pool.Replicas"] = args => args.Pools[0].Replicas = 1,
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",

@@ -78,7 +78,6 @@ public sealed class TwemproxyPoolTests
             string.Join(' ', shards["pages"]));
         Assert.Equal("cache-proxies.data.svc:22999", await OutputUtilities.GetValueAsync(pool.StatsEndpoint));
         Assert.Equal("cache-auth", await OutputUtilities.GetValueAsync(pool.AuthSecretName));
-        Assert.StartsWith("cache-proxy-config-", await OutputUtilities.GetValueAsync(pool.ConfigMapName));
         Assert.Equal("data", await OutputUtilities.GetValueAsync(pool.Namespace));
     }
 

@@ -4,22 +4,25 @@ using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
-/// <summary>The scope of a component whose Redis servers can have an exporter.</summary>
+/// <summary>The scope of a component with Redis.</summary>
 /// <param name="Name">The component's name.</param>
 /// <param name="Parent">The component.</param>
 /// <param name="Namespace">The namespace.</param>
 /// <param name="Access">Access to the objects' Kubernetes cluster.</param>
-internal abstract record MonitoredScope(
-    string Name, ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs? Access)
+/// <param name="Shared">The arguments that all components with Redis have.</param>
+internal abstract record RedisScope(
+    string Name, ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs? Access,
+    RedisComponentArgs Shared)
     : ComponentScope(Name, Parent, Namespace, Access)
 {
     /// <summary>The monitoring of its servers; null if there is none.</summary>
-    public MonitoringArgs? Monitoring { get; init; }
+    public MonitoringArgs? Monitoring => Shared.Monitoring;
 
-    public bool HasBackups { get; init; }
+    public bool HasBackups => Shared.Backups is not null;
 
     /// <summary>The <see cref="RestoreJob.RoleOf"/> each declared restore.</summary>
-    public IReadOnlyList<string> Restores { get; init; } = [];
+    public virtual IReadOnlyList<string> Restores =>
+        Shared is RedisServerArgs { Restore: not null } ? [RestoreJob.RoleOf(pool: null)] : [];
 
     /// <summary>The alerts and panels of its backups; null if there are none.</summary>
     public MonitoringSpec? OfBackups { get; init; }

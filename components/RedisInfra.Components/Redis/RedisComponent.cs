@@ -1,0 +1,107 @@
+using System.Collections.Immutable;
+using Pulumi;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// A deployment with Redis, and how clients connect to it. Resources that use an output wait until the deployment
+/// works. For twemproxy, single values are those of the first pool.
+/// </summary>
+public abstract class RedisComponent : ComponentResource
+{
+    private protected RedisComponent(
+        string type, string name, RedisComponentArgs args, ComponentResourceOptions? options)
+        : base(type, name, args, options)
+    {
+    }
+
+    /// <summary>The namespace of all objects.</summary>
+    [Output("namespace")]
+    public Output<string> Namespace { get; private set; } = null!;
+
+    /// <summary>
+    /// The DNS name of the Service for clients. For a Sentinel set without proxies, it leads to the Sentinels.
+    /// </summary>
+    [Output("host")]
+    public Output<string> Host { get; private set; } = null!;
+
+    /// <summary>The port of this Service.</summary>
+    [Output("port")]
+    public Output<int> Port { get; private set; } = null!;
+
+    /// <summary>The address of this Service: "host:port".</summary>
+    [Output("endpoint")]
+    public Output<string> Endpoint { get; private set; } = null!;
+
+    /// <summary>
+    /// The user for applications: default, or the first declared one if that can't log in. Null for twemproxy, which
+    /// only takes a password.
+    /// </summary>
+    [Output("user")]
+    public Output<string?> User { get; private set; } = null!;
+
+    /// <summary>The password of this user. It is a secret.</summary>
+    [Output("password")]
+    public Output<string?> Password { get; private set; } = null!;
+
+    /// <summary>
+    /// "redis://user:password@host:port", or rediss with TLS. For a Sentinel set without proxies:
+    /// "redis+sentinel://user:password@host:port/master". It is a secret.
+    /// </summary>
+    [Output("uri")]
+    public Output<string> Uri { get; private set; } = null!;
+
+    /// <summary>The connection string for StackExchange.Redis: "host:port,password=…". It is a secret.</summary>
+    [Output("connectionString")]
+    public Output<string> ConnectionString { get; private set; } = null!;
+
+    /// <summary>
+    /// The certificate authority that clients must trust, as PEM; null without TLS, or if the certificate is in a
+    /// Secret.
+    /// </summary>
+    [Output("caCertificate")]
+    public Output<string?> CaCertificate { get; private set; } = null!;
+
+    /// <summary>
+    /// The name of a Secret with these values, for envFrom or a Service Binding. Its keys are type, provider, host,
+    /// port, username, password, uri, ssl and certificates.
+    /// </summary>
+    [Output("bindingSecretName")]
+    public Output<string> BindingSecretName { get; private set; } = null!;
+
+    /// <summary>The names of such Secrets for each declared user, or for each pool of twemproxy.</summary>
+    [Output("bindingSecretNames")]
+    public Output<ImmutableDictionary<string, string>> BindingSecretNames { get; private set; } = null!;
+
+    /// <summary>The name of the Secret with only the password, in the key "password".</summary>
+    [Output("authSecretName")]
+    public Output<string> AuthSecretName { get; private set; } = null!;
+
+    /// <summary>Declares the Secrets for applications, and sets the outputs.</summary>
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="auth">The user of the connection string.</param>
+    /// <param name="bindings">The ways to connect; the first is that of the outputs.</param>
+    /// <param name="options">More options of the connection string, each after a comma.</param>
+    /// <param name="served">The last steps. Outputs depend on their URNs, which previews know.</param>
+    private protected void Publish(
+        RedisScope scope, RedisAuth auth, IReadOnlyList<ServiceBinding> bindings, string options,
+        params Resource[] served)
+    {
+        var (first, tls) = (bindings[0], scope.Credentials.OfClients);
+        Namespace = scope.Namespace.After(Output.All(served.Select(resource => resource.Urn)));
+        Host = first.HostIn(Namespace);
+        Port = Namespace.Apply(_ => first.Port);
+        Endpoint = Host.Apply(host => $"{host}:{first.Port}");
+        User = Namespace.Apply(_ => first.User);
+        Password = first.Password.After(Namespace).Apply(text => text.Length == 0 ? null : text);
+        Uri = first.UriIn(Namespace, tls is not null);
+        ConnectionString = scope.Credentials.ConnectionString(auth, Endpoint.Apply(endpoint => endpoint + options));
+        CaCertificate = ServerTls.AuthorityOf(tls, Namespace);
+        AuthSecretName = Namespace.Apply(_ => auth.SecretName);
+
+        var secrets = Output.All(bindings.Select(binding => binding.Declare(scope, served)).ToList());
+        BindingSecretName = secrets.Apply(names => names[0]);
+        BindingSecretNames = secrets.Apply(names => bindings.Zip(names).Where(pair => pair.First.Name is not null)
+            .ToImmutableDictionary(pair => pair.First.Name!, pair => pair.Second));
+    }
+}

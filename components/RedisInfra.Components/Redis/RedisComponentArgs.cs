@@ -1,0 +1,55 @@
+using Pulumi;
+
+namespace RedisInfra.Components;
+
+/// <summary>The arguments of all components with Redis.</summary>
+public abstract class RedisComponentArgs : ComponentArgs
+{
+    /// <summary>
+    /// The image, with Redis 7.0 or newer. Sentinel also needs sh, and Redis
+    /// 7.0.6 or newer, which resolves the DNS names of servers again when their addresses change.
+    /// </summary>
+    /// <value>repository:tag, never latest; <see cref="Images.Redis"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
+    public Input<string> Image { get; set; } = Images.Redis;
+
+    /// <summary>The password of the default user. It is always treated as a secret.</summary>
+    /// <value>16 or more characters, printable ASCII without space and comma; 32 random characters unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public Input<string>? Password { get; set; }
+
+    /// <summary>
+    /// A password of the default user that is accepted, too. Set it to the old password when you change
+    /// <see cref="Password"/>, and remove it when all applications use the new one.
+    /// </summary>
+    /// <value>None unless set: the old password is refused at the end of the update.</value>
+    [OnChange(ChangeKind.Live)]
+    public Input<string>? PreviousPassword { get; set; }
+
+    /// <summary>
+    /// Any text. When it changes, all users that RedisInfra itself needs in this deployment get new
+    /// passwords, for example because one has leaked. Nothing restarts.
+    /// </summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? SystemUsersRevision { get; set; }
+
+    /// <summary>
+    /// Encryption with TLS. It can be switched on and off while clients use the servers: first both ports are open,
+    /// then servers use the new one among themselves, and at last the old one is closed. Twemproxy has no TLS: HAProxy
+    /// runs in front of it, at the same ports, and connections from proxies to shards aren't encrypted.
+    /// </summary>
+    /// <value>None unless set: connections aren't encrypted.</value>
+    [OnChange(ChangeKind.Live | ChangeKind.Restart)]
+    public RedisTlsArgs? Tls { get; set; }
+
+    /// <summary>Metrics, alerts and a dashboard.</summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public MonitoringArgs? Monitoring { get; set; }
+
+    /// <summary>Backups, and test restores of them. Each pool of twemproxy has its own.</summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public RedisBackupArgs? Backups { get; set; }
+}
