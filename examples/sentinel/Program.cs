@@ -10,7 +10,7 @@ return await Deployment.RunAsync(() =>
     var redis = new RedisSentinel("sessions", new RedisSentinelArgs
     {
         Namespace = sessions.Metadata.Apply(metadata => metadata.Name),
-        Members = 3,
+        ReplicasPerShard = 2,
         // The applications are in another namespace.
         Clients = [new RedisClientArgs { Namespace = "default" }],
         Monitoring = new MonitoringArgs(),

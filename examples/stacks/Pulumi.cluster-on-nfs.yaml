@@ -13,7 +13,7 @@ config:
       replicasPerShard: 1
       # A shard's master and its replica on different nodes, where there are enough.
       spread: preferred
-      storage: { nfs: { server: nfs.example, path: /export/redis, exports: perMember, size: 5Gi } }
+      storage: { nfs: { server: nfs.example, path: /export/redis, exportPerMember: true, size: 5Gi } }
       persistence: { appendOnly: everysec, snapshots: true }
       nodeTimeout: 5s
       resources: { cpu: 500m, cpuLimit: 500m, memory: 500Mi }

@@ -9,7 +9,7 @@ config:
   redis-infra:redis:
     backend:
       topology: sentinel
-      members: 3
+      replicasPerShard: 2
       sentinels: 3
       downAfter: 5s
       storage: { ephemeral: {} }

@@ -9,7 +9,7 @@ public sealed class SentinelTests
     {
         var args = await Args("""
             { "a": {
-                "topology": "sentinel", "members": 5, "sentinels": 7, "quorum": 3, "downAfter": "10s",
+                "topology": "sentinel", "replicasPerShard": 4, "sentinels": 7, "quorum": 3, "downAfter": "10s",
                 "failoverTimeout": "2m", "minReplicasToWrite": 2, "password": "a-password-of-16-characters",
                 "sentinelPassword": "another-of-16-characters", "sentinelResources": { "cpu": "10m" },
                 "users": [

@@ -30,7 +30,7 @@ public sealed class StackFileTests
         Assert.Equal((RedisWorkload.Single, RedisSpread.Required), (args.Workload, args.Spread));
         Assert.Equal(Quantity.Gibibytes(20), await SizeAsync(args));
         var claims = Assert.IsType<RedisStorage.Claims>(args.Storage);
-        Assert.Equal(("fast", ClaimDeletion.Delete), (await Inputs.KnownAsync(claims.StorageClass), claims.OnDelete));
+        Assert.Equal(("fast", "Delete"), (await Inputs.KnownAsync(claims.StorageClass), claims.RetentionPolicy));
         Assert.Equal((AofSync.Always, false), (args.Persistence.AppendOnly, args.Persistence.Snapshots));
         Assert.Equal((Quantity.Gibibytes(1), 60, "allkeys-lru"),
             (await Inputs.KnownAsync(args.Resources.Memory), await Inputs.KnownValueAsync(args.MaxMemoryPercent),
@@ -136,7 +136,7 @@ public sealed class StackFileTests
         Assert.Equal(
             (3, 1, RedisWorkload.Single, RedisSpread.Preferred),
             (args.Shards, args.ReplicasPerShard, args.Workload, args.Spread));
-        Assert.Equal(NfsExports.PerMember, Assert.IsType<RedisStorage.Nfs>(args.Storage).Exports);
+        Assert.True(Assert.IsType<RedisStorage.Nfs>(args.Storage).ExportPerMember);
         Assert.Equal(AofSync.EverySecond, args.Persistence.AppendOnly);
     }
 

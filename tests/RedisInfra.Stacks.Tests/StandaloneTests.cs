@@ -20,7 +20,7 @@ public sealed class StandaloneTests
             args.Persistence.SnapshotRules.AsEnumerable());
         Assert.Equal(RedisServiceType.LoadBalancer, args.Service.Type);
         Assert.NotNull(args.Service.ClientAffinity);
-        Assert.Equal(RedisIpFamilyPolicy.PreferDualStack, args.Service.IpFamilyPolicy);
+        Assert.Equal("PreferDualStack", args.Service.IpFamilyPolicy);
         Assert.Equal(
             [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")], args.Modules);
         Assert.NotNull(args.Password);

@@ -28,7 +28,7 @@ public sealed class TwemproxyTests
         Assert.Equal((AofSync.Always, false), (carts.Persistence.AppendOnly, carts.Persistence.Snapshots));
         Assert.Equal((22122, null, null), (pages.Port, pages.HashTag, pages.Timeout));
         Assert.Equal(
-            new TwemproxyEjection { FailureLimit = 5, RetryTimeout = TimeSpan.FromSeconds(10) }, pages.Ejection);
+            new TwemproxyEjection(5, TimeSpan.FromSeconds(10)), pages.Ejection);
     }
 
     [Fact]

@@ -55,11 +55,11 @@ internal sealed class BackupJobs
 
     private JobSpecArgs JobOf(BackupSource source, string command)
     {
-        var (keep, folder) = (_args.Keep, (_args.To.Folder ?? _scope.Name).Apply(path => path + source.Suffix));
+        var folder = (_args.To.Folder ?? _scope.Name).Apply(path => path + source.Suffix);
         return _pod.JobOf(source, command, Output.Tuple(_pod.SettingsOf(source, folder), source.Consent).Apply(
             pair => pair.Item1 with
             {
-                Keep = new(keep.Last, keep.Daily, keep.Weekly, keep.Monthly),
+                Keep = new(_args.KeepLast, _args.KeepDaily, _args.KeepWeekly, _args.KeepMonthly),
                 Ring = source.Pool?.Ring ?? "",
                 Consent = pair.Item2,
             }));

@@ -24,11 +24,11 @@ internal static partial class BackupRules
             return;
         Schedule(nameof(args.Schedule), args.Schedule, found);
         Schedule(nameof(args.TestSchedule), args.TestSchedule, found);
-        if (args.Keep is { Last: < 1 } or { Daily: < 0 } or { Weekly: < 0 } or { Monthly: < 0 })
+        if (args is { KeepLast: < 1 } or { KeepDaily: < 0 } or { KeepWeekly: < 0 } or { KeepMonthly: < 0 })
         {
             found.Add(
-                "RI2702", "Backups.Keep has a number that is too small", "the newest backup is always kept",
-                "Set Backups.Keep.Last to 1 or more, and the others to 0 or more");
+                "RI2702", "Backups keeps too few backups", "the newest backup is always kept",
+                "Set Backups.KeepLast to 1 or more, and the others to 0 or more");
         }
 
         Jobs("Backups", args, found);

@@ -19,9 +19,28 @@ public sealed class RedisBackupArgs : RedisJobArgs
     [OnChange(ChangeKind.Live)]
     public string TestSchedule { get; set; } = "30 4 * * *";
 
-    /// <summary>Which backups are kept.</summary>
-    /// <value>The last 24, and one of each of 14 days unless set.</value>
-    public RedisRetentionArgs Keep { get; set; } = new();
+    /// <summary>
+    /// The number of the newest backups that are kept. One rule is enough to keep a backup, and the newest one that has
+    /// passed a test always stays.
+    /// </summary>
+    /// <value>1 or more; 24 unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public int KeepLast { get; set; } = 24;
+
+    /// <summary>The number of days of which the last backup is kept. Only days with a backup count.</summary>
+    /// <value>14 unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public int KeepDaily { get; set; } = 14;
+
+    /// <summary>The number of weeks of which the last backup is kept. Only weeks with a backup count.</summary>
+    /// <value>0 unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public int KeepWeekly { get; set; }
+
+    /// <summary>The number of months of which the last backup is kept. Only months with a backup count.</summary>
+    /// <value>0 unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public int KeepMonthly { get; set; }
 
     /// <summary>
     /// Whether an update first takes a backup if it changes the image or a ring, removes shards, or may lose data. If

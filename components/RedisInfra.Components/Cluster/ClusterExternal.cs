@@ -31,7 +31,7 @@ internal sealed record ClusterExternal(
     public static ClusterExternal Of(ClusterScope scope) => scope.Args.External switch
     {
         null => s_none,
-        { Type: RedisExternalType.NodePort } args => OnNodes(scope, args),
+        { Type: RedisServiceType.NodePort } args => OnNodes(scope, args),
         var args => Balanced(scope, args),
     };
 

@@ -38,7 +38,7 @@ internal static class ClusterServices
             NetworkPolicies.Pods(
                 [members], [.. ServerDefaults.Ports, RedisClusterDefaults.BusPort, PodLayout.PeerPort]),
             network.Clients(
-                [scope.Args.Service.Type, scope.Args.External?.ServiceType ?? RedisServiceType.ClusterIP],
+                [scope.Args.Service.Type, scope.Args.External?.Type ?? RedisServiceType.ClusterIP],
                 ServerDefaults.Ports),
             scope.FromExporter(ServerDefaults.Ports), scope.FromJobs());
     }

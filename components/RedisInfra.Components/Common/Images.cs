@@ -2,7 +2,7 @@ namespace RedisInfra.Components;
 
 /// <summary>The default images of all components, each pinned to one release.</summary>
 // Renovate and the lab read these names from this file, so each must be one string.
-public static class Images
+internal static class Images
 {
     /// <summary>The repository of <see cref="Redis"/>, without a tag.</summary>
     public const string RedisRepository = "docker.io/library/redis";

@@ -187,7 +187,7 @@ internal static class PreflightBuilder
     private static Input<string> Words(RedisStorage storage) => storage switch
     {
         RedisStorage.Claims => "claims",
-        RedisStorage.Nfs { Exports: NfsExports.Shared } nfs => NfsExport.Place(nfs).Apply(place => $"NFS {place}"),
+        RedisStorage.Nfs { ExportPerMember: false } nfs => NfsExport.Place(nfs).Apply(place => $"NFS {place}"),
         RedisStorage.Nfs nfs => NfsExport.Place(nfs).Apply(place => $"NFS {place}, an export each"),
         _ => "ephemeral",
     };

@@ -90,7 +90,7 @@ internal static class SecurityWarnings
         return found;
     }
 
-    private static void OfIssuer(RedisTlsArgs? tls, Violations found) => found.Check(tls?.Issuer?.Kind, kind =>
+    private static void OfIssuer(RedisTlsArgs? tls, Violations found) => found.Check(tls?.IssuerKind, kind =>
     {
         if (kind == "ClusterIssuer")
         {

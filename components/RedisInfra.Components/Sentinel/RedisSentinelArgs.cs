@@ -5,10 +5,13 @@ namespace RedisInfra.Components;
 /// <summary>The arguments of a <see cref="RedisSentinel"/>.</summary>
 public sealed class RedisSentinelArgs : RedisServerArgs
 {
-    /// <summary>The number of Redis servers: one master and its replicas.</summary>
-    /// <value>2 to 20; 3 unless set.</value>
+    /// <summary>The number of replicas of the master. A Sentinel set is one shard.</summary>
+    /// <value>1 to 19; 2 unless set.</value>
     [OnChange(ChangeKind.Restart)]
-    public int Members { get; set; } = SentinelDefaults.Members;
+    public int ReplicasPerShard { get; set; } = SentinelDefaults.Members - 1;
+
+    /// <summary>The number of Redis servers: the master and its replicas.</summary>
+    internal int Members => 1 + ReplicasPerShard;
 
     /// <summary>The number of Sentinels.</summary>
     /// <value>3, 5, 7 or 9; 3 unless set.</value>
@@ -40,7 +43,7 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// The number of connected replicas that the master needs to accept writes (min-replicas-to-write, with
     /// min-replicas-max-lag 10). So a master that is cut off stops accepting writes, which would be lost.
     /// </summary>
-    /// <value>0 to <see cref="Members"/> - 1; 1 unless set, and 0 with 2 members.</value>
+    /// <value>0 to <see cref="ReplicasPerShard"/>; 1 unless set, and 0 with a single replica.</value>
     [OnChange(ChangeKind.Restart)]
     public int? MinReplicasToWrite { get; set; }
 

@@ -23,7 +23,7 @@ internal sealed record RedisSentinelScope(
     /// <summary>The volume of each member.</summary>
     public ServerVolume Data => new(Spec.Storage, Labels.Of(Name, Labels.NodeComponent))
     {
-        SharedClaim = Spec.Storage is RedisStorage.Nfs { Exports: NfsExports.Shared }
+        SharedClaim = Spec.Storage is RedisStorage.Nfs { ExportPerMember: false }
             ? $"{Layout.WorkloadName}-data"
             : null,
     };

@@ -67,7 +67,7 @@ internal static class RedisSentinelValidation
             found.Add(
                 "RI2341", $"MinReplicasToWrite = {spec.MinReplicasToWrite} of {spec.Members - 1} replicas",
                 "writes stop while any member is unavailable, for example during an update",
-                "Add a member, or decrease MinReplicasToWrite");
+                "Add a replica, or decrease MinReplicasToWrite");
         }
 
         if (spec.Storage is RedisStorage.Ephemeral || spec.Persistence.IsNone)
@@ -101,8 +101,9 @@ internal static class RedisSentinelValidation
         if (args.Members is < SentinelDefaults.MinMembers or > SentinelDefaults.MaxMembers)
         {
             found.Add(
-                "RI2302", $"Members = {args.Members}", "a failover needs a replica, and each replica copies all data",
-                $"Set it to {SentinelDefaults.MinMembers} to {SentinelDefaults.MaxMembers}; for a single server, use"
+                "RI2302", $"ReplicasPerShard = {args.ReplicasPerShard}",
+                "a failover needs a replica, and each replica copies all data",
+                $"Set it to 1 to {SentinelDefaults.MaxMembers - 1}; for a single server, use"
                 + " RedisStandalone");
         }
 
@@ -123,12 +124,12 @@ internal static class RedisSentinelValidation
                 $"Set it to {SentinelDefaults.MinQuorum} to {args.Sentinels - 1}, or leave it out for a majority");
         }
 
-        if (args.MinReplicasToWrite is { } replicas && (replicas < 0 || replicas > args.Members - 1))
+        if (args.MinReplicasToWrite is { } replicas && (replicas < 0 || replicas > args.ReplicasPerShard))
         {
             found.Add(
-                "RI2307", $"MinReplicasToWrite = {replicas} and Members = {args.Members}",
-                $"there are only {args.Members - 1} replicas, so the master would never accept writes",
-                $"Set it to 0 to {args.Members - 1}");
+                "RI2307", $"MinReplicasToWrite = {replicas} and ReplicasPerShard = {args.ReplicasPerShard}",
+                $"there are only {args.ReplicasPerShard} replicas, so the master would never accept writes",
+                $"Set it to 0 to {args.ReplicasPerShard}");
         }
     }
 

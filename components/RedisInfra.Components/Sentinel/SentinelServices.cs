@@ -76,7 +76,7 @@ internal static class SentinelServices
             network.Declare(
                 "proxy-policy", layout.ProxyName, Labels.OfHaProxy(name), proxies,
                 network.Clients(
-                    [proxy.WriteService.Type, scope.Args.External?.ServiceType ?? RedisServiceType.ClusterIP],
+                    [proxy.WriteService.Type, scope.Args.External?.Type ?? RedisServiceType.ClusterIP],
                     ServerDefaults.Port, SentinelDefaults.WriteTlsPort),
                 network.Clients(
                     [proxy.ReadService.Type], SentinelDefaults.ReadPort, SentinelDefaults.ReadTlsPort));

@@ -10,10 +10,10 @@ namespace RedisInfra.Components;
 /// </summary>
 public sealed class RedisExternalArgs : ResourceArgs
 {
-    /// <summary>The type of the Services.</summary>
-    /// <value><see cref="RedisExternalType.LoadBalancer"/> unless set.</value>
+    /// <summary>The type of the Services. ClusterIP is refused.</summary>
+    /// <value><see cref="RedisServiceType.LoadBalancer"/> unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public RedisExternalType Type { get; set; } = RedisExternalType.LoadBalancer;
+    public RedisServiceType Type { get; set; } = RedisServiceType.LoadBalancer;
 
     /// <summary>Annotations of the Services, for example for a load balancer.</summary>
     /// <value>None unless set.</value>
@@ -30,7 +30,7 @@ public sealed class RedisExternalArgs : ResourceArgs
 
     /// <summary>
     /// The name or IPv4 address of the nodes for clients, for example a DNS name that resolves to all nodes. Required
-    /// with <see cref="RedisExternalType.NodePort"/>.
+    /// with <see cref="RedisServiceType.NodePort"/>.
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Nothing | ChangeKind.Live)]
@@ -38,21 +38,18 @@ public sealed class RedisExternalArgs : ResourceArgs
 
     /// <summary>
     /// The first node port. Each Service has two: one without TLS, and the next one with TLS. A shard has 12 node
-    /// ports, so that it can get more replicas. Required with <see cref="RedisExternalType.NodePort"/>.
+    /// ports, so that it can get more replicas. Required with <see cref="RedisServiceType.NodePort"/>.
     /// </summary>
     /// <value>30000 to 32767; none unless set.</value>
     [OnChange(ChangeKind.Live)]
     public int? FirstNodePort { get; set; }
-
-    internal RedisServiceType ServiceType =>
-        Type == RedisExternalType.NodePort ? RedisServiceType.NodePort : RedisServiceType.LoadBalancer;
 
     /// <summary>The ports of a Service. With node ports, each is also the port of the nodes.</summary>
     internal IEnumerable<ServicePortArgs> Published(IEnumerable<ServicePortArgs> ports)
     {
         foreach (var port in ports)
         {
-            if (Type == RedisExternalType.NodePort)
+            if (Type == RedisServiceType.NodePort)
                 port.NodePort = port.Port;
             yield return port;
         }
@@ -60,9 +57,9 @@ public sealed class RedisExternalArgs : ResourceArgs
 
     /// <summary>The arguments of a Service.</summary>
     /// <param name="families">The families of its addresses; null for the default of Kubernetes.</param>
-    internal RedisServiceArgs ServiceWith(RedisIpFamilyPolicy? families) => new()
+    internal RedisServiceArgs ServiceWith(string? families) => new()
     {
-        Type = ServiceType,
+        Type = Type,
         Annotations = Annotations,
         InternalLoadBalancer = InternalLoadBalancer,
         IpFamilyPolicy = families,

@@ -26,7 +26,7 @@ internal static class ServiceBuilder
     /// Kubernetes.</param>
     /// <param name="ports">The ports of the pods.</param>
     public static ServiceArgs Names(
-        ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector, RedisIpFamilyPolicy? policy,
+        ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector, string? policy,
         params IEnumerable<ServicePortArgs> ports)
     {
         var spec = new ServiceSpecArgs
@@ -36,7 +36,7 @@ internal static class ServiceBuilder
             Selector = Inputs.Map(selector),
         };
         if (policy is { } families)
-            spec.IpFamilyPolicy = families.ToString();
+            spec.IpFamilyPolicy = families;
         foreach (var port in ports)
             spec.Ports.Add(port);
         return new ServiceArgs { Metadata = metadata, Spec = spec };
@@ -67,7 +67,7 @@ internal static class ServiceBuilder
             metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, annotations);
         var spec = new ServiceSpecArgs { Type = args.Type.ToString(), Selector = Inputs.Map(selector) };
         if (args.IpFamilyPolicy is { } families)
-            spec.IpFamilyPolicy = families.ToString();
+            spec.IpFamilyPolicy = families;
         if (isAlwaysOpen)
             spec.PublishNotReadyAddresses = true;
         if (args.IsEarly)

@@ -9,6 +9,7 @@ internal static class ServiceRules
     public static void Check(string field, RedisServiceArgs service, Violations found)
     {
         InternalLoadBalancer(field, service.InternalLoadBalancer, service.Type, found);
+        ChoicesAttribute.Check<RedisServiceArgs>($"{field}.IpFamilyPolicy", service.IpFamilyPolicy, found);
         found.Check(service.NodePort, value => NodePort(field, value, service.Type, found));
         found.Check(service.ClientAffinity, value =>
         {
@@ -28,8 +29,15 @@ internal static class ServiceRules
     {
         if (external is null)
             return;
-        InternalLoadBalancer("External", external.InternalLoadBalancer, external.ServiceType, found);
-        if (external.Type != RedisExternalType.NodePort)
+        InternalLoadBalancer("External", external.InternalLoadBalancer, external.Type, found);
+        if (external.Type == RedisServiceType.ClusterIP)
+        {
+            found.Add(
+                "RI2071", "External.Type = ClusterIP", "clients outside of the Kubernetes cluster can't reach it",
+                "Set it to LoadBalancer or NodePort");
+        }
+
+        if (external.Type != RedisServiceType.NodePort)
         {
             if (external.Host is not null || external.FirstNodePort is not null)
             {

@@ -18,12 +18,12 @@ internal static class RedisStandaloneValidation
         ServerRules.Check(args, name, s_managed, found);
         ServiceRules.Check("Service", args.Service, found);
         if (args.Workload == RedisStandaloneWorkload.Deployment
-            && args.Storage is RedisStorage.Nfs { Exports: NfsExports.PerMember })
+            && args.Storage is RedisStorage.Nfs { ExportPerMember: true })
         {
             found.Add(
-                "RI2606", "Storage.Exports = PerMember and Workload = Deployment",
+                "RI2606", "Storage.ExportPerMember is set and Workload = Deployment",
                 "the names of a Deployment's pods change, so an export can't have them",
-                "Set Workload to StatefulSet, or Storage.Exports to Shared");
+                "Set Workload to StatefulSet, or Storage.ExportPerMember to false");
         }
 
         return found;

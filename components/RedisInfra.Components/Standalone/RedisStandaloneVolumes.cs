@@ -31,7 +31,7 @@ internal static class RedisStandaloneVolumes
     public static VolumeMountArgs Mount(RedisStandaloneScope scope)
     {
         var mount = new VolumeMountArgs { Name = VolumeBuilder.DataVolume, MountPath = "/data" };
-        if (scope.Spec.Storage is not (RedisStorage.Ephemeral or RedisStorage.Nfs { Exports: NfsExports.PerMember }))
+        if (scope.Spec.Storage is not (RedisStorage.Ephemeral or RedisStorage.Nfs { ExportPerMember: true }))
             mount.SubPath = scope.Spec.Folder;
         return mount;
     }

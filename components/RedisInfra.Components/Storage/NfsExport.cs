@@ -75,7 +75,7 @@ internal static class NfsExport
             Nfs = new NFSVolumeSourceArgs
             {
                 Server = nfs.Server,
-                Path = nfs.Exports == NfsExports.PerMember && pair.Member is { } member
+                Path = nfs.ExportPerMember && pair.Member is { } member
                 ? nfs.Path.Apply(path => Below(path, member))
                 : nfs.Path,
             },

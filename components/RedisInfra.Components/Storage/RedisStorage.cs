@@ -29,9 +29,10 @@ public abstract record RedisStorage
         /// <summary>
         /// Whether the claims and their data are kept when members are removed or the deployment is destroyed.
         /// </summary>
-        /// <value><see cref="ClaimDeletion.Keep"/> unless set.</value>
+        /// <value>Retain or Delete; Retain unless set: <c>destroy</c> lists the claims that it keeps.</value>
         [OnChange(ChangeKind.Nothing)]
-        public ClaimDeletion OnDelete { get; init; } = ClaimDeletion.Keep;
+        [Choices("Retain", "Delete")]
+        public string RetentionPolicy { get; init; } = "Retain";
     }
 
     /// <summary>
@@ -52,10 +53,13 @@ public abstract record RedisStorage
         [OnChange(ChangeKind.Refused)]
         public required Input<string> Path { get; init; }
 
-        /// <summary>Whether all members use one export or each member has its own.</summary>
-        /// <value><see cref="NfsExports.Shared"/> unless set.</value>
+        /// <summary>
+        /// Whether each member has its own export or folder, below <see cref="Path"/> and with the name of its pod:
+        /// <c>/export/redis/orders-0</c>. You must create it. No pod can see the files of another.
+        /// </summary>
+        /// <value>false unless set: all members use one export, in which each pod creates its folder.</value>
         [OnChange(ChangeKind.Refused)]
-        public NfsExports Exports { get; init; } = NfsExports.Shared;
+        public bool ExportPerMember { get; init; }
 
         /// <summary>
         /// The size that Kubernetes shows for each volume. NFS doesn't enforce it, so it can be changed at any time.

@@ -49,7 +49,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
         get
         {
             var mount = new VolumeMountArgs { Name = Name, MountPath = $"/{Name}" };
-            if (Storage is RedisStorage.Nfs { Exports: NfsExports.Shared })
+            if (Storage is RedisStorage.Nfs { ExportPerMember: false })
                 mount.SubPathExpr = Folder;
             return mount;
         }

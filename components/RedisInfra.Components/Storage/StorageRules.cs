@@ -17,6 +17,8 @@ internal static class StorageRules
                     "Set it to a size such as 8Gi");
             }
         });
+        ChoicesAttribute.Check<RedisStorage.Claims>(
+            $"{prefix}Storage.RetentionPolicy", (storage as RedisStorage.Claims)?.RetentionPolicy, found);
         if (storage is not RedisStorage.Nfs nfs)
             return;
         found.Check(nfs.Server, server => CheckServer(prefix, server, found));

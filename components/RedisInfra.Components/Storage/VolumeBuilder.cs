@@ -68,7 +68,7 @@ internal static class VolumeBuilder
             reach.CaSecret = caSecret;
         if ((storage as RedisStorage.Claims ?? second as RedisStorage.Claims) is { } claims)
         {
-            reach.ClaimPolicy = claims.OnDelete == ClaimDeletion.Keep ? "retain" : "delete";
+            reach.ClaimPolicy = claims.RetentionPolicy == "Delete" ? "delete" : "retain";
             reach.ClaimSelector = Labels.ClaimSelector(claimLabels);
         }
 

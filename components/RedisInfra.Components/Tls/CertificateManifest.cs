@@ -17,9 +17,9 @@ internal static class CertificateManifest
     public static Output<string> Of(
         ComponentScope scope, RedisTlsArgs args, string name, Output<ImmutableArray<string>> names)
     {
-        var issuer = args.Issuer!;
         return Output.Tuple(
-            scope.Namespace, names, Inputs.Text(issuer.Name), issuer.Kind.ToOutput(), issuer.Group.ToOutput(),
+            scope.Namespace, names, Inputs.Text(args.Issuer!), (args.IssuerKind ?? "Issuer").ToOutput(),
+            (args.IssuerGroup ?? "cert-manager.io").ToOutput(),
             args.ValidityDays?.ToOutput() ?? Output.Create(0)).Apply(parts =>
         {
             var (ns, all, issuerName, kind, group, days) = parts;

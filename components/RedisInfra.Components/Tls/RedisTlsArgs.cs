@@ -17,12 +17,22 @@ public sealed class RedisTlsArgs : ResourceArgs
     public Input<string>? Secret { get; set; }
 
     /// <summary>
-    /// An issuer of cert-manager that signs the certificate, instead of the component's own authority. It must put its
-    /// authority into the Secret (ca.crt), like issuers of the types CA and Vault.
+    /// The name of an issuer of cert-manager that signs the certificate, instead of the component's own authority. It
+    /// must put its authority into the Secret (ca.crt), like issuers of the types CA and Vault.
     /// </summary>
     /// <value>None unless set.</value>
-    [OnChange(ChangeKind.Restart)]
-    public RedisIssuerArgs? Issuer { get; set; }
+    [OnChange(ChangeKind.Live | ChangeKind.Restart)]
+    public Input<string>? Issuer { get; set; }
+
+    /// <summary>The kind of the issuer.</summary>
+    /// <value>For example ClusterIssuer; Issuer unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public Input<string>? IssuerKind { get; set; }
+
+    /// <summary>The API group of the issuer.</summary>
+    /// <value>cert-manager.io unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public Input<string>? IssuerGroup { get; set; }
 
     /// <summary>
     /// Whether clients must present a certificate that the authority has signed. It needs <see cref="Secret"/> or

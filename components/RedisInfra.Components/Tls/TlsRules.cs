@@ -46,17 +46,15 @@ internal static class TlsRules
                 "Use a Secret or an issuer whose authority also signs those of your applications");
         }
 
-        if (tls.Issuer is not { } issuer)
-            return;
-        if (tls.Secret is not null)
+        if (tls is { Issuer: not null, Secret: not null })
         {
             found.Add(
                 "RI2027", "Tls.Secret and Tls.Issuer are both set", "there can only be one certificate",
                 "Remove one of them");
         }
 
-        if (issuer.Name is null)
-            found.Add("RI2028", "Tls.Issuer.Name isn't set", "cert-manager needs the name of an issuer", "Set it");
+        if (tls.Issuer is null && (tls.IssuerKind ?? tls.IssuerGroup) is not null)
+            found.Add("RI2028", "Tls.Issuer isn't set", "cert-manager needs the name of an issuer", "Set it");
     }
 
     private static bool IsHost(string name) =>

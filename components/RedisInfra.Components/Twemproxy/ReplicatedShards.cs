@@ -75,7 +75,7 @@ internal static class ReplicatedShards
 
     private static RedisSentinelArgs Shape(RingLayout ring) => new()
     {
-        Members = 1 + ring.Spec.Replicas,
+        ReplicasPerShard = ring.Spec.Replicas,
         Sentinels = Sentinels,
         Proxy = null,
         Storage = ring.Spec.Storage,

@@ -41,10 +41,11 @@ internal static class RingValidation
             CheckWeights(prefix, pool, found);
         }
 
-        if (pool.Replicas is < 0 or > TwemproxyDefaults.MaxReplicas)
+        if (pool.ReplicasPerShard is < 0 or > TwemproxyDefaults.MaxReplicas)
         {
             found.Add(
-                "RI2116", $"{prefix}Replicas = {pool.Replicas}", $"a shard has 0 to {TwemproxyDefaults.MaxReplicas}",
+                "RI2116", $"{prefix}ReplicasPerShard = {pool.ReplicasPerShard}",
+                $"a shard has 0 to {TwemproxyDefaults.MaxReplicas}",
                 $"Set it to 0 to {TwemproxyDefaults.MaxReplicas}");
         }
 
@@ -76,9 +77,9 @@ internal static class RingValidation
         if (pool.Ejection is not null && keepsData)
         {
             found.Add(
-                "RI2152", $"{prefix}Ejection is set (auto_eject_hosts), and the pool keeps data",
+                "RI2152", $"{prefix}EjectAfterFailures is set (auto_eject_hosts), and the pool keeps data",
                 "writes go to another shard while one is ejected, and aren't found afterwards",
-                "Remove Ejection, or use ephemeral storage for a cache");
+                "Remove EjectAfterFailures, or use ephemeral storage for a cache");
         }
 
         if (pool.Distribution == TwemproxyDistribution.Random && (keepsData || pool.Shards > 1))
@@ -144,7 +145,7 @@ internal static class RingValidation
         if (ejection.FailureLimit is < 1 or > 1000)
         {
             found.Add(
-                "RI2114", $"{prefix}Ejection.FailureLimit = {ejection.FailureLimit}",
+                "RI2114", $"{prefix}EjectAfterFailures = {ejection.FailureLimit}",
                 "a shard is ejected after 1 to 1000 consecutive failures", "Set it to 1 to 1000");
         }
 
@@ -152,7 +153,7 @@ internal static class RingValidation
             || ejection.RetryTimeout > TwemproxyDefaults.MaxRetryTimeout)
         {
             found.Add(
-                "RI2114", $"{prefix}Ejection.RetryTimeout = {Milliseconds(ejection.RetryTimeout)}",
+                "RI2114", $"{prefix}EjectFor = {Milliseconds(ejection.RetryTimeout)}",
                 "a shard can be ejected for 1 s to 1 h", "Set it to 1 s to 1 h");
         }
     }

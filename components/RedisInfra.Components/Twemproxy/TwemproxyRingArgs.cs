@@ -36,7 +36,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// accept writes, which are lost; with 2 or more, it stops accepting them.
     /// </value>
     [OnChange(ChangeKind.Restart | ChangeKind.Refused)]
-    public int Replicas { get; set; }
+    public int ReplicasPerShard { get; set; }
 
     /// <summary>The hash function for keys.</summary>
     /// <value><see cref="TwemproxyHash.Fnv1a64"/> unless set.</value>
@@ -73,10 +73,20 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     [OnChange(ChangeKind.Restart)]
     public TimeSpan? Timeout { get; set; } = TwemproxyDefaults.Timeout;
 
-    /// <summary>Whether a failing shard is removed from the ring for some time. Only for caches.</summary>
-    /// <value>Never unless set.</value>
+    /// <summary>
+    /// The number of consecutive failures after which a shard is removed from the ring for some time (auto_eject_hosts,
+    /// server_failure_limit). Only for caches: keys that are written meanwhile are later on the wrong shard.
+    /// </summary>
+    /// <value>1 to 1000; never unless set.</value>
     [OnChange(ChangeKind.Restart)]
-    public TwemproxyEjection? Ejection { get; set; }
+    public int? EjectAfterFailures { get; set; }
+
+    /// <summary>The time until an ejected shard is tried again (server_retry_timeout).</summary>
+    /// <value>1 s to 1 h; 30 s unless set.</value>
+    [OnChange(ChangeKind.Restart)]
+    public TimeSpan EjectFor { get; set; } = TimeSpan.FromSeconds(30);
+
+    internal TwemproxyEjection? Ejection => EjectAfterFailures is { } failures ? new(failures, EjectFor) : null;
 
     /// <summary>Whether proxies connect to all shards when they start, instead of with the first request.</summary>
     /// <value>false unless set.</value>

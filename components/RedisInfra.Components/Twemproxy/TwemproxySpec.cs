@@ -26,7 +26,7 @@ internal sealed record RingSpec(
     public static RingSpec From(TwemproxyRingArgs args) => new(
         args.Name, args.Port, args.Hash, args.Distribution, args.HashTag,
         [.. Enumerable.Range(0, args.Shards).Select(shard => args.Weights.GetValueOrDefault(shard, 1))],
-        args.Replicas,
+        args.ReplicasPerShard,
         args.OnRingChange, args.Timeout, args.Ejection, args.Preconnect, args.Storage, args.Persistence);
 }
 

@@ -54,7 +54,7 @@ internal static class TwemproxyValidation
         {
             RingValidation.Warn(pool, found);
             // Shards with replicas are components that warn themselves.
-            if (pool.Replicas == 0)
+            if (pool.ReplicasPerShard == 0)
                 SecurityWarnings.OfConfig($"Pools[\"{pool.Name}\"].", pool, found);
         }
 
@@ -80,7 +80,7 @@ internal static class TwemproxyValidation
     private static string LongestName(string name, TwemproxyRingArgs pool)
     {
         var workload = TwemproxyLayout.WorkloadName(name, pool.Name);
-        return pool.Replicas == 0 ? workload
+        return pool.ReplicasPerShard == 0 ? workload
             : RedisSentinelLayout.SentinelWorkload($"{workload}-{Math.Max(0, pool.Shards - 1)}");
     }
 

@@ -36,6 +36,6 @@ internal sealed record ZookeeperScope(
             Name = name,
             RolePrefix = $"{name}-",
             FolderSuffix = folderSuffix,
-            SharedClaim = storage is RedisStorage.Nfs { Exports: NfsExports.Shared } ? $"{Name}-{name}" : null,
+            SharedClaim = storage is RedisStorage.Nfs { ExportPerMember: false } ? $"{Name}-{name}" : null,
         };
 }

@@ -46,11 +46,13 @@ internal static class ZookeeperValidation
         }
 
         if ((args.Storage, args.LogStorage) is (RedisStorage.Claims data, RedisStorage.Claims log)
-            && data.OnDelete != log.OnDelete)
+            && data.RetentionPolicy != log.RetentionPolicy)
         {
             found.Add(
-                "RI2402", $"Storage.OnDelete = {data.OnDelete} and LogStorage.OnDelete = {log.OnDelete}",
-                "a server can only use both of its volumes together", "Set both to Keep or both to Delete");
+                "RI2402",
+                $"Storage.RetentionPolicy = {data.RetentionPolicy} and "
+                + $"LogStorage.RetentionPolicy = {log.RetentionPolicy}",
+                "a server can only use both of its volumes together", "Set both to Retain or both to Delete");
         }
 
         CheckServerServices(args, found);

@@ -117,10 +117,11 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     private object? Read(object args, PropertyInfo argument, ObjectReader group, string key, string name)
     {
         var type = Nullable.GetUnderlyingType(argument.PropertyType) ?? argument.PropertyType;
+        if (argument.GetCustomAttribute<ChoicesAttribute>() is { } choices)
+            return group.Word(key, choices.Words) is not { } word ? null : type == typeof(string) ? word
+                : (object)(Input<string>)word;
         switch (argument.Name)
         {
-            case nameof(RedisClusterArgs.ImagePullPolicy):
-                return group.Word(key, Keys.PullPolicies) is { } policy ? (Input<string>)policy : null;
             case var password when password.EndsWith(nameof(RedisClusterArgs.Password), StringComparison.Ordinal):
                 // The configuration may have been encrypted, but it reaches a program in clear: mark it again.
                 return group.Password(key) is { } text ? (Input<string>)Output.CreateSecret(text) : null;

@@ -17,6 +17,13 @@ internal static class Keys
         [nameof(RedisClusterArgs.ImagePullPolicy)] = "pod.pullPolicy",
         [nameof(RedisClusterArgs.ImagePullSecrets)] = "pod.pullSecrets",
         [nameof(RedisPersistence.SnapshotRules)] = "snapshots",
+        [nameof(RedisTlsArgs.Issuer)] = "issuer.name",
+        [nameof(RedisTlsArgs.IssuerKind)] = "issuer.kind",
+        [nameof(RedisTlsArgs.IssuerGroup)] = "issuer.group",
+        [nameof(RedisBackupArgs.KeepLast)] = "keep.last",
+        [nameof(RedisBackupArgs.KeepDaily)] = "keep.daily",
+        [nameof(RedisBackupArgs.KeepWeekly)] = "keep.weekly",
+        [nameof(RedisBackupArgs.KeepMonthly)] = "keep.monthly",
         [nameof(RedisSentinelProxyArgs.WriteService)] = "/service",
         [nameof(RedisSentinelProxyArgs.ReadService)] = "/readService",
         [nameof(ZookeeperEnsembleArgs.ServerServices)] = "serverServices.type",
@@ -30,9 +37,6 @@ internal static class Keys
         [(typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.Timeout))] = "none",
         [(typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.HashTag))] = "",
     };
-
-    /// <summary>The only texts with a choice that aren't of an enumeration.</summary>
-    public static IReadOnlyCollection<string> PullPolicies { get; } = ["IfNotPresent", "Always", "Never"];
 
     /// <summary>The arguments that have keys, in their order.</summary>
     public static IEnumerable<PropertyInfo> ArgumentsOf(Type type) =>
@@ -74,8 +78,7 @@ internal static class Keys
             ];
         }
 
-        var isOfKubernetes = choice == typeof(RedisServiceType) || choice == typeof(RedisExternalType)
-            || choice == typeof(RedisIpFamilyPolicy);
+        var isOfKubernetes = choice == typeof(RedisServiceType);
         return [.. from value in Enum.GetValues(choice).Cast<object>()
             let name = value.ToString()!
             // None means that the key is left out.

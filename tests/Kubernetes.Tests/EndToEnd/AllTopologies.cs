@@ -24,7 +24,7 @@ internal static class AllTopologies
                   users: [ { name: app, rules: "~app:* +@read" } ] }
                 pool: { topology: twemproxy, {{common}}, proxy: { {{Small}} },
                   pools: { main: { port: {{ProxyPort}}, shards: 1, {{claims}}, {{Small}} } } }
-                set: { topology: sentinel, {{common}}, {{claims}}, {{Small}}, members: 2, proxy: none,
+                set: { topology: sentinel, {{common}}, {{claims}}, {{Small}}, replicasPerShard: 1, proxy: none,
                   sentinelResources: { cpu: 10m, memory: 48Mi } }
                 shards: { topology: cluster, {{common}}, {{claims}}, {{Small}}, replicasPerShard: 0, tls: {} }
                 zk: { topology: zookeeper, {{common}}, {{claims}}, servers: 1, tls: { plainText: true },

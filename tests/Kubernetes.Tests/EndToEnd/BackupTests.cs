@@ -86,7 +86,7 @@ public sealed class BackupTests(LabCluster lab) : BackupLab(lab)
             folder.UnixFileMode |= UnixFileMode.OtherWrite;
             Project.WriteDeployment("cache", $$"""
                 topology: sentinel
-                members: 2
+                replicasPerShard: 1
                 proxy: none
                 storage: { claims: { size: 100Mi } }
                 {{Small}}
@@ -114,7 +114,7 @@ public sealed class BackupTests(LabCluster lab) : BackupLab(lab)
                 topology: twemproxy
                 pools:
                   alpha: { port: 22121, shards: {{shards}}, storage: { claims: { size: 100Mi } }, {{Small}} }
-                  beta: { port: 22122, shards: 1, replicas: 1, storage: { claims: { size: 100Mi } }, {{Small}} }
+                  beta: { port: 22122, shards: 1, replicasPerShard: 1, storage: { claims: { size: 100Mi } }, {{Small}} }
                 {{ToClaim}}, {{Never}} }
                 """);
             (await Project.UpAsync()).Succeeded();

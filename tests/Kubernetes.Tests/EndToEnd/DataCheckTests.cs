@@ -159,7 +159,7 @@ public sealed class DataCheckTests(LabCluster lab)
 
         void Declare(string folder, string memory) => project.WriteDeployment("q", $$"""
             topology: sentinel
-            members: 2
+            replicasPerShard: 1
             proxy: none
             sentinelResources: { cpu: 10m, memory: 48Mi }
             storage: { ephemeral: { sizeLimit: {{folder}} } }
@@ -247,7 +247,7 @@ public sealed class DataCheckTests(LabCluster lab)
         var lines = $"{Claims}\nresources: {{ cpu: 10m, memory: {memory} }}\n{servers}";
         project.WriteDeployment("q", $"topology: {topology}\n{more}\n" + topology switch
         {
-            "sentinel" => $"members: 2\nproxy: none\nsentinelResources: {{ cpu: 10m, memory: 48Mi }}\n{lines}",
+            "sentinel" => $"replicasPerShard: 1\nproxy: none\nsentinelResources: {{ cpu: 10m, memory: 48Mi }}\n{lines}",
             "cluster" => $"replicasPerShard: 0\n{lines}",
             "twemproxy" => $"pools:\n  a:\n    shards: 1\n    {lines.Replace("\n", "\n    ")}",
             _ => lines,

@@ -26,7 +26,7 @@ public sealed class DestroyTests(LabCluster lab)
     public async Task UpAndDestroy_KilledAtManyMoments_Converge()
     {
         await using var project = await CliProject.CreateAsync(lab);
-        project.Write(claims: "size: 100Mi, onDelete: delete");
+        project.Write(claims: "size: 100Mi, retentionPolicy: Delete");
         var seen = new Dictionary<string, string>();
         await KillAsync(project, "up", Wait(0.3), seen);
         await KillAsync(project, "up", Wait(1), seen);

@@ -11,7 +11,7 @@ public sealed class EngineTests(LabCluster lab)
 {
     private const string Server = """
         topology: standalone
-        storage: { claims: { size: 100Mi, onDelete: delete } }
+        storage: { claims: { size: 100Mi, retentionPolicy: Delete } }
         resources: { cpu: 20m, memory: 128Mi }
         """;
 

@@ -59,7 +59,7 @@ public sealed class EphemeralTests(LabCluster lab) : IAsyncLifetime
         pools:
           alpha:
             shards: 1
-            replicas: 1
+            replicasPerShard: 1
         """, "    ");
 
     private async Task KeepsThroughProxiesAsync(int port, string lines, string indent)

@@ -67,7 +67,7 @@ public sealed class LastCopyTests(LabCluster lab)
 
     private static void WriteSet(CliProject project, string memory) => project.WriteDeployment("cache", $$"""
         topology: sentinel
-        members: 2
+        replicasPerShard: 1
         minReplicasToWrite: 0
         proxy: none
         {{NoPersistence}}

@@ -13,7 +13,7 @@ public sealed class LostDiskTests(LabCluster lab)
     public async Task Cluster_UpTakesTheMemberBack_AndReplacingItsTopologyKeepsEveryClaim()
     {
         await using var project = await CliProject.CreateAsync(lab);
-        project.Write("nodeTimeout: 5s", claims: "size: 100Mi, onDelete: delete");
+        project.Write("nodeTimeout: 5s", claims: "size: 100Mi, retentionPolicy: Delete");
         (await project.UpAsync()).Succeeded();
         var cluster = new LiveCluster(project);
         await using (var client = new KeyClient(cluster))
@@ -41,8 +41,8 @@ public sealed class LostDiskTests(LabCluster lab)
         await using var project = await CliProject.CreateAsync(lab);
         project.WriteDeployment("cache", """
             topology: sentinel
-            members: 3
-            storage: { claims: { size: 100Mi, onDelete: delete } }
+            replicasPerShard: 2
+            storage: { claims: { size: 100Mi, retentionPolicy: Delete } }
             resources: { cpu: 20m, memory: 64Mi }
             """);
         (await project.UpAsync()).Succeeded();
@@ -71,7 +71,7 @@ public sealed class LostDiskTests(LabCluster lab)
         project.WriteDeployment("cache", """
             topology: sentinel
             config: { key-load-delay: "100000", loading-process-events-interval-bytes: "1024" }
-            storage: { claims: { size: 1Gi, onDelete: delete } }
+            storage: { claims: { size: 1Gi, retentionPolicy: Delete } }
             resources: { cpu: 20m, memory: 64Mi }
             """);
         (await project.UpAsync()).Succeeded();
@@ -107,7 +107,7 @@ public sealed class LostDiskTests(LabCluster lab)
         await using var project = await CliProject.CreateAsync(lab);
         project.WriteDeployment("zk", $$"""
             topology: zookeeper
-            storage: { claims: { size: 100Mi, onDelete: delete } }
+            storage: { claims: { size: 100Mi, retentionPolicy: Delete } }
             resources: { cpu: 20m, memory: 256Mi }
             """);
         (await project.UpAsync()).Succeeded();

@@ -96,7 +96,7 @@ public sealed class NfsClusterTests(LabCluster lab) : IAsyncLifetime
         shards: {{shards}}
         replicasPerShard: 1
         spread: preferred
-        storage: { nfs: { server: 10.250.0.2, path: /export/{{_folder}}, exports: perMember, size: 100Mi } }
+        storage: { nfs: { server: 10.250.0.2, path: /export/{{_folder}}, exportPerMember: true, size: 100Mi } }
         persistence: { appendOnly: everysec, snapshots: true }
         nodeTimeout: 5s
         resources: { cpu: 20m, memory: 128Mi }

@@ -24,7 +24,7 @@ public sealed class ProtectedDeployments(LabCluster lab) : IAsyncLifetime
                 shards: { topology: cluster, replicasPerShard: 0, {{InPods}}, resources: {{Small}} }
                 set:
                   topology: sentinel
-                  members: 2
+                  replicasPerShard: 1
                   clients: [ { namespace: {{Network.Far.Name}}, podLabels: { role: client } } ]
                   {{InPods}}
                   resources: {{Small}}
@@ -42,7 +42,7 @@ public sealed class ProtectedDeployments(LabCluster lab) : IAsyncLifetime
                   proxy: { resources: {{Small}} }
                   pools:
                     main: { shards: 1, {{InPods}}, resources: {{Small}} }
-                    twin: { port: 22122, shards: 1, replicas: 1, {{InPods}}, resources: {{Small}} }
+                    twin: { port: 22122, shards: 1, replicasPerShard: 1, {{InPods}}, resources: {{Small}} }
                 zk:
                   topology: zookeeper
                   servers: 3

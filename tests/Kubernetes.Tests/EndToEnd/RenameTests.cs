@@ -5,7 +5,7 @@ public sealed class RenameTests(LabCluster lab)
 {
     private const string Server = """
         topology: standalone
-        storage: { claims: { size: 100Mi, onDelete: delete } }
+        storage: { claims: { size: 100Mi, retentionPolicy: Delete } }
         resources: { cpu: 20m, memory: 64Mi }
         """;
 

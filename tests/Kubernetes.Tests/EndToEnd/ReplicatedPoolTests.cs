@@ -56,7 +56,7 @@ public sealed class ReplicatedPoolTests(LabCluster lab) : IAsyncLifetime
         pools:
           alpha:
             shards: {{shards}}
-            replicas: 1
+            replicasPerShard: 1
             hash: murmur
             timeout: 1s
             storage: { ephemeral: { sizeLimit: 100Mi } }

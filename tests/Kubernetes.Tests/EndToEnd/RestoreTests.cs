@@ -20,7 +20,7 @@ public sealed class RestoreTests(LabCluster lab) : BackupLab(lab)
         (await Project.RunAsync("backup", "run")).Succeeded();
         await LoseEverythingAsync();
 
-        const string Set = $"topology: sentinel, members: 2, proxy: none, {Sized}";
+        const string Set = $"topology: sentinel, replicasPerShard: 1, proxy: none, {Sized}";
         void Write(string backup, string more = "") => Project.WriteDeployments($$"""
             orders: { {{Set}},
               restore: { from: {{bucket}}, encryptionSecret: backup-key, backup: {{backup}}{{more}} } }
@@ -100,7 +100,7 @@ public sealed class RestoreTests(LabCluster lab) : BackupLab(lab)
             topology: twemproxy
             pools:
               alpha: { port: 22121, shards: 2, {{Sized}}, restore: { from: {{Nfs(", folder: old")}}, backup: latest } }
-              beta: { port: 22122, shards: 1, replicas: 1, {{Sized}},
+              beta: { port: 22122, shards: 1, replicasPerShard: 1, {{Sized}},
                 restore: { from: {{Nfs(", folder: old")}}, files: [dump.rdb] } }
             backups: { to: {{Nfs()}}, {{Never}} }
             """);

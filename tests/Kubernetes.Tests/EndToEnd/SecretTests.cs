@@ -18,7 +18,7 @@ public sealed class SecretTests(LabCluster lab)
     {
         ["cluster"] = $$"""{ {{Small}}, "replicasPerShard": 0 }""",
         ["standalone"] = $$"""{ {{Small}} }""",
-        ["sentinel"] = $$"""{ {{Small}}, "members": 2 }""",
+        ["sentinel"] = $$"""{ {{Small}}, "replicasPerShard": 1 }""",
         ["twemproxy"] = $$"""{ "pools": { "alpha": { {{Small}}, "port": 22121, "shards": 1 } } }""",
         ["zookeeper"] = $$"""{ {{Small.Replace("64Mi", "256Mi")}}, "servers": 1 }""",
     };

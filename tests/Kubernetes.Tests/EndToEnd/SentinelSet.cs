@@ -33,7 +33,7 @@ public sealed class SentinelSet(LabCluster lab) : IAsyncLifetime
     {
         Project.WriteDeployment(Name, $$"""
             topology: sentinel
-            members: {{count}}
+            replicasPerShard: {{count - 1}}
             sentinels: {{count}}
             minReplicasToWrite: 1
             users: [ { name: {{User}}, rules: "{{rules}}" } ]

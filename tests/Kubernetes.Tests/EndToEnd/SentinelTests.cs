@@ -68,7 +68,7 @@ public sealed class SentinelTests(LabCluster lab) : IAsyncLifetime
         var longest = workload.TakeLongest();
         await _set.FollowAsync(3);
 
-        Write($"members: 4\n{Scenario}");
+        Write($"replicasPerShard: 3\n{Scenario}");
         (await _project.RunAsync("up", "--yes")).Succeeded().Says("3 replicas, 3 Sentinels");
         await _set.FollowAsync(4);
         await workload.GoesOnAsync(Poll.Healing);

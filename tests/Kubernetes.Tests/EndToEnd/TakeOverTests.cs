@@ -26,7 +26,7 @@ public sealed class TakeOverTests(LabCluster lab)
 
         project.Environment[Adopt] = string.Join(',', AllTopologies.Names.Select(one => $"{project.Namespace}/{one}"));
         var declared = await File.ReadAllTextAsync(project.StackFile);
-        await File.WriteAllTextAsync(project.StackFile, declared.Replace("members: 2", "members: 3"));
+        await File.WriteAllTextAsync(project.StackFile, declared.Replace("replicasPerShard: 1", "replicasPerShard: 2"));
         (await project.RunAsync("up", "--yes")).Failed("RI4708 ", "set has the size 2 and is declared with 3");
         await File.WriteAllTextAsync(project.StackFile, declared);
         (await project.RunAsync("up", "--yes")).Succeeded();

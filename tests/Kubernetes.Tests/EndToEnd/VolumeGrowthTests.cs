@@ -60,7 +60,7 @@ public sealed class VolumeGrowthTests(LabCluster lab)
 
         Assert.Equal(objects, await project.ObjectsAsync());
         project.WriteDeployment(
-            "cache", Sentinel("claims: { size: 200Mi, storageClass: lab-fixed, onDelete: delete }"));
+            "cache", Sentinel("claims: { size: 200Mi, storageClass: lab-fixed, retentionPolicy: Delete }"));
         (await project.UpAsync()).Succeeded();
         (await project.RunAsync("destroy", "--yes")).Succeeded().Says("deletes 2 claim(s) with their data");
         await Poll.UntilAsync(
@@ -85,7 +85,7 @@ public sealed class VolumeGrowthTests(LabCluster lab)
 
     private static string Sentinel(string storage) => $$"""
         topology: sentinel
-        members: 2
+        replicasPerShard: 1
         storage: { {{storage}} }
         resources: { cpu: 20m, memory: 64Mi }
         proxy: none

@@ -71,7 +71,7 @@ public sealed class ZookeeperTests(LabCluster lab) : IAsyncLifetime
     private void Write(int servers) => _project.WriteDeployment(_name, $$"""
         topology: zookeeper
         servers: {{servers}}
-        storage: { nfs: { server: 10.250.0.2, path: /export/{{DataFolder}}, exports: perMember, size: 100Mi } }
+        storage: { nfs: { server: 10.250.0.2, path: /export/{{DataFolder}}, exportPerMember: true, size: 100Mi } }
         logStorage: { nfs: { server: 10.250.0.2, path: /export, size: 100Mi } }
         serverServices: { type: NodePort }
         resources: { cpu: 20m, memory: 256Mi }

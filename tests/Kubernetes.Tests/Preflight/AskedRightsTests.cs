@@ -13,7 +13,7 @@ public sealed partial class AskedRightsTests(LabCluster lab, LabNamespace place)
     [InlineData("alone", $"topology: standalone, {Redis}")]
     [InlineData("shards", $"topology: cluster, replicasPerShard: 0, {Redis}")]
     [InlineData("set", $$"""
-        topology: sentinel, members: 2, {{Redis}}, sentinelResources: { cpu: 10m, memory: 48Mi },
+        topology: sentinel, replicasPerShard: 1, {{Redis}}, sentinelResources: { cpu: 10m, memory: 48Mi },
         proxy: { {{Small}} }
         """)]
     [InlineData("pool", $$"""

@@ -28,7 +28,7 @@ public sealed partial class RandomChangeTests(LabCluster lab)
         ["persistence"] =
             ["{}", "{ appendOnly: off }", "{ snapshots: false }", "{ appendOnly: off, snapshots: false }"],
         ["config"] = ["{}", "{ slowlog-max-len: 7 }", "{ databases: 2 }", "{ repl-backlog-size: 1gb }"],
-        ["storage"] = ["{ claims: { size: 200Mi } }", "{ claims: { size: 200Mi, onDelete: delete } }"],
+        ["storage"] = ["{ claims: { size: 200Mi } }", "{ claims: { size: 200Mi, retentionPolicy: Delete } }"],
     };
 
     private static readonly Dictionary<string, string[]> s_deployments = new()

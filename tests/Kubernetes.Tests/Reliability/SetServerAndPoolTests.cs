@@ -15,7 +15,8 @@ public sealed class SetServerAndPoolTests(LabCluster lab) : IAsyncLifetime
 
     /// <summary>The writes that a master may have acknowledged and not yet sent to a replica.</summary>
     private const int NotReplicated = 100;
-    private const string Disks = "storage: { claims: { size: 200Mi, storageClass: lab-disk, onDelete: delete } }";
+    private const string Disks =
+        "storage: { claims: { size: 200Mi, storageClass: lab-disk, retentionPolicy: Delete } }";
     private static readonly TimeSpan s_fault = TimeSpan.FromSeconds(15), s_pause = TimeSpan.FromMilliseconds(15);
     private CliProject _project = null!;
 
@@ -49,7 +50,7 @@ public sealed class SetServerAndPoolTests(LabCluster lab) : IAsyncLifetime
         "twemproxy, replicas", [$"{Name}/a"],
         async () => $"{Name}-a-0-{((await _project.RedisAsync($"{Name}-a-0-0", "ROLE"))[0] == 'm' ? 0 : 1)}",
         NotReplicated,
-        memory => $"topology: twemproxy\npools: {{ a: {{ shards: 1, replicas: 1, {Disks}, {Resources(memory)} }} }}"));
+        memory => $"topology: twemproxy\npools: {{ a: {{ shards: 1, replicasPerShard: 1, {Disks}, {Resources(memory)} }} }}"));
 
     private static string Resources(int memory) => $"resources: {{ cpu: 20m, memory: {memory}Mi }}";
 

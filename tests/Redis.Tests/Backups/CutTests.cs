@@ -136,7 +136,7 @@ public sealed class CutTests : IDisposable
     [Fact]
     public async Task Backup_DuringFailovers_KeepsTheOrderOfWrites_OrFails()
     {
-        await using var servers = await BackedUpServers.StartAsync(Cluster, shards: 3, replicas: 1, Token);
+        await using var servers = await BackedUpServers.StartAsync(Cluster, shards: 3, replicasPerShard: 1, Token);
         await using var pod = new BackupPod(servers, Token);
         var masters = new[] { 0, 1, 2 };
 

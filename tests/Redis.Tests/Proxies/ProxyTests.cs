@@ -51,7 +51,7 @@ public sealed partial class ProxyTests : IAsyncLifetime
                 HashTag = hash == TwemproxyHash.Md5 ? null : "\"\\",
                 Weights = new Dictionary<int, int> { [7] = 1000 },
                 Timeout = hash == TwemproxyHash.Md5 ? null : TimeSpan.FromMilliseconds(400),
-                Ejection = hash == TwemproxyHash.Md5 ? new TwemproxyEjection() : null,
+                EjectAfterFailures = hash == TwemproxyHash.Md5 ? 3 : null,
                 Preconnect = true,
             };
 

@@ -31,10 +31,10 @@ public sealed class ArgsTests
         ["To"] = args => args.To = s_claim,
         ["Schedule"] = args => args.Schedule = "@daily",
         ["TestSchedule"] = args => args.TestSchedule = "0 4 * * sun",
-        ["Keep.Last"] = args => args.Keep.Last = 1,
-        ["Keep.Daily"] = args => args.Keep.Daily = 1,
-        ["Keep.Weekly"] = args => args.Keep.Weekly = 1,
-        ["Keep.Monthly"] = args => args.Keep.Monthly = 1,
+        ["KeepLast"] = args => args.KeepLast = 1,
+        ["KeepDaily"] = args => args.KeepDaily = 1,
+        ["KeepWeekly"] = args => args.KeepWeekly = 1,
+        ["KeepMonthly"] = args => args.KeepMonthly = 1,
         ["BeforeChanges"] = args => args.BeforeChanges = false,
     };
 

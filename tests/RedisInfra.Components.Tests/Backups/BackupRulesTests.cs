@@ -14,7 +14,7 @@ public sealed class BackupRulesTests
             {
                 To = new RedisBackupTarget.S3 { Bucket = "s3://backups", Folder = "../other", Endpoint = "s3.example" },
                 Schedule = "hourly",
-                Keep = { Last = 0 },
+                KeepLast = 0,
                 Timeout = TimeSpan.FromDays(1),
                 ScratchStorageClass = "fast",
                 Image = "rclone",

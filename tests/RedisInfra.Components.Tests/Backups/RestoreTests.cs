@@ -142,7 +142,7 @@ public sealed class RestoreTests
                     Pools =
                     [
                         new() { Name = "a", Port = 20001, Restore = restore },
-                        new() { Name = "b", Shards = 1, Replicas = 1, Restore = other },
+                        new() { Name = "b", Shards = 1, ReplicasPerShard = 1, Restore = other },
                     ],
                     Proxy = new() { Image = "registry.example/twemproxy:0.5.0" },
                 },

@@ -18,10 +18,10 @@ public sealed class OnChangeTests
     {
         ["Storage.Size"] = args => args.Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(9) },
         ["Storage.StorageClass"] = args => args.Storage = new RedisStorage.Claims { StorageClass = "fast" },
-        ["Storage.OnDelete"] = args => args.Storage = new RedisStorage.Claims { OnDelete = ClaimDeletion.Delete },
+        ["Storage.RetentionPolicy"] = args => args.Storage = new RedisStorage.Claims { RetentionPolicy = "Delete" },
         ["Storage.Server"] = args => args.Storage = s_nfs with { Server = "other.example" },
         ["Storage.Path"] = args => args.Storage = s_nfs with { Path = "/b" },
-        ["Storage.Exports"] = args => args.Storage = s_nfs with { Exports = NfsExports.PerMember },
+        ["Storage.ExportPerMember"] = args => args.Storage = s_nfs with { ExportPerMember = true },
         ["Storage.MountOptions"] = args => args.Storage = s_nfs with { MountOptions = new() { "hard", "sync" } },
         ["Storage.SizeLimit"] = args => args.Storage = new RedisStorage.Ephemeral { SizeLimit = Quantity.Gibibytes(9) },
     };
@@ -31,9 +31,9 @@ public sealed class OnChangeTests
     {
         ["Storage.Server"] = args => args.Storage = s_nfs,
         ["Storage.Path"] = args => args.Storage = s_nfs,
-        ["Tls.Issuer.Name"] = args => args.Tls = new RedisTlsArgs { Issuer = new() { Name = "other" } },
+        ["Tls.Issuer"] = args => args.Tls = new RedisTlsArgs { Issuer = "other" },
         ["External.Type"] = args => args.External =
-            new RedisExternalArgs { Type = RedisExternalType.NodePort, Host = "nodes.example", FirstNodePort = 30400 },
+            new RedisExternalArgs { Type = RedisServiceType.NodePort, Host = "nodes.example", FirstNodePort = 30400 },
         ["Backups.ScratchSize"] = args => args.Backups.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
         ["Restore.ScratchSize"] = args => args.Restore.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
         ["Restore.Files"] = args => args.Restore.Files = (string[])["other.rdb"],
@@ -75,7 +75,7 @@ public sealed class OnChangeTests
             ["Persistence"] = args => args.Persistence = RedisPersistence.None,
             ["Storage.Size"] = args => args.Storage = s_nfs with { Size = Quantity.Gibibytes(9) },
             ["Tls"] = args => args.Tls = new(),
-            ["Tls.Issuer"] = args => args.Tls = new() { Issuer = new() { Name = "company" } },
+            ["Tls.Issuer"] = args => args.Tls = new() { Issuer = "company" },
         }),
         .. Of(Twemproxy.Variants.Default, new()
         {
@@ -87,9 +87,9 @@ public sealed class OnChangeTests
         .. Of(
             () => Pool(pool => pool.OnRingChange = TwemproxyRingChange.Remap),
             Twemproxy.ArgsTests.Changes.Where(change => s_ofRing.Contains(change.Key)).ToDictionary()),
-        .. Of(() => Pool(pool => pool.Replicas = 1), new()
+        .. Of(() => Pool(pool => pool.ReplicasPerShard = 1), new()
         {
-            ["Pool.Replicas"] = args => args.Pools[0].Replicas = 2,
+            ["Pool.ReplicasPerShard"] = args => args.Pools[0].ReplicasPerShard = 2,
         }),
         .. Of(() => new ZookeeperEnsembleArgs(), new() { ["Tls"] = args => args.Tls = new() }),
         .. Of(() => new RedisClusterArgs(), new() { ["Tls"] = args => args.Tls = new() }),

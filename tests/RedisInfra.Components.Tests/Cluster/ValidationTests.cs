@@ -39,7 +39,7 @@ public sealed class ValidationTests
         {
             External = mistake switch
             {
-                "no-address" => new RedisExternalArgs { Type = RedisExternalType.NodePort },
+                "no-address" => new RedisExternalArgs { Type = RedisServiceType.NodePort },
                 "not-needed" => new RedisExternalArgs { Host = "nodes.example" },
                 "no-name" => OnNodes("fd00::1", 30400),
                 _ => OnNodes("nodes.example", 32750),
@@ -50,7 +50,7 @@ public sealed class ValidationTests
         Assert.Equal([code], found.Select(one => one.Code));
 
         static RedisExternalArgs OnNodes(string host, int first) =>
-            new() { Type = RedisExternalType.NodePort, Host = host, FirstNodePort = first };
+            new() { Type = RedisServiceType.NodePort, Host = host, FirstNodePort = first };
     }
 
     [Theory]

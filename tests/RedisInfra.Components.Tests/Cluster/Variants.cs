@@ -33,7 +33,7 @@ internal static class Variants
         {
             External = new RedisExternalArgs
             {
-                Type = RedisExternalType.NodePort,
+                Type = RedisServiceType.NodePort,
                 Host = "nodes.example",
                 FirstNodePort = 30400,
             },
@@ -66,7 +66,7 @@ internal static class Variants
         {
             Size = Quantity.Gibibytes(20),
             StorageClass = "fast",
-            OnDelete = ClaimDeletion.Delete,
+            RetentionPolicy = "Delete",
         },
         Persistence = new RedisPersistence { AppendOnly = AofSync.Always, Snapshots = false },
         Resources = new RedisResourcesArgs

@@ -72,7 +72,7 @@ public sealed class DeclaredObjectsTests
 
     private static void Cluster(string name) => _ = new RedisCluster(name, new RedisClusterArgs
     {
-        Storage = s_nfs with { Exports = NfsExports.PerMember },
+        Storage = s_nfs with { ExportPerMember = true },
     });
 
     private static void Standalone(string name, string space = "default") =>
@@ -83,7 +83,7 @@ public sealed class DeclaredObjectsTests
 
     private static void Pool(string name) => _ = new TwemproxyPool(name, new TwemproxyPoolArgs
     {
-        Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = 2, Replicas = 1 }],
+        Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = 2, ReplicasPerShard = 1 }],
         Proxy = { Image = "registry.example/twemproxy:0.5.0" },
     });
 }

@@ -21,7 +21,7 @@ internal static class ArgsChanges
         ["NodePort"] = service => (service.Type, service.NodePort) = (RedisServiceType.NodePort, 30379),
         ["InternalLoadBalancer"] = service => (service.Type, service.InternalLoadBalancer) =
             (RedisServiceType.LoadBalancer, RedisInternalLoadBalancer.Azure),
-        ["IpFamilyPolicy"] = service => service.IpFamilyPolicy = RedisIpFamilyPolicy.RequireDualStack,
+        ["IpFamilyPolicy"] = service => service.IpFamilyPolicy = "RequireDualStack",
         ["ClientAffinity"] = service => service.ClientAffinity = TimeSpan.FromHours(3),
     };
 
@@ -42,9 +42,9 @@ internal static class ArgsChanges
         ["Secret"] = new() { Secret = "certificates" },
         ["PlainText"] = new() { PlainText = true },
         ["ClientCertificates"] = new() { Secret = "certificates", ClientCertificates = true },
-        ["Issuer.Name"] = new() { Issuer = new() { Name = "company" } },
-        ["Issuer.Kind"] = new() { Issuer = new() { Name = "company", Kind = "ClusterIssuer" } },
-        ["Issuer.Group"] = new() { Issuer = new() { Name = "company", Group = "issuers.example" } },
+        ["Issuer"] = new() { Issuer = "company" },
+        ["IssuerKind"] = new() { Issuer = "company", IssuerKind = "ClusterIssuer" },
+        ["IssuerGroup"] = new() { Issuer = "company", IssuerGroup = "issuers.example" },
         ["Names"] = new() { Names = { "cache.example.com" } },
         ["ValidityDays"] = new() { ValidityDays = 90 },
         ["Revision"] = new() { Revision = "2" },
@@ -180,5 +180,5 @@ internal static class ArgsChanges
     };
 
     private static RedisExternalArgs OnNodes(int first) =>
-        new() { Type = RedisExternalType.NodePort, Host = "nodes.example", FirstNodePort = first };
+        new() { Type = RedisServiceType.NodePort, Host = "nodes.example", FirstNodePort = first };
 }

@@ -21,7 +21,8 @@ public static class MonitoredTopologies
                 new()
                 {
                     Monitoring = monitoring,
-                    Pools = [new() { Name = "a", Port = 20001 }, new() { Name = "b", Shards = 1, Replicas = 1 }],
+                    Pools =
+                        [new() { Name = "a", Port = 20001 }, new() { Name = "b", Shards = 1, ReplicasPerShard = 1 }],
                     Proxy = new() { Image = "registry.example/twemproxy:0.5.0" },
                 },
                 options),

@@ -27,7 +27,7 @@ public sealed class SecurityWarningsTests
             .. await CodesAsync(new() { Config = { ["Enable-Debug-Command"] = "local" } }),
             .. await CodesAsync(new() { NetworkPolicy = false, Config = { ["enable-module-command"] = "no" } }),
             .. await CodesAsync(new() { Users = [new() { Name = "app", Rules = "&* +@all" }] }),
-            .. await CodesAsync(new() { Tls = new() { Issuer = new() { Name = "all", Kind = "ClusterIssuer" } } }),
+            .. await CodesAsync(new() { Tls = new() { Issuer = "all", IssuerKind = "ClusterIssuer" } }),
             .. await CodesAsync(new() { NetworkPolicy = false, Tls = new() }),
         ]);
 

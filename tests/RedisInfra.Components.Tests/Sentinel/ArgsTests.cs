@@ -21,7 +21,7 @@ public sealed class ArgsTests
         .. ArgsChanges.OfExternal<RedisSentinelArgs>((args, external) => args.External = external),
     ])
     {
-        ["Members"] = args => args.Members = 4,
+        ["ReplicasPerShard"] = args => args.ReplicasPerShard = 3,
         ["Sentinels"] = args => args.Sentinels = 5,
         ["Quorum"] = args => (args.Sentinels, args.Quorum) = (5, 4),
         ["DownAfter"] = args => args.DownAfter = TimeSpan.FromSeconds(20),

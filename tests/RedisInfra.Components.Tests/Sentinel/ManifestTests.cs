@@ -70,7 +70,8 @@ public sealed class ManifestTests
     [Fact]
     public async Task Members_Changed_RollsNoPod()
     {
-        var (three, five) = (await RunAsync(new()), await RunAsync(new() { Members = 5, MinReplicasToWrite = 1 }));
+        var (three, five) =
+            (await RunAsync(new()), await RunAsync(new() { ReplicasPerShard = 4, MinReplicasToWrite = 1 }));
 
         Assert.Equal(TemplateOf(three, "member"), TemplateOf(five, "member"));
         Assert.Equal(TemplateOf(three, "sentinel"), TemplateOf(five, "sentinel"));

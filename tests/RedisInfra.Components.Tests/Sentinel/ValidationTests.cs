@@ -9,13 +9,13 @@ public sealed class ValidationTests
         "sentinel-impossible-shape",
         string.Join('\n', RedisSentinelValidation.Check("Cache", new RedisSentinelArgs
         {
-            Members = 1,
+            ReplicasPerShard = 0,
             Sentinels = 4,
             Quorum = 4,
             DownAfter = TimeSpan.FromMilliseconds(100),
             FailoverTimeout = TimeSpan.FromSeconds(1),
             MinReplicasToWrite = 1,
-            Storage = new RedisStorage.Claims { OnDelete = ClaimDeletion.Delete },
+            Storage = new RedisStorage.Claims { RetentionPolicy = "Delete" },
             Users =
             [
                 new RedisUserArgs { Name = "my app", Rules = "+get" },
@@ -82,7 +82,7 @@ public sealed class ValidationTests
         "sentinel-warnings",
         string.Join('\n', RedisSentinelValidation.Warn(RedisSentinelSpec.From("cache", new RedisSentinelArgs
         {
-            Members = 2,
+            ReplicasPerShard = 1,
             MinReplicasToWrite = 1,
             Storage = new RedisStorage.Ephemeral(),
         }))));

@@ -37,7 +37,7 @@ internal static class Variants
 
     private static RedisSentinelArgs Everything() => new()
     {
-        Members = 5,
+        ReplicasPerShard = 4,
         Sentinels = 5,
         Quorum = 4,
         DownAfter = TimeSpan.FromSeconds(10),
@@ -71,7 +71,7 @@ internal static class Variants
         {
             Type = RedisServiceType.NodePort,
             NodePort = 30379,
-            IpFamilyPolicy = RedisIpFamilyPolicy.PreferDualStack,
+            IpFamilyPolicy = "PreferDualStack",
         },
         ClusterDomain = "cluster.example",
         Pod = new RedisPodArgs { Labels = { ["team"] = "orders" }, UserId = 1001 },

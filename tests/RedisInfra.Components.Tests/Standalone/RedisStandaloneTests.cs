@@ -83,11 +83,11 @@ public sealed class RedisStandaloneTests
     }
 
     [Theory]
-    [InlineData(ClaimDeletion.Keep, "retain")]
-    [InlineData(ClaimDeletion.Delete, "delete")]
-    public async Task Claim_OnDelete_IsKeptOrGoes(ClaimDeletion onDelete, string policy)
+    [InlineData("Retain", "retain")]
+    [InlineData("Delete", "delete")]
+    public async Task Claim_OnDelete_IsKeptOrGoes(string onDelete, string policy)
     {
-        var run = await ServerRun.OfAsync(new() { Storage = new RedisStorage.Claims { OnDelete = onDelete } });
+        var run = await ServerRun.OfAsync(new() { Storage = new RedisStorage.Claims { RetentionPolicy = onDelete } });
 
         Assert.Equal(policy, ServerRun.Map(run.Mocks.InputsOf("cache-claim")["kubernetes"])["claimPolicy"]);
     }

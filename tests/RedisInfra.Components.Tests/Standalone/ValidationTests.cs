@@ -19,7 +19,7 @@ public sealed class ValidationTests
             })).Concat(RedisStandaloneValidation.Check("cache", new RedisStandaloneArgs
             {
                 Workload = RedisStandaloneWorkload.Deployment,
-                Storage = new RedisStorage.Nfs { Server = "nfs", Path = "/export", Exports = NfsExports.PerMember },
+                Storage = new RedisStorage.Nfs { Server = "nfs", Path = "/export", ExportPerMember = true },
             }))));
 
     [Fact]

@@ -8,7 +8,7 @@ namespace RedisInfra.Components.Tests.Storage;
 public sealed class NfsVolumesTests
 {
     private static readonly RedisStorage.Nfs s_shared = new() { Server = "nfs.example", Path = "/export/redis/" };
-    private static readonly RedisStorage.Nfs s_own = s_shared with { Exports = NfsExports.PerMember };
+    private static readonly RedisStorage.Nfs s_own = s_shared with { ExportPerMember = true };
 
     [Fact]
     public async Task Declare_Members_HaveAPairEachBoundBothWays()

@@ -86,7 +86,7 @@ public sealed class TwemproxyPoolTests
     public async Task Declare_Replicas_ShardsAreSetsThatProxiesFollow()
     {
         var args = Variants.Scenario();
-        args.Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = 2, Replicas = 1 }];
+        args.Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = 2, ReplicasPerShard = 1 }];
         var run = await ProxyRun.OfAsync(args);
 
         Assert.Equal(

@@ -82,7 +82,7 @@ public sealed class ValidationTests
                 {
                     Name = "carts",
                     Timeout = null,
-                    Ejection = new TwemproxyEjection(),
+                    EjectAfterFailures = 3,
                     Distribution = TwemproxyDistribution.Random,
                     ClientCommands = ["get", "multi", "Scan", "EXEC"],
                     Storage = new RedisStorage.Nfs { Server = "nfs", Path = "/export" },
@@ -102,7 +102,7 @@ public sealed class ValidationTests
             [
                 new TwemproxyRingArgs
                 {
-                    Ejection = new TwemproxyEjection(), Storage = new RedisStorage.Ephemeral(),
+                    EjectAfterFailures = 3, Storage = new RedisStorage.Ephemeral(),
                     ClientCommands = ["GET", "mget"],
                 },
             ],
@@ -121,8 +121,8 @@ public sealed class ValidationTests
                 Weights = new Dictionary<int, int> { [3] = 0 },
                 HashTag = "{",
                 Timeout = TimeSpan.Zero,
-                Ejection = new TwemproxyEjection { FailureLimit = 0, RetryTimeout = TimeSpan.Zero },
-                Storage = new RedisStorage.Claims { OnDelete = ClaimDeletion.Delete },
+                EjectAfterFailures = 0, EjectFor = TimeSpan.Zero,
+                Storage = new RedisStorage.Claims { RetentionPolicy = "Delete" },
             },
             new TwemproxyRingArgs { Name = "beta" },
             new TwemproxyRingArgs { Name = "beta" },

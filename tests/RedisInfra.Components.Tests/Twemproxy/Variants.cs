@@ -43,8 +43,8 @@ internal static class Variants
     {
         Pools =
         [
-            new TwemproxyRingArgs { Name = "alpha", Shards = 1, Ejection = new TwemproxyEjection() },
-            new TwemproxyRingArgs { Name = "beta", Port = 22122, Shards = 1, Replicas = 1 },
+            new TwemproxyRingArgs { Name = "alpha", Shards = 1, EjectAfterFailures = 3 },
+            new TwemproxyRingArgs { Name = "beta", Port = 22122, Shards = 1, ReplicasPerShard = 1 },
         ],
         Proxy = { Image = Image },
         Monitoring = new MonitoringArgs(),
@@ -82,7 +82,7 @@ internal static class Variants
                 Shards = 2,
                 HashTag = null,
                 Timeout = null,
-                Ejection = new TwemproxyEjection { FailureLimit = 5, RetryTimeout = TimeSpan.FromSeconds(10) },
+                EjectAfterFailures = 5, EjectFor = TimeSpan.FromSeconds(10),
                 Storage = new RedisStorage.Ephemeral { SizeLimit = Quantity.Gibibytes(1) },
                 Persistence = new RedisPersistence { AppendOnly = AofSync.Off, Snapshots = false },
                 MaxMemoryPolicy = "allkeys-lru",

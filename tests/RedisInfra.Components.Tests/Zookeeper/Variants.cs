@@ -43,7 +43,7 @@ internal static class Variants
         {
             Server = "nfs.example",
             Path = "/export/zookeeper",
-            Exports = NfsExports.PerMember,
+            ExportPerMember = true,
         },
         LogStorage = new RedisStorage.Claims { Size = Quantity.Gibibytes(2) },
     };

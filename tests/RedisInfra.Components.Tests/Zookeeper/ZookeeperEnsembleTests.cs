@@ -70,8 +70,8 @@ public sealed class ZookeeperEnsembleTests
         string.Join('\n', ZookeeperValidation.Check("A-name", new ZookeeperEnsembleArgs
         {
             Servers = 4,
-            Storage = new RedisStorage.Claims { OnDelete = ClaimDeletion.Delete },
-            LogStorage = new RedisStorage.Claims { OnDelete = ClaimDeletion.Keep },
+            Storage = new RedisStorage.Claims { RetentionPolicy = "Delete" },
+            LogStorage = new RedisStorage.Claims { RetentionPolicy = "Retain" },
             ServerNodePorts = [30001, 30001, 80],
         })));
 

@@ -1,0 +1,25 @@
+using System.Reflection;
+
+namespace RedisInfra.Components;
+
+/// <summary>The values of an argument that takes words of Kubernetes. They are texts, as in its own types.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class ChoicesAttribute(params string[] words) : Attribute
+{
+    public IReadOnlyList<string> Words => words;
+
+    /// <summary>Refuses another value of an argument of <typeparamref name="T"/>.</summary>
+    /// <param name="place">The argument in messages; its last name is that of the property.</param>
+    /// <param name="value">The value; null if it isn't set.</param>
+    /// <param name="found">Receives the finding.</param>
+    public static void Check<T>(string place, string? value, Violations found)
+    {
+        var words = typeof(T).GetProperty(place.Split('.')[^1])!.GetCustomAttribute<ChoicesAttribute>()!.Words;
+        if (value is not null && !words.Contains(value))
+        {
+            found.Add(
+                "RI2070", $"{place} = {value}", "Kubernetes doesn't know this value",
+                $"Set it to one of {string.Join(", ", words)}");
+        }
+    }
+}
