@@ -145,6 +145,12 @@ internal sealed class StackFile
             Refuse(monitoring, "dashboardLabels", "dashboard is false");
         }
 
+        if (args is RedisStandaloneArgs)
+        {
+            Refuse(reader, "spread", "there is only one server");
+            Refuse(reader, "topologyKey", "there is only one server");
+        }
+
         if (args is not ZookeeperEnsembleArgs ensemble)
             return;
         Refuse(monitoring, "image", "ZooKeeper needs no exporter");

@@ -127,8 +127,9 @@ internal sealed partial class StackFileDocument
     private string TypeOf(PropertyInfo argument, string key, string owner)
     {
         var type = Nullable.GetUnderlyingType(argument.PropertyType) ?? argument.PropertyType;
-        if (argument.Name == nameof(RedisClusterArgs.ImagePullPolicy))
-            return "text";
+        if (KubernetesReader.Reads(type))
+            return type.GenericTypeArguments is [var one] ? $"list of Kubernetes' {one.Name[..^4]}"
+                : $"Kubernetes' {type.Name[..^4]}";
         if (type.IsEnum)
             return Choice(type, key);
         if (s_types.TryGetValue(type, out var plain))

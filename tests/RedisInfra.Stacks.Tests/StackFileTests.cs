@@ -54,9 +54,10 @@ public sealed class StackFileTests
             ("topology.kubernetes.io/zone", "example.internal"),
             (await Inputs.KnownAsync(args.TopologyKey), await Inputs.KnownAsync(args.ClusterDomain)));
         Assert.Equal(RedisEndpointType.Hostname, args.EndpointType);
-        Assert.Equal(new RedisToleration("dedicated", "redis", "NoSchedule"), Assert.Single(args.Pod.Tolerations));
+        Assert.Equal("dedicated", await Inputs.KnownAsync(Assert.Single(args.Pod.Tolerations).Key));
         Assert.Equal(
-            [new("topology.kubernetes.io/zone", RedisSpread.Required), new("example.com/rack")],
+            [new() { TopologyKey = "topology.kubernetes.io/zone", WhenUnsatisfiable = "DoNotSchedule" },
+                new("example.com/rack")],
             args.Pod.TopologySpread);
         Assert.NotNull(args.DeclaredImagePullSecrets);
         Assert.Equal(

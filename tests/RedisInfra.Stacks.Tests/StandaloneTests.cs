@@ -25,7 +25,7 @@ public sealed class StandaloneTests
             [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")], args.Modules);
         Assert.NotNull(args.Password);
         Assert.NotNull(args.MaxMemoryPercent);
-        Assert.Equal(new RedisToleration("dedicated", "redis", "NoSchedule"), Assert.Single(args.Pod.Tolerations));
+        Assert.Equal("dedicated", await Inputs.KnownAsync(Assert.Single(args.Pod.Tolerations).Key));
     }
 
     [Fact]

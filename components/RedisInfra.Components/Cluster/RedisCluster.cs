@@ -38,7 +38,7 @@ public sealed class RedisCluster : RedisComponent
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
         var drain = ClusterActions.Drain(scope, ClusterIps.Of(scope));
         var sets = ClusterWorkloads.Of(scope, config);
-        var account = PodBuilder.Account(scope, Labels.Of(name, "account"));
+        var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
         Resource[] files = [config.Files, agent, scope.Credentials.Secret, account];
         var check = DataCheck.Of(
             "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);

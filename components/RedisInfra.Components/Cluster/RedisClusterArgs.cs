@@ -41,4 +41,6 @@ public sealed class RedisClusterArgs : RedisServerArgs
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisExternalArgs? External { get; set; }
+
+    internal override int GraceSeconds => RedisClusterDefaults.GraceSeconds;
 }

@@ -94,7 +94,7 @@ internal sealed record Exporter(
             LivenessProbe = Health(),
             ReadinessProbe = Health(),
         };
-        var pod = PodBuilder.Spec(scope.Name, GraceSeconds, args);
+        var pod = PodBuilder.Spec(args.Pod.ServiceAccount ?? scope.Name, GraceSeconds, args);
         pod.Volumes.Add(new VolumeArgs
         {
             Name = Volume,

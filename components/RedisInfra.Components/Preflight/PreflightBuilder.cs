@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
+using TolerationArgs = Pulumi.Kubernetes.Types.Inputs.Core.V1.TolerationArgs;
 
 namespace RedisInfra.Components;
 
@@ -103,17 +104,19 @@ internal static class PreflightBuilder
     /// <param name="placement">The rules that spread them.</param>
     public static void AddPlaces(PreflightArgs needs, string pods, int count, Placement placement)
     {
-        foreach (var (key, isEven) in placement.Required)
+        var pod = placement.Pod;
+        if (placement.Spread == RedisSpread.Preferred && pod.TopologySpread.Count == 0)
+            return;
+        needs.Places.AddRange(placement.Required.Apply(all => Array.ConvertAll(all, one => new PreflightPlacesArgs
         {
-            var places = new PreflightPlacesArgs { Pods = pods, Count = count, TopologyKey = key };
-            if (isEven)
-                places.Even = true;
-            if (placement.Pod.DeclaredNodeSelector is { } selector)
-                places.NodeSelector = selector;
-            foreach (var toleration in placement.Pod.Tolerations)
-                (places.Tolerations ??= new InputList<PreflightTolerationArgs>()).Add(Tolerated(toleration));
-            needs.Places.Add(places);
-        }
+            Pods = pods,
+            Count = count,
+            TopologyKey = one.Key,
+            Even = one.IsEven ? (Input<bool>)true : null,
+            NodeSelector = pod.DeclaredNodeSelector,
+            Tolerations = pod.Tolerations.Count == 0 ? null
+                : (InputList<PreflightTolerationArgs>)pod.Tolerations.Select(Tolerated).ToArray(),
+        })));
     }
 
     public static PreflightRuleArgs Rule(string group, string[] resources, string[] verbs)
@@ -174,15 +177,8 @@ internal static class PreflightBuilder
         needs.Rules.Add(Awaited("", "persistentvolumeclaims"));
     }
 
-    private static PreflightTolerationArgs Tolerated(RedisToleration toleration)
-    {
-        var args = new PreflightTolerationArgs { Key = toleration.Key };
-        if (toleration.Value is { } value)
-            args.Value = value;
-        if (toleration.Effect is { } effect)
-            args.Effect = effect;
-        return args;
-    }
+    private static PreflightTolerationArgs Tolerated(TolerationArgs toleration) =>
+        new() { Key = toleration.Key ?? "", Value = toleration.Value, Effect = toleration.Effect };
 
     private static Input<string> Words(RedisStorage storage) => storage switch
     {

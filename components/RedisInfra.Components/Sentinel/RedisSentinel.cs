@@ -37,7 +37,7 @@ public sealed class RedisSentinel : RedisComponent
         var external = SentinelExternal.Of(scope);
         var users = SentinelUsers.Of(scope, external);
         scope = scope with { Credentials = users.Credentials };
-        var account = PodBuilder.Account(scope, Labels.Of(name, "account"));
+        var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
         SentinelServices.Protect(scope);
         var agent = AgentFiles.Of(scope, Labels.SentinelComponent);
         (scope, var restore, var backups) = ServerBackups.Of(

@@ -59,7 +59,7 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// The password of the Sentinels. Clients such as StackExchange.Redis use the same password for Sentinels and
     /// members.
     /// </summary>
-    /// <value>Like <see cref="RedisServerArgs.Password"/>; the members' password unless set.</value>
+    /// <value>Like <see cref="RedisComponentArgs.Password"/>; the members' password unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? SentinelPassword { get; set; }
 
@@ -103,4 +103,6 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// The password and the users of the component that contains this one; null if this component has its own.
     /// </summary>
     internal (RedisAuth Auth, PodCredentials Credentials)? Shared { get; set; }
+
+    internal override int GraceSeconds => SentinelDefaults.GraceSeconds;
 }

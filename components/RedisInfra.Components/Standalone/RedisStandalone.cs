@@ -54,7 +54,8 @@ public sealed class RedisStandalone : RedisComponent
             ServerConfig.Scripts);
         var server = RedisStandaloneWorkloads.Of(
             scope, config,
-            [agent, PodBuilder.Account(scope, Labels.Of(name, "account")), .. RedisStandaloneVolumes.Of(scope)]);
+            [agent, PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account")),
+                .. RedisStandaloneVolumes.Of(scope)]);
         var service = ServiceOf(scope, restore is null ? server : Fill(scope, restore, server, host));
         backups?.Schedule();
         MonitoringWatch.OfServers(

@@ -13,4 +13,7 @@ public sealed class RedisStandaloneArgs : RedisServerArgs
     /// <summary>The Service for clients.</summary>
     /// <value>ClusterIP unless set.</value>
     public RedisServiceArgs Service { get; set; } = new();
+
+    /// <summary>Without a replica, the server saves all its data when it stops.</summary>
+    internal override int GraceSeconds => 120;
 }

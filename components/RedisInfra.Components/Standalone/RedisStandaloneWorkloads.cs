@@ -13,9 +13,6 @@ namespace RedisInfra.Components;
 /// </summary>
 internal static class RedisStandaloneWorkloads
 {
-    /// <summary>The grace period. Without a replica, the server saves all its data when it stops.</summary>
-    private const int GraceSeconds = 120;
-
     public static Resource Of(
         RedisStandaloneScope scope, VersionedConfig config, params Resource[] dependsOn)
     {
@@ -86,7 +83,7 @@ internal static class RedisStandaloneWorkloads
     {
         var args = scope.Args;
         var spec = new AgentPod(scope, args, args.Agent, args.Resources).Spec(
-            GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args.Image,
+            args.GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args.Image,
             (args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder));
         spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));

@@ -28,7 +28,7 @@ public sealed class TwemproxyPool : RedisComponent
         scope = scope with { First = TwemproxyPreflight.Of(scope, options) };
         var auth = RedisAuth.Of(scope, args.Password, scope.Layout.AuthSecretName, Labels.Of(name, "auth"));
         scope = scope with { Credentials = TwemproxyUsers.Of(scope, auth) };
-        var account = PodBuilder.Account(scope, Labels.Of(name, "account"));
+        var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
         var names = ProxyServices.Shards(scope);
         Resource[] ofPods = [account, AgentFiles.Of(scope, Labels.ProxyComponent)];
         ProxyServices.Protect(scope);

@@ -15,4 +15,8 @@ public sealed class TwemproxyPoolArgs : RedisComponentArgs
     /// <summary>The Service for clients, with a port for each pool.</summary>
     /// <value>ClusterIP unless set. A node port is only possible with a single pool.</value>
     public RedisServiceArgs Service { get; set; } = new();
+
+    internal override int GraceSeconds => Pools.Any(pool => pool.ReplicasPerShard > 0)
+        ? Math.Max(SentinelDefaults.GraceSeconds, TwemproxyDefaults.ShardGraceSeconds)
+        : TwemproxyDefaults.ShardGraceSeconds;
 }

@@ -40,7 +40,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         var servers = set.Declare(
             set.SizeOf(drain.Size), drain,
             [
-                check, config.Files, auth.Secret, PodBuilder.Account(scope, scope.LabelsOf("account")),
+                check, config.Files, auth.Secret, PodBuilder.Account(scope, args.Pod, scope.LabelsOf("account")),
                 ZookeeperServices.Servers(scope), ZookeeperConfig.Ensemble(scope), .. exports,
             ]);
         // Three servers lose their majority if two are unavailable.

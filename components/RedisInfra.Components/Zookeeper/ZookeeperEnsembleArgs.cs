@@ -105,4 +105,6 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// <value>cluster.local unless set.</value>
     [OnChange(ChangeKind.Refused)]
     public override Input<string> ClusterDomain { get; set; } = "cluster.local";
+
+    internal override int GraceSeconds => ZookeeperDefaults.GraceSeconds;
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Servers;
 using RedisInfra.Provider.Storage;
 
@@ -19,6 +20,21 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
 
     public bool IsRedis => (string?)ServerOf(Spec)["name"] == ServerContainers.Redis;
 
+    /// <summary>The user that it runs as; null if the cluster chooses one.</summary>
+    public JsonNode? User => Spec["securityContext"]?["runAsUser"];
+
+    /// <summary>What the user has added that can keep a server from starting, as a text for comparisons.</summary>
+    public string Additions => string.Join(
+        ' ',
+        [
+            .. AddedInitContainers(Spec), .. AddedVolumes, ServerOf(Spec)["env"], Spec["runtimeClassName"],
+            Spec["serviceAccountName"], Spec["affinity"]?["nodeAffinity"], User is null,
+            .. Items(ServerOf(Spec)["volumeMounts"]).Where(mount => !ReservedNames.Volumes.Contains(NameOf(mount))),
+        ]);
+
+    private IEnumerable<JsonObject> AddedVolumes =>
+        Items(Spec["volumes"]).Where(volume => !ReservedNames.Volumes.Contains(NameOf(volume)));
+
     /// <summary>The container of a pod's spec that runs its server; an empty one if there is none.</summary>
     public static JsonObject ServerOf(JsonNode? spec)
     {
@@ -32,9 +48,12 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     /// <summary>The server's requests or limits of memory in bytes, or of CPU in cores; 0 if it has none.</summary>
     public static decimal Amount(JsonNode? spec, string side, string resource) => Of(ServerOf(spec), side, resource);
 
-    /// <summary>The same for the server and its agent together.</summary>
-    public static decimal Total(JsonNode? spec, string side, string resource) =>
-        Amount(spec, side, resource) + Of(PodAgent.ContainerIn(spec), side, resource);
+    /// <summary>
+    /// The same for all containers that run together. One that isn't declared doesn't count: a service mesh adds it to
+    /// the new pod, too.
+    /// </summary>
+    public decimal Total(JsonNode? spec, string side, string resource) => Running(spec)
+        .IntersectBy(Running(Spec).Select(NameOf), NameOf).Sum(container => Of(container, side, resource));
 
     /// <summary>As <see cref="Model.Changes.DeclaredServers.Folder"/>; the smallest, if there are two.</summary>
     public static long? FolderOf(JsonNode? spec) => Items(spec?["volumes"])
@@ -48,21 +67,36 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         @namespace, name, Items(Spec["volumes"]),
         volume => new() { ["name"] = volume, ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = name } });
 
-    /// <summary>A small pod that is ready if the server starts. No Service or workload selects it.</summary>
+    /// <summary>
+    /// A small pod that is ready if the server starts. No Service or workload selects it. It has no sidecars, because
+    /// they would take its empty server for a real one.
+    /// </summary>
     public JsonObject AsTrial(string @namespace, string name)
     {
         var pod = Pod(
-            @namespace, name, Items(Spec["volumes"]).Where(volume => s_files.Contains((string?)volume["name"])),
+            @namespace, name,
+            Items(Spec["volumes"]).Where(volume => s_files.Contains(NameOf(volume))).Concat(AddedVolumes),
             volume => new() { ["name"] = volume, ["emptyDir"] = new JsonObject() });
         var (labels, spec) = (pod["metadata"]!["labels"]!, pod["spec"]!.AsObject());
         (labels["app.kubernetes.io/instance"], labels["app.kubernetes.io/component"]) = (name, "trial");
         (spec["restartPolicy"], spec["terminationGracePeriodSeconds"]) = ("Never", 0);
         spec["activeDeadlineSeconds"] = TrialSeconds;
         var (server, agent) = (ServerOf(spec), PodAgent.ContainerIn(spec)?.DeepClone());
-        Remove(spec, "initContainers", "affinity", "topologySpreadConstraints");
+        var before = AddedInitContainers(spec).Where(container => container["restartPolicy"] is null).ToList();
+        (spec["containers"] as JsonArray)?.RemoveAll(container => container != server);
+        Remove(spec, "initContainers", "topologySpreadConstraints");
+        Remove(spec["affinity"] as JsonObject ?? [], "podAffinity", "podAntiAffinity");
         Remove(server, "lifecycle", "ports", "startupProbe", "livenessProbe");
-        foreach (var mount in Items(server["volumeMounts"]).Concat(Items(agent?["volumeMounts"])))
+        foreach (var mount in Mounts([server, agent, .. before]).Where(mount => NameOf(mount) is "data" or "log"))
             Remove(mount, "subPath", "subPathExpr");
+        // The kubelet only misses a ConfigMap or a Secret that is mounted.
+        foreach (var volume in AddedVolumes.Where(one =>
+            (one["configMap"] ?? one["secret"] ?? one["projected"]) is not null))
+        {
+            server["volumeMounts"]!.AsArray()
+                .Add(new JsonObject { ["name"] = NameOf(volume), ["mountPath"] = $"/trial/{NameOf(volume)}" });
+        }
+
         var (requests, limits) = (server["resources"]!["requests"]!, server["resources"]!["limits"]!);
         var memory = $"{Math.Min(TrialMemory, Amount(spec, "limits", "memory"))}";
         (requests["memory"], limits["memory"], requests["cpu"]) = (memory, memory, "10m");
@@ -70,7 +104,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         if (agent is null)
             return pod;
         Remove(agent.AsObject(), "lifecycle");
-        spec["initContainers"] = new JsonArray(agent);
+        spec["initContainers"] = new JsonArray([.. before.Select(container => container.DeepClone()), agent]);
         // ZooKeeper needs the other servers, so only its images are tried. A pod that has ended well counts as ready.
         if (IsRedis)
             agent["args"] = new JsonArray(ServerKind.Trial.Command());
@@ -87,8 +121,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         string @namespace, string name, IEnumerable<JsonObject> volumes, Func<string, JsonObject> other)
     {
         var (spec, kept) = (Spec.DeepClone(), volumes.Select(volume => volume.DeepClone()).ToList());
-        var mounted = Items(ServerOf(spec)["volumeMounts"]).Concat(Items(PodAgent.ContainerIn(spec)?["volumeMounts"]))
-            .Select(mount => (string)mount["name"]!);
+        var mounted = Mounts([ServerOf(spec), PodAgent.ContainerIn(spec)]).Select(NameOf);
         spec["volumes"] = new JsonArray(
             [.. kept, .. mounted.Except(kept.Select(volume => (string)volume["name"]!)).Select(other)]);
         return new JsonObject
@@ -105,6 +138,17 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
             ["spec"] = spec,
         };
     }
+
+    private static string NameOf(JsonNode item) => (string?)item["name"] ?? "";
+
+    private static IEnumerable<JsonObject> Mounts(IEnumerable<JsonNode?> containers) =>
+        containers.SelectMany(container => Items(container?["volumeMounts"]));
+
+    private static IEnumerable<JsonObject> AddedInitContainers(JsonNode spec) =>
+        Items(spec["initContainers"]).Where(container => !ReservedNames.Containers.Contains(NameOf(container)));
+
+    private static IEnumerable<JsonObject> Running(JsonNode? spec) => Items(spec?["initContainers"])
+        .Where(container => container["restartPolicy"] is not null).Concat(Items(spec?["containers"]));
 
     private static decimal Of(JsonObject? container, string side, string resource) =>
         StorageSize.Amount((string?)container?["resources"]?[side]?[resource]) ?? 0;

@@ -32,8 +32,9 @@ internal static class PodRules
         from limit in quota["status"]?["hard"] as JsonObject ?? []
         let name = s_resources.Contains(limit.Key) ? $"requests.{limit.Key}" : limit.Key
         let needed = (StorageSize.Amount((string?)quota["status"]!["used"]?[limit.Key]) ?? 0)
-            + pods.Sum(pod => Use(declared.Spec, name) - (Covers(quota, pod["spec"]!) ? Use(pod["spec"], name) : 0))
-        where Use(declared.Spec, name) > 0 && needed > StorageSize.Amount((string?)limit.Value)
+            + pods.Sum(pod => Use(declared, declared.Spec, name) - (Covers(quota, pod["spec"]!)
+                ? Use(declared, pod["spec"], name) : 0))
+        where Use(declared, declared.Spec, name) > 0 && needed > StorageSize.Amount((string?)limit.Value)
         select new Risk(RiskKind.Doubt, new(
             "RI4811", subject, What,
             $"the namespace would then need {Words(name, needed)} of {name}, and ResourceQuota {quota.Name()} allows "
@@ -48,7 +49,7 @@ internal static class PodRules
         return pods.Where(PodDiagnosis.IsReady).Select(pod => UserOf(pod["spec"])).FirstOrDefault(now => now != user)
             is not { } owner ? null : new(RiskKind.Doubt, new(
                 "RI4816", subject, $"its files on NFS belong to user {owner}",
-                $"the new pods run as user {user}, and don't start unless they can write these files",
+                $"the new pods run as {(user == "" ? "another user" : $"user {user}")}, and don't start unless they can write these files",
                 "Keep the user, or give both users access on the NFS server first"));
 
         static string UserOf(JsonNode? spec) => $"{spec?["securityContext"]?["runAsUser"]}";
@@ -56,7 +57,8 @@ internal static class PodRules
 
     /// <summary>Whether the new pod needs something of a node that the old one didn't.</summary>
     public static bool NeedsOtherNode(DeclaredPod declared, JsonObject pod) =>
-        s_resources.Any(name => Total(declared.Spec, "requests", name) > Total(pod["spec"], "requests", name))
+        s_resources.Any(name =>
+            declared.Total(declared.Spec, "requests", name) > declared.Total(pod["spec"], "requests", name))
         || !JsonNode.DeepEquals(declared.Spec["nodeSelector"], pod["spec"]?["nodeSelector"])
         // Kubernetes adds tolerations of its own.
         || Tolerations(pod["spec"]).Except(Tolerations(declared.Spec))
@@ -72,10 +74,11 @@ internal static class PodRules
             Tolerations = [.. Tolerations(declared.Spec)],
         };
         var usable = nodes.Where(node => PlaceRules.Takes(PreflightReader.Node(node), needs)).ToList();
-        if (usable.Any(node => s_resources.All(name => Size(node, name) >= Total(declared.Spec, "requests", name))))
+        if (usable.Any(node =>
+            s_resources.All(name => Size(node, name) >= declared.Total(declared.Spec, "requests", name))))
             return null;
         var why = usable.Count == 0 ? "no node takes them: none has their labels without a taint that keeps them away"
-            : $"each would need {Both(name => Total(declared.Spec, "requests", name))}, and the largest node has "
+            : $"each would need {Both(name => declared.Total(declared.Spec, "requests", name))}, and the largest node has "
                 + Both(name => usable.Max(node => Size(node, name)));
         return new(RiskKind.Doubt, new("RI4812", subject, What, why, "Add such a node first, or take the change back"));
 
@@ -87,10 +90,10 @@ internal static class PodRules
     }
 
     /// <summary>What a pod counts for in a quota: "pods", "requests.memory", "limits.cpu".</summary>
-    private static decimal Use(JsonNode? spec, string name) => name.Split('.') switch
+    private static decimal Use(DeclaredPod declared, JsonNode? spec, string name) => name.Split('.') switch
     {
         ["pods" or "count/pods"] => 1,
-        [("requests" or "limits") and var side, var resource] => Total(spec, side, resource),
+        [("requests" or "limits") and var side, var resource] => declared.Total(spec, side, resource),
         _ => 0,
     };
 

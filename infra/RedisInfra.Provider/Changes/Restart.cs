@@ -23,9 +23,11 @@ internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IRe
 
     /// <summary>
     /// Whether a server is started on trial first. It is when servers stop for an image that never ran here or is
-    /// pulled in another way, or for other modules; and when the only copy stops for another redis.conf.
+    /// pulled in another way, or for other modules or additions to the pod; and when the only copy stops for another
+    /// redis.conf.
     /// </summary>
     public bool NeedsTrial => Pods.Any(PodDiagnosis.IsReady) && (HasNewImage || HasOtherPull || HasOtherModules
+        || (Old is not null && Old.Pod.Additions != Inputs.Pod.Additions)
         || (Inputs is { Pod.IsRedis: true, Servers.HasReplicas: false } && Pods.Any(HasOtherFiles)));
 
     /// <summary>What only a trial can tell; null for nothing.</summary>

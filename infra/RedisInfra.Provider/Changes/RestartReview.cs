@@ -46,7 +46,9 @@ internal sealed class RestartReview(
         Risk?[] risks =
         [
             .. DataRules.Of(inputs.Subject, inputs.Servers, servers), await DryRunAsync(gaps, cancellationToken),
-            inputs.IsOnNfs ? PodRules.OtherUser(inputs.Subject, inputs.Pod, restarting) : null,
+            // A cluster that chooses the user chooses the same one again.
+            inputs.IsOnNfs && (inputs.Pod.User ?? old?.Pod.User) is not null
+                ? PodRules.OtherUser(inputs.Subject, inputs.Pod, restarting) : null,
             await WithAllAsync(
                 "ResourceQuota", quotas => PodRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas)),
             !restarting.Any(pod => PodRules.NeedsOtherNode(inputs.Pod, pod)) ? null

@@ -50,7 +50,8 @@ internal static class PlaceRules
     public static bool Takes(NodeFact node, PlacesNeed needs) =>
         node.IsSchedulable && IsSelected(node, needs)
         && node.Taints.All(taint => needs.Tolerations.Any(toleration =>
-            toleration.Key == taint.Key && (toleration.Value is null || toleration.Value == taint.Value)
+            (toleration.Key == "" || toleration.Key == taint.Key)
+            && (toleration.Value is null || toleration.Value == taint.Value)
             && (toleration.Effect is null || toleration.Effect == taint.Effect)));
 
     private static bool IsSelected(NodeFact node, PlacesNeed needs) =>

@@ -117,9 +117,14 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     private object? Read(object args, PropertyInfo argument, ObjectReader group, string key, string name)
     {
         var type = Nullable.GetUnderlyingType(argument.PropertyType) ?? argument.PropertyType;
+        if (KubernetesReader.Reads(type))
+            return new KubernetesReader(ReadSimple).Read(type, group, key);
         if (argument.GetCustomAttribute<ChoicesAttribute>() is { } choices)
-            return group.Word(key, choices.Words) is not { } word ? null : type == typeof(string) ? word
-                : (object)(Input<string>)word;
+        {
+            var word = group.Word(key, choices.Words);
+            return word is null || type == typeof(string) ? word : (object)(Input<string>)word;
+        }
+
         switch (argument.Name)
         {
             case var password when password.EndsWith(nameof(RedisClusterArgs.Password), StringComparison.Ordinal):
@@ -144,6 +149,12 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
             return Create(type, group.Group(key), name);
         Fill(given, group.Group(key), name + ".");
         return given;
+    }
+
+    private bool ReadSimple(Type type, ObjectReader group, string key, out object? value)
+    {
+        value = s_values.GetValueOrDefault(type)?.Invoke(group, key);
+        return s_values.ContainsKey(type);
     }
 
     private object? Choice(Type type, ObjectReader group, string key)

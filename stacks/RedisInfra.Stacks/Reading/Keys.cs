@@ -33,6 +33,7 @@ internal static class Keys
     /// <summary>The value in a stack file that sets an argument to null, where null isn't its default.</summary>
     private static readonly Dictionary<(Type, string), string> s_nones = new()
     {
+        [(typeof(RedisPodArgs), nameof(RedisPodArgs.UserId))] = "none",
         [(typeof(RedisSentinelArgs), nameof(RedisSentinelArgs.Proxy))] = "none",
         [(typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.Timeout))] = "none",
         [(typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.HashTag))] = "",

@@ -79,6 +79,9 @@ internal sealed class ObjectReader
     /// <summary>Whether a key's value is a list; other values can still be read by their type.</summary>
     public bool IsList(string key) => Find(key, out var value) && value.ValueKind == JsonValueKind.Array;
 
+    /// <summary>Whether a key's value is a number; other values can still be read by their type.</summary>
+    public bool IsNumber(string key) => Find(key, out var value) && value.ValueKind == JsonValueKind.Number;
+
     public bool? Flag(string key)
     {
         if (!Find(key, out var value))

@@ -50,7 +50,8 @@ public sealed class SetServerAndPoolTests(LabCluster lab) : IAsyncLifetime
         "twemproxy, replicas", [$"{Name}/a"],
         async () => $"{Name}-a-0-{((await _project.RedisAsync($"{Name}-a-0-0", "ROLE"))[0] == 'm' ? 0 : 1)}",
         NotReplicated,
-        memory => $"topology: twemproxy\npools: {{ a: {{ shards: 1, replicasPerShard: 1, {Disks}, {Resources(memory)} }} }}"));
+        memory => $"topology: twemproxy\npools: {{ a: {{ shards: 1, replicasPerShard: 1, "
+            + $"{Disks}, {Resources(memory)} }} }}"));
 
     private static string Resources(int memory) => $"resources: {{ cpu: 20m, memory: {memory}Mi }}";
 

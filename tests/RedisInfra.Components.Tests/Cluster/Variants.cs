@@ -91,8 +91,10 @@ internal static class Variants
             Labels = { ["team"] = "orders" },
             Annotations = { ["example.com/backup"] = "no" },
             NodeSelector = { ["disk"] = "ssd" },
-            Tolerations = [new RedisToleration("dedicated", "redis", "NoSchedule"), new RedisToleration("spot")],
-            TopologySpread = [new("topology.kubernetes.io/zone", RedisSpread.Required), new("kubernetes.io/hostname")],
+            Tolerations = [new() { Key = "dedicated", Operator = "Equal", Value = "redis", Effect = "NoSchedule" },
+                new() { Key = "spot", Operator = "Exists" }],
+            TopologySpread = [new() { TopologyKey = "topology.kubernetes.io/zone", WhenUnsatisfiable =
+                "DoNotSchedule" }, new() { TopologyKey = "kubernetes.io/hostname" }],
             PriorityClass = "high",
             UserId = 1001,
             GroupId = 1002,

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Reflection;
 using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
 namespace RedisInfra.Components.Tests.Harness;
 
@@ -30,11 +31,21 @@ internal static class ArgsChanges
         ["Labels"] = pod => pod.Labels = new InputMap<string> { ["a"] = "b" },
         ["Annotations"] = pod => pod.Annotations = new InputMap<string> { ["a"] = "b" },
         ["NodeSelector"] = pod => pod.NodeSelector = new InputMap<string> { ["a"] = "b" },
-        ["Tolerations"] = pod => pod.Tolerations = [new RedisToleration("dedicated")],
-        ["TopologySpread"] = pod => pod.TopologySpread = [new RedisTopologySpread("topology.kubernetes.io/zone")],
+        ["Tolerations"] = pod => pod.Tolerations = [new() { Key = "dedicated", Operator = "Exists" }],
+        ["TopologySpread"] = pod => pod.TopologySpread = [new() { TopologyKey = "topology.kubernetes.io/zone" }],
         ["PriorityClass"] = pod => pod.PriorityClass = "high",
         ["UserId"] = pod => pod.UserId = 1001,
         ["GroupId"] = pod => pod.GroupId = 1001,
+        ["Affinity"] = pod => pod.Affinity = new() { NodeAffinity = new NodeAffinityArgs() },
+        ["RuntimeClass"] = pod => pod.RuntimeClass = "gvisor",
+        ["ServiceAccount"] = pod => pod.ServiceAccount = "own",
+        ["ServiceAccountAnnotations"] = pod => pod.ServiceAccountAnnotations = new() { ["a"] = "b" },
+        ["GracePeriod"] = pod => pod.GracePeriod = TimeSpan.FromMinutes(9),
+        ["Sidecars"] = pod => pod.Sidecars = [new() { Name = "logs", Image = "logs:1" }],
+        ["InitContainers"] = pod => pod.InitContainers = [new() { Name = "fetch", Image = "fetch:1" }],
+        ["Env"] = pod => pod.Env = [new() { Name = "TZ", Value = "UTC" }],
+        ["Volumes"] = pod => pod.Volumes = [new() { Name = "more", EmptyDir = new EmptyDirVolumeSourceArgs() }],
+        ["VolumeMounts"] = pod => pod.VolumeMounts = [new() { Name = "tmp", MountPath = "/mnt" }],
     };
 
     private static Dictionary<string, RedisTlsArgs> Tls => new()
@@ -123,9 +134,11 @@ internal static class ArgsChanges
     public static IEnumerable<string> Paths(Type type, string prefix = "") => type
         .GetProperties(BindingFlags.Public | BindingFlags.Instance)
         .Where(property => property.DeclaringType!.IsSubclassOf(typeof(ResourceArgs)))
+        // A single server has nothing to spread.
+        .Where(property => type != typeof(RedisStandaloneArgs) || property.Name is not ("Spread" or "TopologyKey"))
         .SelectMany(property => property.PropertyType.IsSubclassOf(typeof(ResourceArgs))
             // These have tests of their own.
-            && property.PropertyType != typeof(MonitoringArgs)
+            && property.PropertyType != typeof(MonitoringArgs) && property.PropertyType != typeof(AffinityArgs)
             && !property.PropertyType.IsSubclassOf(typeof(RedisJobArgs))
             ? Paths(property.PropertyType, $"{prefix}{property.Name}.")
             : [prefix + property.Name]);

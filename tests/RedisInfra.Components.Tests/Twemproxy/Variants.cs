@@ -112,7 +112,7 @@ internal static class Variants
             Labels = { ["team"] = "orders" },
             Annotations = { ["example.com/backup"] = "no" },
             NodeSelector = { ["disk"] = "ssd" },
-            Tolerations = [new RedisToleration("dedicated", "redis", "NoSchedule")],
+            Tolerations = [new() { Key = "dedicated", Operator = "Equal", Value = "redis", Effect = "NoSchedule" }],
             PriorityClass = "high",
             UserId = 1001,
             GroupId = 1002,

@@ -86,7 +86,7 @@ internal static class Variants
             Labels = { ["team"] = "orders" },
             Annotations = { ["example.com/backup"] = "no" },
             NodeSelector = { ["disk"] = "ssd" },
-            Tolerations = [new RedisToleration("dedicated", "zookeeper", "NoSchedule")],
+            Tolerations = [new() { Key = "dedicated", Operator = "Equal", Value = "zookeeper", Effect = "NoSchedule" }],
             PriorityClass = "high",
             UserId = 1001,
             GroupId = 1002,

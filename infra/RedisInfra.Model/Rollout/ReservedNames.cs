@@ -1,0 +1,36 @@
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>What RedisInfra uses in the pod of a server. All else in it was added by the user.</summary>
+public static class ReservedNames
+{
+    /// <summary>The names of containers. Those of other kinds of pods would be taken for the server.</summary>
+    public static IReadOnlyList<string> Containers { get; } =
+    [
+        "redis", "sentinel", "zookeeper", "nutcracker", PodLayout.Agent, PodLayout.FolderCommand,
+        $"log-{PodLayout.FolderCommand}",
+    ];
+
+    /// <summary>The names of volumes.</summary>
+    public static IReadOnlyList<string> Volumes { get; } =
+        ["data", "log", "config", "run", "tmp", "set", "ips", PodLayout.Founded, PodLayout.Access, PodLayout.Agent];
+
+    /// <summary>The folders that the server's container mounts.</summary>
+    public static IReadOnlyList<string> Folders { get; } =
+        [PodLayout.DataFolder, "/log", PodLayout.ConfigFolder, PodLayout.AccessFolder, PodLayout.RunFolder, "/tmp"];
+
+    /// <summary>The environment variables of the server's container.</summary>
+    public static IReadOnlyList<string> Variables { get; } = ["POD_NAME", "HEAP_MB"];
+
+    /// <summary>The folder that a mount at this path would cover, or be part of; null if there is none.</summary>
+    public static string? FolderAt(string path)
+    {
+        var names = new List<string>();
+        foreach (var name in path.Split('/').Where(name => name is not ("" or ".")))
+            names = name == ".." ? [.. names.SkipLast(1)] : [.. names, name];
+        // In the usual images, /var/run is a link to /run.
+        var parts = names is ["var", "run", ..] ? names[1..] : names;
+        return Folders.FirstOrDefault(folder => folder[1..].Split('/').Zip(parts).All(two => two.First == two.Second));
+    }
+}

@@ -1,0 +1,70 @@
+using System.Collections;
+using System.Reflection;
+using Pulumi;
+
+namespace RedisInfra.Stacks.Reading;
+
+/// <summary>Reads values of Kubernetes' own types, written as in its manifests.</summary>
+/// <param name="readSimple">Reads a text, a number, or a list or a map of texts; false for other types.</param>
+internal sealed class KubernetesReader(KubernetesReader.ReadSimple readSimple)
+{
+    public delegate bool ReadSimple(Type type, ObjectReader group, string key, out object? value);
+
+    /// <summary>Whether the type is one of Kubernetes, or a list of these.</summary>
+    public static bool Reads(Type type) => (type.GenericTypeArguments.FirstOrDefault() ?? type).Namespace!
+        .StartsWith("Pulumi.Kubernetes.", StringComparison.Ordinal);
+
+    /// <summary>The value of a key; null if the file has none, or an invalid one.</summary>
+    public object? Read(Type type, ObjectReader group, string key)
+    {
+        if (!group.Has(key))
+            return null;
+        if (readSimple(type, group, key, out var simple))
+            return simple;
+        var item = type.GenericTypeArguments.FirstOrDefault();
+        var value = item switch
+        {
+            null => Create(type, group.Group(key)),
+            _ when type == typeof(InputUnion<int, string>) =>
+                group.IsNumber(key) ? group.Number(key) : (object?)group.Text(key),
+            _ when type == typeof(InputList<int>) => group.NumberList(key).ToArray(),
+            _ when type.IsAssignableTo(typeof(IEnumerable)) => List(item, group.Groups(key)),
+            _ when item == typeof(bool) => group.Flag(key),
+            _ => Create(item, group.Group(key)),
+        };
+        // Inputs are made by their implicit conversions.
+        return value is null || type.IsInstanceOfType(value) ? value
+            : type.GetMethod("op_Implicit", [value.GetType()])!.Invoke(null, [value]);
+    }
+
+    private Array List(Type type, IReadOnlyList<ObjectReader> entries)
+    {
+        var list = Array.CreateInstance(type, entries.Count);
+        entries.Select(entry => Create(type, entry)).ToArray().CopyTo(list, 0);
+        return list;
+    }
+
+    private object Create(Type type, ObjectReader group)
+    {
+        var created = Activator.CreateInstance(type)!;
+        // The attribute of a list is on its field.
+        foreach (var member in type.GetMembers(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic))
+        {
+            if (member.CustomAttributes.FirstOrDefault(one => one.AttributeType == typeof(InputAttribute))
+                is not { ConstructorArguments: [{ Value: string key }, { Value: bool isNeeded }, ..] })
+            {
+                continue;
+            }
+
+            var property = type.GetProperty(
+                member.Name.TrimStart('_'), BindingFlags.Instance | BindingFlags.Public | BindingFlags.IgnoreCase)!;
+            if (Read(property.PropertyType, group, key) is { } value)
+                property.SetValue(created, value);
+            // Components have defaults for these two.
+            else if (isNeeded && group.Exists && !group.Has(key) && key is not ("maxSkew" or "whenUnsatisfiable"))
+                group.Missing(key, "it has no default", "Add it");
+        }
+
+        return created;
+    }
+}
