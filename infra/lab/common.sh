@@ -14,9 +14,11 @@ OUTSIDE_NETNS=k8s-outside # a client that reaches the node and load balancers, b
 OUTSIDE_IP=10.250.0.3
 IN_OUTSIDE="nsenter --net=/run/netns/$OUTSIDE_NETNS"
 OWNER_FILE=/run/redisinfra-lab.home # contains the LAB_HOME of the running lab
-# The lab's images. Redis, HAProxy and ZooKeeper have the minor versions of the default images: a test checks that.
+# The lab's images. The servers have the minor versions of the default images: a test checks that.
 REDIS_VERSION=8.8
 REDIS_IMAGE=docker.io/lab/redis:$REDIS_VERSION-debian12
+VALKEY_VERSION=9.1
+VALKEY_IMAGE=docker.io/lab/valkey:$VALKEY_VERSION-debian12
 OLD_REDIS_IMAGE=docker.io/lab/redis:7.0-debian12
 TWEMPROXY_IMAGE=docker.io/lab/twemproxy:0.5-debian12
 HAPROXY_IMAGE=docker.io/lab/haproxy:3.0-debian13
@@ -81,12 +83,12 @@ debian_sources() {
   [ -s "$1/debian.list" ] || rm "$1/debian.list"
 }
 
-# rootfs_with_redis VERSION FOLDER: writes FOLDER/rootfs.tar, Debian with this Redis from conda-forge. It is in
-# /usr/local, as in the official image.
-rootfs_with_redis() {
-  micromamba create -y -q -p "$2/usr/local" -c conda-forge "redis-server=$1" > /dev/null
-  cp "$L/rootfs-servers.tar" "$2/rootfs.tar"
-  (cd "$2" && tar -rf rootfs.tar ./usr/local/bin/redis-* ./usr/local/lib/*.so*)
+# rootfs_with_server ENGINE VERSION FOLDER: writes FOLDER/rootfs.tar, Debian with this redis or valkey from conda-forge.
+# It is in /usr/local, as in the official image. Debian's Redis is removed, so that it can't run by mistake.
+rootfs_with_server() {
+  micromamba create -y -q -p "$3/usr/local" -c conda-forge "$1-server=$2" > /dev/null
+  tar --delete --wildcards './usr/bin/redis-*' < "$L/rootfs-servers.tar" > "$3/rootfs.tar"
+  (cd "$3" && tar -rf rootfs.tar ./usr/local/bin/"$1"-* ./usr/local/lib/*.so*)
 }
 
 # rootfs_with_programs FILE PATH...: writes a tar archive with these programs and folders of this machine, and with the

@@ -8,7 +8,7 @@ lock
 ! ctr -n k8s.io images ls -q | grep -qxF "$name" || exit 0
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-rootfs_with_redis "$1" "$work"
+rootfs_with_server redis "$1" "$work"
 gcc -O2 -shared -fPIC -o "$work/clock.so" "$HERE/clock.c"
 tar -rf "$work/rootfs.tar" -C "$work" ./clock.so
 echo '{"Cmd":["redis-server"], "WorkingDir":"/data",

@@ -6,7 +6,7 @@ set -eu
 . "$(dirname "$0")/common.sh"
 "$HERE/check.sh"
 lock
-STAGES=12
+STAGES=13
 mkdir -p "$L"/{log,etc,pki,run,img,nfs,sbin,cni/net.d}
 cd "$L"
 
@@ -70,9 +70,19 @@ make_redis_image() {
     echo "lab: without micromamba, pods of the default image run Redis 7.0 instead of $REDIS_VERSION"
     return 0
   fi
-  rootfs_with_redis "$REDIS_VERSION" "$L/img/redis"
+  rootfs_with_server redis "$REDIS_VERSION" "$L/img/redis"
   make_image img/redis.tar img/redis/rootfs.tar "$redis" "$REDIS_IMAGE"
   rm -rf img/redis
+}
+
+# Unlike the official image, it has no links with the names of Redis' programs.
+make_valkey_image() {
+  has_image valkey "$VALKEY_IMAGE" && return 0
+  command -v micromamba > /dev/null || { echo "lab: without micromamba, there is no image of Valkey"; return 0; }
+  rm -rf img/valkey
+  rootfs_with_server valkey "$VALKEY_VERSION" "$L/img/valkey"
+  make_image img/valkey.tar img/valkey/rootfs.tar "${redis/redis/valkey}" "$VALKEY_IMAGE"
+  rm -rf img/valkey
 }
 
 # It needs nutcracker and HAProxy. Outside the lab, infra/images/twemproxy builds this image.
@@ -159,6 +169,8 @@ stage "image $OLD_REDIS_IMAGE"
 make_old_redis_image
 stage "image $REDIS_IMAGE"
 make_redis_image
+stage "image $VALKEY_IMAGE"
+make_valkey_image
 stage "image $TWEMPROXY_IMAGE"
 make_twemproxy_image
 stage "image $HAPROXY_IMAGE"

@@ -117,6 +117,7 @@ start_containerd() {
   done
   [ -e img/redis.tar ] || redis=$OLD_REDIS_IMAGE
   use_as_default "$redis" Redis
+  [ ! -e img/valkey.tar ] || use_as_default "$VALKEY_IMAGE" Valkey
   use_as_default "$HAPROXY_IMAGE" HaProxy
   use_as_default "$EXPORTER_IMAGE" RedisExporter
   use_as_default "$ZOOKEEPER_IMAGE" Zookeeper

@@ -67,9 +67,8 @@ internal sealed class StackFile
         var word = reader.Word("topology", [.. Topology.All.Select(topology => topology.Word)]);
         var topology = Topology.All.FirstOrDefault(topology => topology.Word == word) ?? Topology.All[0];
         var args = topology.Args();
-        if (args is not ZookeeperEnsembleArgs && Version(reader) is { } version)
-            StackDeployment.Set(args, "Image", (Input<string>)$"{Images.RedisRepository}:{version}");
-        var deployment = new DeploymentReader(reader, _site);
+        var version = args is IServerImage ? Version(reader) : null;
+        var deployment = new DeploymentReader(reader, _site with { Version = version });
         deployment.Fill(args);
         var secret = PasswordSecret(reader);
         CheckIdleKeys(args, reader);
@@ -198,7 +197,7 @@ internal sealed class StackFile
                 foreach (var rule in found)
                     reader.Refuse(rule.Code, key, $"it is \"{image}\"", rule.Why, rule.Fix);
                 // The error is reported once, not again for each deployment with this image.
-                images[key] = Images.Redis;
+                images[key] = key == "valkey" ? Images.Valkey : Images.Redis;
             }
         }
 

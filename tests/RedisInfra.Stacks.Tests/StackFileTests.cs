@@ -112,7 +112,7 @@ public sealed class StackFileTests
     [Theory]
     [InlineData("own:1", null, "site:1", "own:1")]
     [InlineData(null, "7.2.5", "site:1", "site:1")]
-    [InlineData(null, "7.2.5", null, Images.RedisRepository + ":7.2.5")]
+    [InlineData(null, "7.2.5", null, "docker.io/library/redis:7.2.5")]
     [InlineData(null, null, null, Images.Redis)]
     public async Task Read_OwnSiteVersionOrNoImage_TakesTheFirst(
         string? own, string? version, string? site, string image)
@@ -123,6 +123,17 @@ public sealed class StackFileTests
         var args = await Stack.ArgsAsync<RedisClusterArgs>(
             JsonSerializer.Serialize(new { orders = keys }),
             site is null ? null : JsonSerializer.Serialize(new { redis = site }));
+
+        Assert.Equal(image, await Inputs.KnownAsync(args.Image));
+    }
+
+    [Theory]
+    [InlineData("", """{ "redis": "site:1" }""", Images.Valkey)]
+    [InlineData("", """{ "redis": "site:1", "valkey": "site:2" }""", "site:2")]
+    [InlineData(""", "version": "8.1.9" """, null, "docker.io/valkey/valkey:8.1.9")]
+    public async Task Read_Valkey_TakesNoImageOfRedis(string more, string? site, string image)
+    {
+        var args = await Stack.ArgsAsync<RedisClusterArgs>($$"""{ "a": { "engine": "valkey"{{more}} } }""", site);
 
         Assert.Equal(image, await Inputs.KnownAsync(args.Image));
     }

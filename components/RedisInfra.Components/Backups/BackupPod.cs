@@ -52,7 +52,7 @@ internal sealed class BackupPod
 
     /// <summary>The settings that all commands have, for a folder of the target.</summary>
     public Output<BackupSettings> SettingsOf(BackupSource source, Input<string> folder) => Output.Tuple(
-        _scope.Namespace, source.Servers, source.Image.ToOutput(), Output.Format($"{Remote.Root}/{folder}"),
+        _scope.Namespace, source.Servers, source.Server.Image.ToOutput(), Output.Format($"{Remote.Root}/{folder}"),
         Output.Format($"{Remote.Place}/{folder}")).Apply(values => new BackupSettings(
             $"{values.Item1}/{_scope.Name}{source.Suffix}", source.Topology, values.Item2, values.Item3, values.Item4,
             new(Last: 1))
@@ -76,7 +76,7 @@ internal sealed class BackupPod
             // The agent finds the modules in the server's image.
             pod.ShareProcessNamespace = true;
             var resources = command == BackupLayout.PlanCommand ? _args.Resources : source.Resources;
-            var server = Sidecar(BackupLayout.Server, "redis-server", source.Image, resources);
+            var server = Sidecar(BackupLayout.Server, source.Server.Engine.Program(), source.Server.Image, resources);
             server.Args = source.Arguments.Apply(own => BackupLayout.ServerArguments.Concat(own).ToArray());
             pod.InitContainers.Add(server);
         }

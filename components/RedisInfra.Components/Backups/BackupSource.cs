@@ -8,12 +8,12 @@ namespace RedisInfra.Components;
 /// <param name="Topology">What they are.</param>
 /// <param name="Servers">All of them.</param>
 /// <param name="Pods">The label selector of their pods.</param>
-/// <param name="Image">Their image.</param>
+/// <param name="Server">Their engine and image.</param>
 /// <param name="Resources">Those of one of them.</param>
 /// <param name="Arguments">What a server needs to load their files, as on its command line.</param>
 /// <param name="Consent">As <see cref="BackupSettings.Consent"/>.</param>
 internal sealed record BackupSource(
-    BackupTopology Topology, Output<ImmutableArray<BackupServer>> Servers, string Pods, Input<string> Image,
+    BackupTopology Topology, Output<ImmutableArray<BackupServer>> Servers, string Pods, IServerImage Server,
     RedisResourcesArgs Resources, Output<ImmutableArray<string>> Arguments, Output<string> Consent)
 {
     /// <summary>The name of the pool, and what decides which of its shards has a key; null for others.</summary>

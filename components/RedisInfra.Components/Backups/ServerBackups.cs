@@ -17,7 +17,7 @@ internal static class ServerBackups
         T scope, RedisServerArgs args, BackupTopology topology, Output<IEnumerable<(string Shard, string Host)>> hosts)
         where T : MonitoredScope
     {
-        var source = SourceOf(scope, args, args.Image, topology, Labels.Text(Labels.Selector(scope.Name)), hosts);
+        var source = SourceOf(scope, args, args, topology, Labels.Text(Labels.Selector(scope.Name)), hosts);
         var restore = args.Restore is null ? null : new RestoreJob(scope, args, args.Agent, args, source);
         scope = restore?.After(scope) ?? scope;
         var backups = args.Backups is null ? null : new BackupJobs(scope, args, args.Agent, args.Backups, source);
@@ -25,7 +25,7 @@ internal static class ServerBackups
     }
 
     public static BackupSource SourceOf(
-        MonitoredScope scope, IRedisServer server, Input<string> image, BackupTopology topology, string pods,
+        MonitoredScope scope, IRedisServer server, IServerImage image, BackupTopology topology, string pods,
         Output<IEnumerable<(string Shard, string Host)>> hosts) => new(
         topology,
         hosts.Apply(all => all.Select(one => new BackupServer(one.Shard, one.Host, scope.Credentials.Port))

@@ -18,7 +18,7 @@ internal static class ClusterPod
             Folders = ClusterIps.Folders(scope),
         };
         var spec = pod.Spec(
-            RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, args.Image,
+            RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, args,
             (data.Storage, data.Mount, data.Folder));
         if (data.PodVolume is { } volume)
             spec.Volumes.Add(volume);

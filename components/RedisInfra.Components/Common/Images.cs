@@ -4,11 +4,11 @@ namespace RedisInfra.Components;
 // Renovate and the lab read these names from this file, so each must be one string.
 public static class Images
 {
-    /// <summary>The repository of <see cref="Redis"/>, without a tag.</summary>
-    public const string RedisRepository = "docker.io/library/redis";
-
     /// <summary>Redis: at least 7.0, for <c>cluster-announce-hostname</c> and <c>shutdown-timeout</c>.</summary>
     public const string Redis = "docker.io/library/redis:8.8.2";
+
+    /// <summary>Valkey, for <see cref="RedisEngine.Valkey"/>.</summary>
+    public const string Valkey = "docker.io/valkey/valkey:9.1.2";
 
     /// <summary>The .NET runtime for the agent, without a shell or a package manager.</summary>
     public const string Agent = "mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled";

@@ -3,15 +3,21 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of components whose Redis servers all have the same settings.</summary>
-public abstract class RedisServerArgs : ComponentArgs, IRedisServer
+public abstract class RedisServerArgs : ComponentArgs, IRedisServer, IServerImage
 {
+    /// <summary>Redis or Valkey. A change is refused unless the new one can read the files of the old one.</summary>
+    /// <value><see cref="RedisEngine.Redis"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
+    public RedisEngine Engine { get; set; }
+
     /// <summary>
-    /// The image, with Redis 7.0 or newer. Sentinel also needs sh, and Redis
+    /// The image, with Redis 7.0, Valkey 7.2 or a newer version. Sentinel also needs sh, and Redis
     /// 7.0.6 or newer, which resolves the DNS names of servers again when their addresses change.
     /// </summary>
-    /// <value>repository:tag, never latest; <see cref="Images.Redis"/> unless set.</value>
+    /// <value>repository:tag, never latest; <see cref="Images.Redis"/> or <see cref="Images.Valkey"/> unless set.
+    /// </value>
     [OnChange(ChangeKind.Restart)]
-    public Input<string> Image { get; set; } = Images.Redis;
+    public Input<string> Image { get => field ?? Engine.DefaultImage(); set; }
 
     /// <summary>The storage of the data.</summary>
     /// <value>8Gi claims of the default storage class unless set.</value>

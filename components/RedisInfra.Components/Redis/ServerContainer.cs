@@ -10,12 +10,12 @@ internal static class ServerContainer
     public const string Name = "redis";
 
     public static ContainerArgs Of(
-        Input<string> image, Input<string> pullPolicy, RedisResourcesArgs resources, VolumeMountArgs data) => new()
+        IServerImage server, Input<string> pullPolicy, RedisResourcesArgs resources, VolumeMountArgs data) => new()
         {
             Name = Name,
-            Image = image,
+            Image = server.Image,
             ImagePullPolicy = pullPolicy,
-            Command = { "redis-server", PodLayout.Config },
+            Command = { server.Engine.Program(), PodLayout.Config },
             Ports = { ContainerBuilder.Port("redis", ServerDefaults.Port) },
             Env = { ContainerBuilder.FromField("POD_NAME", "metadata.name") },
             Resources = ContainerBuilder.Resources(resources),

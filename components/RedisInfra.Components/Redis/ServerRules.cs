@@ -7,7 +7,7 @@ internal static class ServerRules
     public static void Check(RedisServerArgs args, string name, ManagedDirectives managed, Violations found)
     {
         PodRules.Check(args, found);
-        ValueRules.Image("Image", args.Image, found);
+        Engines.CheckImage(args, found);
         ValueRules.Password("Password", args.Password, found);
         ValueRules.Password("PreviousPassword", args.PreviousPassword, found);
         UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, found);

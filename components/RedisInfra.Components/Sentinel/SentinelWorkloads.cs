@@ -14,7 +14,7 @@ internal static class SentinelWorkloads
         var (args, layout, data) = (scope.Args, scope.Layout, scope.Data);
         var (labels, selector) = (Labels.Of(scope.Name, Labels.NodeComponent), Labels.Selector(scope.Name));
         var spec = Pod(scope, args.Resources, ServerKind.Member, scope.Domain).Spec(
-            SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args.Image,
+            SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args,
             (data.Storage, data.Mount, data.Folder));
         if (data.PodVolume is { } volume)
             spec.Volumes.Add(volume);
@@ -39,7 +39,7 @@ internal static class SentinelWorkloads
             Name = ServerContainers.Sentinel,
             Image = args.Image,
             ImagePullPolicy = args.ImagePullPolicy,
-            Command = { "sh", $"{ContainerBuilder.Folder}/start.sh" },
+            Command = { "sh", $"{ContainerBuilder.Folder}/start.sh", args.Engine.Program() },
             Ports = { ContainerBuilder.Port("sentinel", SentinelDefaults.Port) },
             // By it, cli.sh knows that it is in the pod of a Sentinel.
             Env = { id },

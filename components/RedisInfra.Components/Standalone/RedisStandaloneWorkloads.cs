@@ -86,7 +86,7 @@ internal static class RedisStandaloneWorkloads
     {
         var args = scope.Args;
         var spec = new AgentPod(scope, args, args.Agent, args.Resources).Spec(
-            GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args.Image,
+            GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args,
             (args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder));
         spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));

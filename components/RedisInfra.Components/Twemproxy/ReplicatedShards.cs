@@ -48,6 +48,7 @@ internal static class ReplicatedShards
         args.Namespace = scope.Namespace;
         args.Shared = (auth, scope.Credentials with { Settings = TwemproxyUsers.SettingsOf(ring) });
         (args.Spread, args.TopologyKey) = (pool.Spread, pool.TopologyKey);
+        args.Engine = pool.Engine;
         (args.Image, args.ImagePullPolicy, args.Agent) = (pool.Image, pool.ImagePullPolicy, pool.Agent);
         if (pool.DeclaredImagePullSecrets is { } secrets)
             args.ImagePullSecrets = secrets;

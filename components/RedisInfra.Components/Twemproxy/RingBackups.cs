@@ -42,7 +42,7 @@ internal static class RingBackups
                 ? ReplicatedShards.Hosts(ring, shard) : [$"{shard.Pod}.{scope.Layout.ShardsName}"]
             select (shard.Pod, $"{host}.{domain}"));
         var source = ServerBackups.SourceOf(
-            scope, scope.ArgsOf(ring), scope.Args.Image, BackupTopology.Twemproxy, pods, hosts);
+            scope, scope.ArgsOf(ring), scope.Args, BackupTopology.Twemproxy, pods, hosts);
         return source with
         {
             Pool = (spec.Name, $"{spec.Hash} {spec.Distribution} {spec.HashTag} {string.Join(',', spec.Weights)}"),

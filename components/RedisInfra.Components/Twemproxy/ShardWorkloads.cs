@@ -10,7 +10,7 @@ internal static class ShardWorkloads
     {
         var (args, data) = (scope.Args, scope.DataOf(ring));
         var spec = new AgentPod(scope, args, args.Agent, scope.ArgsOf(ring).Resources).Spec(
-            TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(Selector(scope, ring)), config, args.Image,
+            TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(Selector(scope, ring)), config, args,
             (data.Storage, data.Mount, data.Folder));
         if (data.PodVolume is { } volume)
             spec.Volumes.Add(volume);

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of a <see cref="TwemproxyPool"/>.</summary>
-public sealed class TwemproxyPoolArgs : ComponentArgs
+public sealed class TwemproxyPoolArgs : ComponentArgs, IServerImage
 {
     /// <summary>The pools of shards. All use the same proxies, each with its own port.</summary>
     /// <value>1 or more, with different names and ports; one with 3 shards unless set.</value>
@@ -27,10 +27,16 @@ public sealed class TwemproxyPoolArgs : ComponentArgs
     [OnChange(ChangeKind.Restart)]
     public Input<string> TopologyKey { get; set; } = "kubernetes.io/hostname";
 
-    /// <summary>The image of the shards, with Redis 7.0 or newer. Shards with replicas also need sh.</summary>
-    /// <value>repository:tag, never latest; <see cref="Images.Redis"/> unless set.</value>
+    /// <summary>Redis or Valkey. A change is refused unless the new one can read the files of the old one.</summary>
+    /// <value><see cref="RedisEngine.Redis"/> unless set.</value>
     [OnChange(ChangeKind.Restart)]
-    public Input<string> Image { get; set; } = Images.Redis;
+    public RedisEngine Engine { get; set; }
+
+    /// <summary>The image of the shards, with Redis 7.0 or Valkey. Shards with replicas also need sh.</summary>
+    /// <value>repository:tag, never latest; <see cref="Images.Redis"/> or <see cref="Images.Valkey"/> unless set.
+    /// </value>
+    [OnChange(ChangeKind.Restart)]
+    public Input<string> Image { get => field ?? Engine.DefaultImage(); set; }
 
     /// <summary>The agent beside each proxy, each Redis server and each Sentinel.</summary>
     /// <value>Microsoft's image of the .NET runtime with 64Mi unless set.</value>

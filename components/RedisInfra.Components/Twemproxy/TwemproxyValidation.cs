@@ -28,7 +28,7 @@ internal static class TwemproxyValidation
         CheckProxy(args.Proxy, found);
         PodRules.Check(args, found);
         AgentRules.Check(args.Agent, found);
-        ValueRules.Image("Image", args.Image, found);
+        Engines.CheckImage(args, found);
         ValueRules.Password("Password", args.Password, found);
         ValueRules.Password("PreviousPassword", args.PreviousPassword, found);
         TlsRules.Check(args.Tls, found);

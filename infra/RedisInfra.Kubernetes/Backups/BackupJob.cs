@@ -5,6 +5,7 @@ using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Kubernetes.Backups;
 
@@ -74,7 +75,8 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     public BackupJob WithServer(string? image, string memory) => Changed(spec =>
     {
         var server = Named(spec, "initContainers", BackupLayout.Server);
-        server["image"] = image ?? server["image"].Text();
+        if (image is not null && image != server["image"].Text())
+            (server["image"], server["command"]![0]) = (image, ServerProgram.Of(image) ?? ServerProgram.Redis);
         (server.At("resources", "requests")!["memory"], server.At("resources", "limits")!["memory"]) = (memory, memory);
     });
 

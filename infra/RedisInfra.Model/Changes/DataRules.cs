@@ -35,6 +35,16 @@ public static class DataRules
         return [.. risks.OfType<Risk>()];
     }
 
+    /// <summary>What a change of the engine, or one that can't be taken back, does; null for any other.</summary>
+    public static string? Conversion(DeclaredServers declared, IEnumerable<RunningServer> servers) => (
+        from one in Answered(servers)
+        where one.Server.Restarts && !StartsEmpty(declared, one.Server)
+        let versions = (Now: one.Holds.Version, Next: declared.Version)
+        where versions is ({ } now, { } next) && next.CanRead(now)
+            && (next.IsValkey != now.IsValkey || !now.CanRead(next))
+        select $"{versions.Now} becomes {versions.Next}, with its keys" + (versions.Now.CanRead(versions.Next) ? ""
+            : $". That can't be taken back: {versions.Now} can't read the new files")).FirstOrDefault();
+
     /// <summary>The servers that restart although they don't say what they hold, with the reason.</summary>
     public static IEnumerable<(string Name, string Why)> Unasked(IEnumerable<RunningServer> servers) =>
         from server in servers
@@ -173,7 +183,8 @@ public static class DataRules
                 $"{found.Server.Pod.Name} runs {found.Holds.Version}, with {Amounts.Count(found.Holds.Keys, "key")}",
                 $"the new image has {version}, which can neither read its files nor be its replica (RDB format "
                 + $"{found.Holds.Version!.Format})",
-                $"Use {found.Holds.Version} or newer. For {version}, declare another deployment and copy the keys"))
+                $"Keep {found.Holds.Version}, or use a newer version of it. For {version}, declare another "
+                + "deployment, stop the writers, and restore a backup of this one into it"))
             : null;
 
     private static Risk? Databases(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) =>

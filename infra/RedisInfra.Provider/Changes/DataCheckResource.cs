@@ -88,6 +88,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
                 $"{risk.Finding.What}, but {risk.Finding.Why} ({risk.Finding.Code})");
         }
 
+        if (DataRules.Conversion(restart.Inputs.Servers, restart.Servers) is { } conversion)
+            await log.InfoAsync(urn, EffectKind.Data, conversion);
         if (restart.Open is { } open)
             await log.InfoAsync(urn, EffectKind.Unknown, $"up finds out on trial, before any restart, {open}");
         await log.UncheckedAsync(urn, restart.Gaps);

@@ -10,7 +10,10 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
 {
     /// <summary>The keys of <c>redis-infra:images</c>.</summary>
     public static IReadOnlyList<string> ImageKeys { get; } =
-        ["redis", "twemproxy", "haproxy", "redisExporter", "zookeeper", "agent", "rclone"];
+        ["redis", "valkey", "twemproxy", "haproxy", "redisExporter", "zookeeper", "agent", "rclone"];
+
+    /// <summary>The key "version" of the deployment that is read. An image of the site takes precedence.</summary>
+    public string? Version { get; init; }
 
     /// <summary>The value of an argument that a deployment doesn't set; null: the component's default.</summary>
     public Input<string>? ValueOf(object args, string argument) => Optional(
@@ -22,7 +25,9 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
             ("Image", MonitoringArgs) => Images["redisExporter"],
             ("Image", RedisAgentArgs) => Images["agent"],
             ("Image", RedisJobArgs) => Images["rclone"],
-            ("Image", _) => Images["redis"],
+            // The argument Engine comes first, so it has been read.
+            ("Image", IServerImage { Engine: var engine }) =>
+                Images[Keys.InCamelCase($"{engine}")] ?? (Version is null ? null : engine.ImageOf(Version)),
             ("Namespace", ComponentArgs) => Namespace,
             _ => null,
         });

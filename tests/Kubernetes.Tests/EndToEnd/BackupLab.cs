@@ -15,6 +15,8 @@ public abstract class BackupLab(LabCluster lab) : IAsyncLifetime
     private protected static string Never { get; } =
         $"schedule: '0 {(TimeProvider.System.GetUtcNow().Hour + 12) % 24} * * *'";
 
+    private protected LabCluster Lab => lab;
+
     private protected CliProject Project { get; private set; } = null!;
 
     /// <summary>A folder of the NFS server, which also has the buckets.</summary>

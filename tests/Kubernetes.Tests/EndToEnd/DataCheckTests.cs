@@ -31,7 +31,7 @@ public sealed class DataCheckTests(LabCluster lab)
         (await project.RunAsync("preview")).Refused(
             "RI4804 ", "keys in 3", "it would refuse writes", "RI4807 ", "the new image has Redis 7.0", "RI4810 ",
             "no PriorityClass with name no-such-class");
-        Write(project, topology, "9000Gi", "", "image: docker.io/valkey/valkey:9.1");
+        Write(project, topology, "9000Gi", "", "engine: valkey");
         (await project.UpAsync()).Failed("RI4807 ", "Valkey 9.1", "RI4812 ", "the largest node has");
 
         Assert.Equal(starts, await project.PodStartsAsync());

@@ -8,16 +8,8 @@ namespace Kubernetes.Tests.EndToEnd;
 public sealed class FailoverTopologyTests(LabCluster lab)
 {
     [LabFact]
-    public Task Cluster_LosesAMasterAndGetsAShard_LosesNoWrite()
-    {
-        var lines = $"topology: cluster\n{Small}\n{Claims}\n{User(" +cluster|nodes +cluster|slots +cluster|shards")}";
-        return RunAsync(lab, lines, $"{lines}\nshards: 4", $"{Name}-0-0");
-    }
+    public Task Cluster_LosesAMasterAndGetsAShard_LosesNoWrite() => RunAsync(lab, "cluster");
 
     [LabFact]
-    public Task Sentinel_LosesItsMasterAndGetsAMember_LosesNoWrite()
-    {
-        var lines = $"topology: sentinel\n{Small}\n{Claims}\n{User()}";
-        return RunAsync(lab, lines, $"{lines}\nmembers: 4", $"{Name}-0");
-    }
+    public Task Sentinel_LosesItsMasterAndGetsAMember_LosesNoWrite() => RunAsync(lab, "sentinel");
 }

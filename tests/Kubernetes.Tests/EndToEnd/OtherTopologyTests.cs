@@ -9,20 +9,10 @@ namespace Kubernetes.Tests.EndToEnd;
 public sealed class OtherTopologyTests(LabCluster lab)
 {
     [LabFact]
-    public Task Standalone_LosesItsPodAndGetsMemory_LosesNoWrite()
-    {
-        var lines = $"topology: standalone\n{Small}\n{Claims}\n{User()}";
-        return RunAsync(lab, lines, lines.Replace("128Mi", "160Mi"), $"{Name}-0");
-    }
+    public Task Standalone_LosesItsPodAndGetsMemory_LosesNoWrite() => RunAsync(lab, "standalone");
 
     [LabFact]
-    public Task Twemproxy_LosesAPodAndGetsAShard_LosesNoWrite()
-    {
-        return RunAsync(lab, Lines(2), Lines(3), $"{Name}-a-0", $"{Name}/a");
-
-        static string Lines(int shards) =>
-            $"topology: twemproxy\npools: {{ a: {{ shards: {shards}, {Small}, {Claims} }} }}";
-    }
+    public Task Twemproxy_LosesAPodAndGetsAShard_LosesNoWrite() => RunAsync(lab, "twemproxy");
 
     /// <summary>Without monitoring: the lab's ZooKeeper has no Prometheus provider.</summary>
     [LabFact]

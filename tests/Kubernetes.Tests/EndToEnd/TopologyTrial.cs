@@ -16,13 +16,33 @@ internal static class TopologyTrial
         users: [ { name: app, rules: "~app:* &app.* +@read +@write +@connection -@dangerous -@scripting{{more}}" } ]
         """;
 
-    /// <param name="lab">The lab.</param>
-    /// <param name="first">The lines of the deployment at first.</param>
-    /// <param name="then">Its lines after the change.</param>
-    /// <param name="pod">The pod to delete, which has data.</param>
-    /// <param name="connection">The key of the connection string.</param>
-    public static async Task RunAsync(LabCluster lab, string first, string then, string pod, string connection = Name)
+    /// <summary>The lines of a small deployment.</summary>
+    public static string LinesOf(string topology) => $"topology: {topology}\n"
+        + (topology == "twemproxy" ? $"pools: {{ a: {{ shards: 2, {Small}, {Claims} }} }}" : $"{Small}\n{Claims}");
+
+    /// <summary>The key of its connection string.</summary>
+    public static string ConnectionOf(string topology) => topology == "twemproxy" ? $"{Name}/a" : Name;
+
+    /// <summary>Its first pod with data.</summary>
+    public static string PodOf(string topology) =>
+        topology switch { "cluster" => $"{Name}-0-0", "twemproxy" => $"{Name}-a-0", _ => $"{Name}-0" };
+
+    public static async Task RunAsync(LabCluster lab, string topology, string engine = "redis")
     {
+        var (connection, pod) = (ConnectionOf(topology), PodOf(topology));
+        var first = $"{LinesOf(topology)}\nengine: {engine}\n" + topology switch
+        {
+            "cluster" => User(" +cluster|nodes +cluster|slots +cluster|shards"),
+            "twemproxy" => "",
+            _ => User(),
+        };
+        var then = topology switch
+        {
+            "cluster" => $"{first}\nshards: 4",
+            "sentinel" => $"{first}\nmembers: 4",
+            "twemproxy" => first.Replace("shards: 2", "shards: 3"),
+            _ => first.Replace("128Mi", "160Mi"),
+        };
         await using var project = await CliProject.CreateAsync(lab);
         await UpAsync(first);
         await using var application = await ClientApp.InsideAsync(project, connection, TimeSpan.FromMilliseconds(5));

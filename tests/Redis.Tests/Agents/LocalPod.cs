@@ -155,7 +155,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         End(Server);
         var loop = (Kind == ServerKind.Proxy ? NutcrackerConfig.Scripts : SentinelConfigs.SentinelScripts)["start.sh"]
             .Replace(PodLayout.RunFolder, PathOf(PodLayout.RunFolder));
-        File.WriteAllText(PathOf("/loop"), loop.Replace("redis-server", ServerProgram));
+        File.WriteAllText(PathOf("/loop"), loop.Replace("\"$1\"", ServerProgram));
         WriteConfig();
         Server = Launch(Kind is ServerKind.Sentinel or ServerKind.Proxy
             ? $"sh {PathOf("/loop")}" : $"{ServerProgram} {PathOf(PodLayout.Config)}");

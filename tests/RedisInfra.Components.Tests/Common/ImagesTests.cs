@@ -8,6 +8,7 @@ public sealed class ImagesTests
     /// <summary>The docs say that these versions are tested.</summary>
     [Theory]
     [InlineData(Images.Redis, "REDIS_VERSION=")]
+    [InlineData(Images.Valkey, "VALKEY_VERSION=")]
     [InlineData(Images.Rclone, "RCLONE_VERSION=")]
     [InlineData(Images.HaProxy, "lab/haproxy:")]
     [InlineData(Images.Zookeeper, "lab/zookeeper:")]
@@ -40,6 +41,22 @@ public sealed class ImagesTests
     [InlineData("redis:6379/cache:1.0.0")]
     [InlineData("oliver006/redis_exporter:v1.92.1")]
     public void Check_AFixedOrUnknownVersion_DoesNotWarn(string image) => Assert.Empty(Warnings(image));
+
+    [Theory]
+    [InlineData(RedisEngine.Redis, "valkey/valkey:9.1.2", true)]
+    [InlineData(RedisEngine.Redis, "mirror.example/redis:valkey-8.1", true)]
+    [InlineData(RedisEngine.Valkey, "redis@sha256:0123", true)]
+    [InlineData(RedisEngine.Valkey, "redis/redis-stack-server:7.4.0-v3", true)]
+    [InlineData(RedisEngine.Valkey, "mirror.example/redis/valkey:9.1.2", false)]
+    [InlineData(RedisEngine.Valkey, "mirror.example/cache:1", false)]
+    public async Task CheckImage_OfTheOtherEngine_IsRefused(RedisEngine engine, string image, bool isRefused)
+    {
+        var found = new Violations("cache");
+
+        Engines.CheckImage(new RedisClusterArgs { Engine = engine, Image = image }, found);
+
+        Assert.Equal(isRefused ? ["RI2071"] : [], (await found.AllAsync()).Select(one => one.Code));
+    }
 
     private static Violations Warnings(string image)
     {

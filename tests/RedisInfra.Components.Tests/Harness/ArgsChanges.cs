@@ -65,6 +65,7 @@ internal static class ArgsChanges
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =
             (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
+        ["Engine"] = args => args.Engine = RedisEngine.Valkey,
         ["MaxMemoryPercent"] = args => args.MaxMemoryPercent = 50,
         ["MaxMemoryPolicy"] = args => args.MaxMemoryPolicy = "allkeys-lru",
         ["AllowDataLoss"] = args => args.AllowDataLoss = "always",

@@ -48,6 +48,7 @@ public sealed class ArgsTests
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =
             (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
+        ["Engine"] = args => args.Engine = RedisEngine.Valkey,
         ["Access.Context"] = args => args.Access.Context = "lab",
         ["Access.Kubeconfig"] = args => args.Access.Kubeconfig = "/etc/kubeconfig",
         ["Pool.Replicas"] = args => args.Pools[0].Replicas = 1,

@@ -142,6 +142,17 @@ public sealed class DataRulesTests
         canRead ? null : "Outage RI4807", s_same with { Version = ServerVersion.Of(declared) },
         Server(s_holds with { Version = ServerVersion.Of(runs) }));
 
+    [Theory]
+    [InlineData("7.2", "valkey 8.1", "Redis 7.2 becomes Valkey 8.1, with its keys")]
+    [InlineData("7.2", "valkey 9.1", "Redis 7.2 becomes Valkey 9.1, with its keys. That can't be taken back: Redis 7.2 "
+        + "can't read the new files")]
+    [InlineData("7.4", "8.2", null)]
+    [InlineData("7.4", "valkey 9.1", null)]
+    public void Conversion_OtherVersion_SaysWhetherThereIsAWayBack(string runs, string declared, string? text) =>
+        Assert.Equal(text, DataRules.Conversion(
+            s_same with { Version = ServerVersion.Of(declared) },
+            [Server(s_holds with { Version = ServerVersion.Of(runs) })]));
+
     [Fact]
     public void Of_UpgradeThatOnlyReachedAReplica_CanBeTakenBack() => Is(
         null, s_same with { HasReplicas = true },
