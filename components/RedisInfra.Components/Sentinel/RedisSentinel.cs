@@ -18,8 +18,7 @@ public sealed class RedisSentinel : ComponentResource
     public const string Token = "redisinfra:index:RedisSentinel";
 
     /// <summary>
-    /// Declares the deployment <paramref name="name"/>, which is also the name of the master in Sentinel, and the name
-    /// of the Service for writes.
+    /// Declares the deployment <paramref name="name"/>, which is also the name of the Service for writes.
     /// </summary>
     /// <exception cref="ResourceException">Arguments break rules. The message contains all findings, and no object is
     /// declared.</exception>

@@ -10,6 +10,11 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     [OnChange(ChangeKind.Restart)]
     public int Members { get; set; } = SentinelDefaults.Members;
 
+    /// <summary>The name by which clients ask the Sentinels for the master, such as mymaster.</summary>
+    /// <value>At most 128 letters, digits, dots, hyphens and underscores; the component's name unless set.</value>
+    [OnChange(ChangeKind.Refused)]
+    public string? MasterName { get; set; }
+
     /// <summary>The number of Sentinels.</summary>
     /// <value>3, 5, 7 or 9; 3 unless set.</value>
     [OnChange(ChangeKind.Restart)]

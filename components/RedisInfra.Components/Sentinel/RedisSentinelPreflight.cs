@@ -11,6 +11,7 @@ internal static class RedisSentinelPreflight
         var needs = PreflightBuilder.Of(
             scope, RedisSentinelValidation.Where(scope.Name), args, service: null, options);
         needs.Service = spec.HasProxies ? scope.Layout.WriteName : scope.Layout.SentinelName;
+        needs.Immutable.Add(nameof(args.MasterName), spec.MasterName);
         needs.ClusterDomain = args.ClusterDomain;
         needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
         PreflightBuilder.AddNodePort(needs, "SentinelService", args.SentinelService, scope.Layout.SentinelName);

@@ -5,14 +5,15 @@ namespace RedisInfra.Components;
 /// <summary>The validated plain arguments.</summary>
 internal sealed record RedisSentinelSpec(
     string Name, int Members, int Sentinels, int Quorum, TimeSpan DownAfter, TimeSpan FailoverTimeout,
-    int MinReplicasToWrite, RedisStorage Storage, RedisPersistence Persistence, RedisSpread Spread, int Proxies)
+    int MinReplicasToWrite, RedisStorage Storage, RedisPersistence Persistence, RedisSpread Spread, int Proxies,
+    string MasterName)
 {
     public bool HasProxies => Proxies > 0;
 
     public static RedisSentinelSpec From(string name, RedisSentinelArgs args) => new(
         name, args.Members, args.Sentinels, args.Quorum ?? Majority(args.Sentinels), args.DownAfter,
         args.FailoverTimeout, args.MinReplicasToWrite ?? UsualMinReplicas(args.Members), args.Storage,
-        args.Persistence, args.Spread, args.Proxy?.Replicas ?? 0);
+        args.Persistence, args.Spread, args.Proxy?.Replicas ?? 0, args.MasterName ?? name);
 
     public static int Majority(int sentinels) => (sentinels / 2) + 1;
 
@@ -27,17 +28,14 @@ internal sealed record RedisSentinelSpec(
 internal sealed record RedisSentinelLayout(
     string WorkloadName, string NodesName, string SentinelName, string SentinelNodesName, string ProxyName,
     string WriteName, string ReadName, string AuthSecretName, string SentinelAuthSecretName, string SetName,
-    ImmutableArray<string> MemberPods, ImmutableArray<string> SentinelPods)
+    ImmutableArray<string> MemberPods, ImmutableArray<string> SentinelPods, string MasterName)
 {
-    /// <summary>The name of the master in Sentinel.</summary>
-    public string MasterName => WorkloadName;
-
     public string ExternalName => $"{WorkloadName}-external";
 
     public static RedisSentinelLayout Of(RedisSentinelSpec spec) => new(
         spec.Name, $"{spec.Name}-nodes", SentinelWorkload(spec.Name), $"{spec.Name}-sentinels", $"{spec.Name}-proxy",
         spec.Name, $"{spec.Name}-read", $"{spec.Name}-auth", $"{spec.Name}-sentinel-auth", $"{spec.Name}-set",
-        Pods(spec.Name, spec.Members), Pods(SentinelWorkload(spec.Name), spec.Sentinels));
+        Pods(spec.Name, spec.Members), Pods(SentinelWorkload(spec.Name), spec.Sentinels), spec.MasterName);
 
     public static string SentinelWorkload(string name) => $"{name}-sentinel";
 

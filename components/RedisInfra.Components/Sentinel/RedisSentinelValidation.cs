@@ -25,6 +25,7 @@ internal static class RedisSentinelValidation
     {
         var found = new Violations(Where(name));
         ValueRules.ComponentName(name, RedisSentinelLayout.SentinelWorkload(name), found);
+        CheckMasterName(args.MasterName, found);
         CheckCounts(args, found);
         CheckTimes(args, found);
         ServerRules.Check(args, name, s_managed, found);
@@ -95,6 +96,18 @@ internal static class RedisSentinelValidation
             "Proxy.Resources.Memory", "HAProxy", SentinelDefaults.MinProxyMebibytes, proxy.Resources.Memory, found);
         ServiceRules.Check("Proxy.WriteService", proxy.WriteService, found);
         ServiceRules.Check("Proxy.ReadService", proxy.ReadService, found);
+    }
+
+    private static void CheckMasterName(string? name, Violations found)
+    {
+        if (name is not null && (name.Length is 0 or > SentinelDefaults.MaxMasterNameLength
+            || !name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_')))
+        {
+            found.Add(
+                "RI2330", $"MasterName = \"{name}\"",
+                $"it must have 1 to {SentinelDefaults.MaxMasterNameLength} letters, digits, dots, hyphens and "
+                + "underscores", "Choose such a name");
+        }
     }
 
     private static void CheckCounts(RedisSentinelArgs args, Violations found)

@@ -6,6 +6,8 @@ namespace RedisInfra.Components;
 /// <summary>The defaults and limits of <see cref="RedisSentinel"/>, with their sources.</summary>
 internal static class SentinelDefaults
 {
+    public const int MaxMasterNameLength = 128;
+
     public const int Port = PodLayout.SentinelPort;
 
     /// <inheritdoc cref="ServerDefaults.Ports"/>

@@ -65,7 +65,8 @@ internal static class PreflightRules
         where stands is not null && stands != declared
         select new Diagnostic(
             "RI4607", subject, $"{argument} would change from {stands} to {declared}",
-            "the data would stay behind, and all pods would start without it",
+            argument == "MasterName" ? "Sentinels with different names for the master can't agree on a failover"
+                : "the data would stay behind, and all pods would start without it",
             $"Leave it at {stands}, or declare another deployment and copy the data. If the data isn't needed any "
             + "more, destroy this deployment first");
 

@@ -23,6 +23,7 @@ public sealed class ArgsTests
     {
         ["Members"] = args => args.Members = 4,
         ["Sentinels"] = args => args.Sentinels = 5,
+        ["MasterName"] = args => args.MasterName = "mymaster",
         ["Quorum"] = args => (args.Sentinels, args.Quorum) = (5, 4),
         ["DownAfter"] = args => args.DownAfter = TimeSpan.FromSeconds(20),
         ["FailoverTimeout"] = args => args.FailoverTimeout = TimeSpan.FromSeconds(200),
