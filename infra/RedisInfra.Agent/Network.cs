@@ -51,7 +51,7 @@ internal static class Network
             {
                 Name = host,
                 User = login.User,
-                Password = login.Password,
+                Password = login.Password == "" ? null : login.Password,
                 Connect = async connecting => new NetworkStream(await ConnectAsync(host, port, connecting), true),
             },
             token);

@@ -104,26 +104,6 @@ internal static class ValueRules
             }
         });
 
-    /// <summary>Checks a password. If another resource provides it, it is already in use and may be short.</summary>
-    public static void Password(string field, Input<string>? password, Violations found) =>
-        found.CheckSource(password, (value, isInUse) =>
-        {
-            if (!isInUse && value.Length < ServerDefaults.MinPasswordLength)
-            {
-                found.Add(
-                    "RI2011", $"{field} has {value.Length} characters",
-                    $"Redis answers a million guesses a second, so it needs {ServerDefaults.MinPasswordLength} or more",
-                    "Use a longer password, or leave it out to generate one of 32 characters");
-            }
-
-            if (value.Any(c => c is <= ' ' or > '~' or ','))
-            {
-                found.Add(
-                    "RI2012", $"{field} contains a space, a comma or a character outside printable ASCII",
-                    "connection strings and redis.conf can't contain these", "Use other characters");
-            }
-        });
-
     private static bool IsLabelText(string text) =>
         text.Length is > 0 and <= Naming.MaxLabelLength
         && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.')

@@ -72,6 +72,14 @@ public abstract class RedisServerArgs : ComponentArgs, IRedisServer, IServerImag
     public Input<string>? PreviousPassword { get; set; }
 
     /// <summary>
+    /// Allows declared passwords with fewer than 16 characters, for clients that can't change. If the password of the
+    /// default user is empty, clients don't log in at all. Every preview then warns.
+    /// </summary>
+    /// <value>false unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
+    public bool AllowWeakPassword { get; set; }
+
+    /// <summary>
     /// Whether the default user can log in. It may do everything. If it can't, applications need one of
     /// <see cref="Users"/>, and the connection string contains the first of them.
     /// </summary>

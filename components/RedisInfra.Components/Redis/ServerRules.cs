@@ -8,9 +8,10 @@ internal static class ServerRules
     {
         PodRules.Check(args, found);
         Engines.CheckImage(args, found);
-        ValueRules.Password("Password", args.Password, found);
-        ValueRules.Password("PreviousPassword", args.PreviousPassword, found);
-        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, found);
+        var passwords = new PasswordRules(args.AllowWeakPassword, found);
+        passwords.OfDefaultUser("Password", args.Password);
+        passwords.Check("PreviousPassword", args.PreviousPassword);
+        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, found);
         DefaultUser(args, found);
         TlsRules.Check(args.Tls, found);
         Check("", args, managed, found);

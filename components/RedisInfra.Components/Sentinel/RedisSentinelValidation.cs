@@ -33,8 +33,9 @@ internal static class RedisSentinelValidation
         ValueRules.Memory(
             "SentinelResources.Memory", "a Sentinel", SentinelDefaults.MinSentinelMebibytes,
             args.SentinelResources.Memory, found);
-        ValueRules.Password(nameof(args.SentinelPassword), args.SentinelPassword, found);
-        UserRules.Check(nameof(args.SentinelUsers), args.SentinelUsers, AclSyntax.Sentinel, found);
+        var passwords = new PasswordRules(args.AllowWeakPassword, found);
+        passwords.OfDefaultUser(nameof(args.SentinelPassword), args.SentinelPassword);
+        UserRules.Check(nameof(args.SentinelUsers), args.SentinelUsers, AclSyntax.Sentinel, passwords, found);
         if (!args.DefaultUser && args.Proxy is null && args.Users is [{ Name: var first }, ..]
             && args.SentinelUsers.All(user => user.Name != first))
         {

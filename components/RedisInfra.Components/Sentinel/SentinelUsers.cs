@@ -25,7 +25,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         }
 
         var lines = args.DefaultUser
-            ? ServerUsers.LinesOf(password, previous, sentinels)
+            ? ServerUsers.LinesOf(password, previous, sentinels, ofSentinels: true)
             : ServerUsers.LinesWithoutDefault(sentinels);
         // Proxies from before there were agents need it to follow the handover in the update that replaces them.
         IEnumerable<SystemUser> proxy = scope.Spec.HasProxies ? [SystemUser.Proxy] : [];

@@ -56,6 +56,14 @@ public sealed class TwemproxyPoolArgs : ComponentArgs, IServerImage
     public Input<string>? PreviousPassword { get; set; }
 
     /// <summary>
+    /// Allows declared passwords with fewer than 16 characters, for clients that can't change. If the password of the
+    /// default user is empty, clients don't log in at all. Every preview then warns.
+    /// </summary>
+    /// <value>false unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
+    public bool AllowWeakPassword { get; set; }
+
+    /// <summary>
     /// Any text. When it changes, all users that RedisInfra itself needs in this deployment get new
     /// passwords, for example because one has leaked. Nothing restarts.
     /// </summary>

@@ -25,7 +25,8 @@ internal static class TwemproxyUsers
             scope.Layout.Rings.Select(ring => (
                 SettingsOf(ring), LiveSettings.Of(scope, scope.ArgsOf(ring)))),
             args.SystemUsersRevision,
-            replicated.Count == 0 ? null : lines,
+            replicated.Count == 0 ? null
+                : ServerUsers.LinesOf(auth.Password, args.PreviousPassword, declared: null, ofSentinels: true),
             new ProxyCredentials(
                 Output.Tuple(auth.Password, Inputs.Text(args.PreviousPassword)).Apply(both =>
                     both.Item2.Length == 0 ? both.Item1 : $"{both.Item1}\n{both.Item2}"),

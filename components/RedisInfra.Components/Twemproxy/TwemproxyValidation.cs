@@ -29,8 +29,9 @@ internal static class TwemproxyValidation
         PodRules.Check(args, found);
         AgentRules.Check(args.Agent, found);
         Engines.CheckImage(args, found);
-        ValueRules.Password("Password", args.Password, found);
-        ValueRules.Password("PreviousPassword", args.PreviousPassword, found);
+        var passwords = new PasswordRules(args.AllowWeakPassword, found);
+        passwords.OfDefaultUser("Password", args.Password);
+        passwords.Check("PreviousPassword", args.PreviousPassword);
         TlsRules.Check(args.Tls, found);
         ServiceRules.Check("Service", args.Service, found);
         if (args.Service.NodePort is not null && args.Pools.Count > 1)
@@ -59,6 +60,7 @@ internal static class TwemproxyValidation
                 SecurityWarnings.OfConfig($"Pools[\"{pool.Name}\"].", pool, found);
         }
 
+        new PasswordRules(args.AllowWeakPassword, found).WarnOfServers(args.Password, args.PreviousPassword);
         SecurityWarnings.OfImage("Image", args.Image, found);
         SecurityWarnings.OfImage("Proxy.Image", args.Proxy.Image, found);
         if (args.Tls is not null)

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 
 /// <summary>The user of applications, and the Secret with its password.</summary>
 /// <param name="User">The name of the user; null for the default user.</param>
-/// <param name="Password">The password, always marked as secret.</param>
+/// <param name="Password">The password, always marked as secret; empty if clients don't log in.</param>
 /// <param name="SecretName">The name of the Secret.</param>
 /// <param name="Secret">The Secret.</param>
 internal sealed record RedisAuth(string? User, Output<string> Password, string SecretName, Secret Secret)
@@ -42,7 +42,8 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     /// <param name="endpoint">"host:port", and options separated by commas.</param>
     /// <param name="options">More options, each after a comma.</param>
     public Output<string> ConnectionString(Output<string> endpoint, string options) => Output.Tuple(endpoint, Password)
-        .Apply(pair => $"{pair.Item1}{options},{(User is null ? "" : $"user={User},")}password={pair.Item2}");
+        .Apply(pair => $"{pair.Item1}{options}{(User is null ? "" : $",user={User}")}"
+            + (pair.Item2.Length == 0 ? "" : $",password={pair.Item2}"));
 
     /// <summary>Generates a password, which never changes afterwards.</summary>
     public static Output<string> Generated(ComponentScope scope, string role)

@@ -11,6 +11,17 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<
     /// <summary>The name of the user with which clients log in if they only send a password.</summary>
     private const string Default = "default";
 
+    /// <summary>
+    /// What clients may do without a password. Commands of administrators would reveal or change the passwords of the
+    /// system users. And a Sentinel of another set, which knows an old address, could make the server its replica.
+    /// </summary>
+    private const string OpenRules = "~* &* +@all -@admin +role";
+
+    /// <summary>The same at Sentinels: only finding the servers, and following failovers.</summary>
+    private const string OpenSentinelRules = "&* +@connection +@pubsub -@dangerous -publish +info +role"
+        + " +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves"
+        + " +sentinel|sentinels";
+
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The component's arguments.</param>
     /// <param name="secretName">The name of the Secret with the password in the connection string.</param>
@@ -35,10 +46,13 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<
         (declared?.Lines ?? Output.Create("")).Apply(lines => UserLines.Off(Default) + lines);
 
     /// <summary>The lines of the default user, which may do everything, and of declared users.</summary>
-    /// <param name="password">The password of the default user.</param>
+    /// <param name="password">The password of the default user; empty if clients don't log in.</param>
     /// <param name="previous">Another one that is accepted, too.</param>
     /// <param name="declared">The declared users; null if there are none.</param>
-    public static Output<string> LinesOf(Output<string> password, Input<string>? previous, RedisUsers? declared) =>
+    /// <param name="ofSentinels">Whether the lines are for Sentinels.</param>
+    public static Output<string> LinesOf(
+        Output<string> password, Input<string>? previous, RedisUsers? declared, bool ofSentinels = false) =>
         Output.Tuple(password, Inputs.Text(previous), declared?.Lines ?? Output.Create("")).Apply(parts =>
-            UserLines.Of(Default, "~* &* +@all", parts.Item1, parts.Item2) + parts.Item3);
+            (parts.Item1.Length == 0 ? UserLines.Open(Default, ofSentinels ? OpenSentinelRules : OpenRules)
+                : UserLines.Of(Default, "~* &* +@all", parts.Item1, parts.Item2)) + parts.Item3);
 }

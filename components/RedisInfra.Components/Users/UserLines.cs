@@ -1,3 +1,5 @@
+using RedisInfra.Model.Users;
+
 namespace RedisInfra.Components;
 
 /// <summary>
@@ -15,6 +17,9 @@ internal static class UserLines
             .Select(password => $"#{Naming.Digest(password, 64)}");
         return $"user {name} reset on {string.Join(' ', digests.Concat(Words(rules)))}\n";
     }
+
+    /// <summary>The line of a user that needs no password.</summary>
+    public static string Open(string name, string rules) => $"user {name} reset on {AclLines.NoPassword} {rules}\n";
 
     /// <summary>The line of a user that can't log in.</summary>
     public static string Off(string name) => $"user {name} reset off\n";

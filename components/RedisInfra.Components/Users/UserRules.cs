@@ -20,15 +20,17 @@ internal static class UserRules
     /// <param name="field">The name of the argument.</param>
     /// <param name="users">Its value.</param>
     /// <param name="syntax">The rules that the servers accept.</param>
+    /// <param name="passwords">The rules for their passwords.</param>
     /// <param name="found">Receives the findings.</param>
-    public static void Check(string field, IReadOnlyList<RedisUserArgs> users, AclSyntax syntax, Violations found)
+    public static void Check(
+        string field, IReadOnlyList<RedisUserArgs> users, AclSyntax syntax, PasswordRules passwords, Violations found)
     {
         CheckNames(field, users, found);
         foreach (var user in users)
         {
             var place = $"{field}[\"{user.Name}\"]";
-            ValueRules.Password($"{place}.Password", user.Password, found);
-            ValueRules.Password($"{place}.PreviousPassword", user.PreviousPassword, found);
+            passwords.Check($"{place}.Password", user.Password);
+            passwords.Check($"{place}.PreviousPassword", user.PreviousPassword);
             found.Check(user.Rules, rules => CheckRules($"{place}.Rules", rules, syntax, found));
         }
     }

@@ -71,7 +71,7 @@ internal static class ZookeeperValidation
                     $"Set it to {ZookeeperDefaults.MinHeapPercent} to {ZookeeperDefaults.MaxHeapPercent}");
             }
         });
-        ValueRules.Password("Password", args.Password, found);
+        new PasswordRules(allowsWeak: null, found).Check("Password", args.Password);
         TlsRules.Check(args.Tls, found);
         found.Check(args.Config, config => CheckConfig(config, found));
         StorageRules.Check("", args.Storage, found);

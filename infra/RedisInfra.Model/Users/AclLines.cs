@@ -3,6 +3,9 @@ namespace RedisInfra.Model.Users;
 /// <summary>Lines of redis.conf for ACL users: "user NAME reset on #DIGEST RULES", or "user NAME reset off".</summary>
 public static class AclLines
 {
+    /// <summary>The word instead of the digests, for a user that needs no password.</summary>
+    public const string NoPassword = "nopass";
+
     /// <summary>
     /// The lines with which servers accept the users of both: a user has the new rules and the passwords of both. A
     /// user who can't log in any more, or doesn't exist any more, keeps the old line.
@@ -27,13 +30,19 @@ public static class AclLines
             select rules);
     }
 
-    private static string[] Both(string[] old, string[] desired) => desired is ["user", _, "reset", "on", .. var rest]
-        ? [.. desired[..^rest.Length], .. old.Where(IsPassword).Except(desired), .. rest]
-        : old;
+    /// <summary>A line without a password accepts everybody. A digest would undo that, and it has fewer rights.
+    /// </summary>
+    private static string[] Both(string[] old, string[] desired) => desired switch
+    {
+        _ when desired.Contains(NoPassword) => desired,
+        ["user", _, "reset", "on", .. var rest] when !old.Contains(NoPassword) =>
+            [.. desired[..^rest.Length], .. old.Where(IsPassword).Except(desired), .. rest],
+        _ => old,
+    };
 
     private static IEnumerable<string> WithoutPasswords(string[] line) => line.Where(word => !IsPassword(word));
 
-    private static bool IsPassword(string word) => word.StartsWith('#');
+    private static bool IsPassword(string word) => word.StartsWith('#') || word == NoPassword;
 
     private static string Text(IEnumerable<IEnumerable<string>> lines) =>
         string.Concat(lines.Select(line => string.Join(' ', line) + "\n"));

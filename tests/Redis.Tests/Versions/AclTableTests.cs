@@ -76,7 +76,7 @@ public sealed class AclTableTests : IAsyncLifetime
         foreach (var rules in s_rules.Concat(s_pointless))
         {
             var found = new Violations("test");
-            UserRules.Check("Users", [new RedisUserArgs { Name = "app", Rules = rules }], syntax, found);
+            UserRules.Check("Users", [new() { Name = "app", Rules = rules }], syntax, new(false, found), found);
             var isAccepted = (await found.AllAsync()).Count == 0;
             var replies = await AskAsync(["ACL", "SETUSER", "app", "reset", .. UserLines.Words(rules)]);
             if (isAccepted != (replies.Any(reply => !reply.IsError) && !s_pointless.Contains(rules)))

@@ -54,6 +54,7 @@ public sealed class ArgsTests
         ["Pool.Replicas"] = args => args.Pools[0].Replicas = 1,
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
+        ["AllowWeakPassword"] = args => (args.AllowWeakPassword, args.Password) = (true, "another-password"),
         ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),

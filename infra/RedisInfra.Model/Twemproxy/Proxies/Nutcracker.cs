@@ -2,7 +2,7 @@ namespace RedisInfra.Model.Twemproxy.Proxies;
 
 /// <summary>A process of nutcracker. It has one password for its clients and its shards.</summary>
 /// <param name="Number">Tells it from the others of its pod.</param>
-/// <param name="Password">Its password.</param>
+/// <param name="Password">Its password; "" for none.</param>
 public sealed record Nutcracker(int Number, string Password)
 {
     /// <summary>Since when its password isn't accepted any more; null while it is.</summary>

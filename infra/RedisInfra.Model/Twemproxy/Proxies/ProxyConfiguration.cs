@@ -69,7 +69,8 @@ public sealed record ProxyConfiguration(
     /// <summary>Its nutcracker.yml.</summary>
     public string FileOf(Nutcracker nutcracker) => string.Concat(State.Served().Select(pool =>
         $"{pool.Name}:\n  listen: {AddressOf(nutcracker)}:{pool.Port}\n{pool.Settings}"
-        + $"  redis_auth: {RingFenceText.Quoted(nutcracker.Password)}\n{pool.Ring}"));
+        + (nutcracker.Password == "" ? "" : $"  redis_auth: {RingFenceText.Quoted(nutcracker.Password)}\n")
+        + pool.Ring));
 
     /// <summary>Never a password.</summary>
     public override string ToString() => Folder;
