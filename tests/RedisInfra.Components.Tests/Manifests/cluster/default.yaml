@@ -335,8 +335,8 @@ certificates: []
 claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}]
+immutable: {Name: cache, Namespace: default, Storage: claims}
 kubernetes: {namespace: default, deployment: cache}
-lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
 nodePorts: []
 places: []

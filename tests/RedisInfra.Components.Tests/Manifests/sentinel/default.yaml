@@ -13,6 +13,7 @@ metadata:
   annotations:
     pulumi.com/patchManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
+      MasterName: cache
       Name: cache
       Namespace: default
       Storage: claims
@@ -519,8 +520,8 @@ images:
 - {name: 'docker.io/library/redis:8.8.2', argument: Image}
 - {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}
 - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
+immutable: {MasterName: cache, Name: cache, Namespace: default, Storage: claims}
 kubernetes: {namespace: default, deployment: cache}
-lasting: {Name: cache, Namespace: default, Storage: claims}
 namespaceDeclared: false
 nodePorts: []
 places: []
@@ -833,7 +834,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: sentinel
-        command: [sh, /etc/redisinfra/start.sh]
+        command: [sh, /etc/redisinfra/start.sh, redis-server]
         env: [{name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}]
         image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent

@@ -189,8 +189,8 @@ users:
 certificates: []
 claims: [{argument: Storage.StorageClass}]
 images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}]
+immutable: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
 kubernetes: {namespace: default, deployment: cache}
-lasting: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
 namespaceDeclared: false
 nodePorts: []
 places: []

@@ -372,8 +372,8 @@ images:
 - {name: 'docker.io/library/redis:8.8.2', argument: Image}
 - {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}
 - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
+immutable: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
 kubernetes: {namespace: default, deployment: cache}
-lasting: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
 namespaceDeclared: false
 nodePorts: []
 places: []

@@ -202,8 +202,8 @@ certificates: []
 claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
 clusterDomain: cluster.local
 images: [{name: 'docker.io/library/zookeeper:3.9.5', argument: Image}, {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}]
+immutable: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
 kubernetes: {namespace: default, deployment: zk}
-lasting: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
 namespaceDeclared: false
 nodePorts: []
 places: []
