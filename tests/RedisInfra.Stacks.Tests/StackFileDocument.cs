@@ -128,8 +128,11 @@ internal sealed partial class StackFileDocument
     {
         var type = Nullable.GetUnderlyingType(argument.PropertyType) ?? argument.PropertyType;
         if (KubernetesReader.Reads(type))
-            return type.GenericTypeArguments is [var one] ? $"list of Kubernetes' {one.Name[..^4]}"
-                : $"Kubernetes' {type.Name[..^4]}";
+        {
+            return type.GenericTypeArguments is [var one]
+                ? $"list of Kubernetes' {one.Name[..^"Args".Length]}" : $"Kubernetes' {type.Name[..^"Args".Length]}";
+        }
+
         if (type.IsEnum)
             return Choice(type, key);
         if (s_types.TryGetValue(type, out var plain))

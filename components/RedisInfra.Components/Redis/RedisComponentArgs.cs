@@ -5,13 +5,19 @@ namespace RedisInfra.Components;
 /// <summary>The arguments of all components with Redis.</summary>
 public abstract class RedisComponentArgs : ComponentArgs
 {
+    /// <summary>Redis or Valkey. A change is refused unless the new one can read the files of the old one.</summary>
+    /// <value><see cref="RedisEngine.Redis"/> unless set.</value>
+    [OnChange(ChangeKind.Restart)]
+    public RedisEngine Engine { get; set; }
+
     /// <summary>
-    /// The image, with Redis 7.0 or newer. Sentinel also needs sh, and Redis
+    /// The image, with Redis 7.0, Valkey 7.2 or a newer version. Sentinel also needs sh, and Redis
     /// 7.0.6 or newer, which resolves the DNS names of servers again when their addresses change.
     /// </summary>
-    /// <value>repository:tag, never latest; <see cref="Images.Redis"/> unless set.</value>
+    /// <value>repository:tag, never latest; <see cref="Images.Redis"/> or <see cref="Images.Valkey"/> unless set.
+    /// </value>
     [OnChange(ChangeKind.Restart)]
-    public Input<string> Image { get; set; } = Images.Redis;
+    public Input<string> Image { get => field ?? Engine.DefaultImage(); set; }
 
     /// <summary>The password of the default user. It is always treated as a secret.</summary>
     /// <value>16 or more characters, printable ASCII without space and comma; 32 random characters unless set.</value>
@@ -25,6 +31,14 @@ public abstract class RedisComponentArgs : ComponentArgs
     /// <value>None unless set: the old password is refused at the end of the update.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? PreviousPassword { get; set; }
+
+    /// <summary>
+    /// Allows declared passwords with fewer than 16 characters, for clients that can't change. If the password of the
+    /// default user is empty, clients don't log in at all. Every preview then warns.
+    /// </summary>
+    /// <value>false unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
+    public bool AllowWeakPassword { get; set; }
 
     /// <summary>
     /// Any text. When it changes, all users that RedisInfra itself needs in this deployment get new

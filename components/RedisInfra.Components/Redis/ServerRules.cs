@@ -7,10 +7,11 @@ internal static class ServerRules
     public static void Check(RedisServerArgs args, string name, ManagedDirectives managed, Violations found)
     {
         PodRules.Check(args, found);
-        ValueRules.Image("Image", args.Image, found);
-        ValueRules.Password("Password", args.Password, found);
-        ValueRules.Password("PreviousPassword", args.PreviousPassword, found);
-        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, found);
+        Engines.CheckImage(args, found);
+        var passwords = new PasswordRules(args.AllowWeakPassword, found);
+        passwords.OfDefaultUser("Password", args.Password);
+        passwords.Check("PreviousPassword", args.PreviousPassword);
+        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, found);
         DefaultUser(args, found);
         TlsRules.Check(args.Tls, found);
         Check("", args, managed, found);

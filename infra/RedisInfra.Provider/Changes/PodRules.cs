@@ -49,7 +49,8 @@ internal static class PodRules
         return pods.Where(PodDiagnosis.IsReady).Select(pod => UserOf(pod["spec"])).FirstOrDefault(now => now != user)
             is not { } owner ? null : new(RiskKind.Doubt, new(
                 "RI4816", subject, $"its files on NFS belong to user {owner}",
-                $"the new pods run as {(user == "" ? "another user" : $"user {user}")}, and don't start unless they can write these files",
+                $"the new pods run as {(user == "" ? "another user" : $"user {user}")}, "
+                + "and don't start unless they can write these files",
                 "Keep the user, or give both users access on the NFS server first"));
 
         static string UserOf(JsonNode? spec) => $"{spec?["securityContext"]?["runAsUser"]}";
@@ -74,13 +75,14 @@ internal static class PodRules
             Tolerations = [.. Tolerations(declared.Spec)],
         };
         var usable = nodes.Where(node => PlaceRules.Takes(PreflightReader.Node(node), needs)).ToList();
-        if (usable.Any(node =>
-            s_resources.All(name => Size(node, name) >= declared.Total(declared.Spec, "requests", name))))
+        if (usable.Any(node => s_resources.All(name => Size(node, name) >= Needed(name))))
             return null;
         var why = usable.Count == 0 ? "no node takes them: none has their labels without a taint that keeps them away"
-            : $"each would need {Both(name => declared.Total(declared.Spec, "requests", name))}, and the largest node has "
+            : $"each would need {Both(Needed)}, and the largest node has "
                 + Both(name => usable.Max(node => Size(node, name)));
         return new(RiskKind.Doubt, new("RI4812", subject, What, why, "Add such a node first, or take the change back"));
+
+        decimal Needed(string name) => declared.Total(declared.Spec, "requests", name);
 
         static decimal Size(JsonObject node, string name) =>
             StorageSize.Amount((string?)node["status"]?["allocatable"]?[name]) ?? 0;

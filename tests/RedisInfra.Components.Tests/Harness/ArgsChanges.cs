@@ -76,11 +76,13 @@ internal static class ArgsChanges
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =
             (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
+        ["Engine"] = args => args.Engine = RedisEngine.Valkey,
         ["MaxMemoryPercent"] = args => args.MaxMemoryPercent = 50,
         ["MaxMemoryPolicy"] = args => args.MaxMemoryPolicy = "allkeys-lru",
         ["AllowDataLoss"] = args => args.AllowDataLoss = "always",
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
+        ["AllowWeakPassword"] = args => (args.AllowWeakPassword, args.Password) = (true, "another-password"),
         ["DefaultUser"] = args => (args.DefaultUser, args.Users) =
             (false, [new RedisUserArgs { Name = "app", Rules = "~* +@read" }]),
         ["Users"] = args => args.Users = [new RedisUserArgs { Name = "app", Rules = "~* +@read" }],

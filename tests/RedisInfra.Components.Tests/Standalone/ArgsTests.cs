@@ -16,6 +16,7 @@ public sealed class ArgsTests
         .. ArgsChanges.Of("Pod", (RedisStandaloneArgs args) => args.Pod),
     ])
     {
+        ["ClusterDomain"] = args => (args.Tls, args.ClusterDomain) = (new(), "example.internal"),
         ["Workload"] = args => args.Workload = RedisStandaloneWorkload.Deployment,
         ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
         ["Persistence"] = args => args.Persistence = RedisPersistence.Aof(AofSync.BySystem),

@@ -50,11 +50,13 @@ public sealed class ArgsTests
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =
             (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
+        ["Engine"] = args => args.Engine = RedisEngine.Valkey,
         ["Kubernetes.Context"] = args => args.Kubernetes.Context = "lab",
         ["Kubernetes.Kubeconfig"] = args => args.Kubernetes.Kubeconfig = "/etc/kubeconfig",
         ["Pool.ReplicasPerShard"] = args => args.Pools[0].ReplicasPerShard = 1,
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
+        ["AllowWeakPassword"] = args => (args.AllowWeakPassword, args.Password) = (true, "another-password"),
         ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),

@@ -1,0 +1,50 @@
+using RedisInfra.Components;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Stacks.Tests;
+
+/// <summary>Keys of <c>pod</c> that are written as in Kubernetes' manifests.</summary>
+public sealed class KubernetesValuesTests
+{
+    [Fact]
+    public async Task Pod_AsInAManifest_IsRead()
+    {
+        var deployments = await Stack.ReadAsync("""
+            { "orders": { "pod": {
+              "userId": "none", "gracePeriod": "5m",
+              "sidecars": [ {
+                "name": "logs", "image": "logs:1", "args": ["-v"], "ports": [ { "containerPort": 80, "hostIP": "::" } ],
+                "resources": { "limits": { "cpu": 1 } }, "securityContext": { "capabilities": { "drop": ["ALL"] } },
+                "readinessProbe": { "httpGet": { "port": 80 } }, "livenessProbe": { "tcpSocket": { "port": "web" } },
+                "env": [ { "name": "A",
+                    "valueFrom": { "secretKeyRef": { "name": "a", "key": "b", "optional": true } } } ]
+              } ],
+              "volumes": [ { "name": "more", "emptyDir": {} } ],
+              "affinity": { "nodeAffinity": { "requiredDuringSchedulingIgnoredDuringExecution": { "nodeSelectorTerms": [
+                { "matchExpressions": [ { "key": "disk", "operator": "In", "values": ["ssd"] } ] } ] } } }
+            } } }
+            """);
+
+        var pod = ((RedisClusterArgs)Assert.Single(deployments).Args).Pod;
+        Assert.Null(pod.UserId);
+        Assert.NotNull(pod.Affinity?.NodeAffinity);
+        Assert.NotNull(Assert.Single(pod.Volumes).EmptyDir);
+        Assert.Equal("logs:1", await Inputs.KnownAsync(Assert.Single(pod.Sidecars).Image));
+    }
+
+    [Fact]
+    public async Task Pod_WithMistakes_HasAllWithTheirPlaces()
+    {
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => Stack.ReadAsync("""
+            { "orders": { "pod": {
+              "sidecars": [ { "name": "agent", "imgae": "a", "ports": [ { "containerPort": "80" } ] },
+                  { "image": "a" } ]
+            } } }
+            """));
+
+        Assert.Contains("pod.sidecars[0].imgae: there is no key", refused.Message);
+        Assert.Contains("pod.sidecars[0].ports[0].containerPort: it is", refused.Message);
+        Assert.Contains("pod.sidecars[1]: \"name\" is missing", refused.Message);
+        Assert.Contains("pod.sidecars: it has \"agent\"", refused.Message);
+    }
+}
