@@ -8,17 +8,20 @@ namespace RedisInfra.Components.Tests;
 public sealed partial class ReadmeTests
 {
     [Fact]
-    public void Readme_Outputs_AreTheComponents()
+    public void Outputs_OfAllComponents_AreDocumented()
     {
-        var readme = File.ReadAllText(
-            Path.Combine(Snapshots.TestFolder, "../../components/RedisInfra.Components/README.md"));
-        var listed = OutputRow().Matches(readme).Select(match => match.Groups[1].Value);
+        var page = File.ReadAllText(Path.Combine(Snapshots.TestFolder, "../../docs/reference/outputs.md"));
+        var listed = OutputRow().Matches(page).Select(match => match.Groups[1].Value).Distinct();
 
-        var declared = typeof(RedisCluster)
-            .GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
-            .Select(property => property.GetCustomAttribute<OutputAttribute>()!.Name!);
+        var declared = typeof(RedisCluster).Assembly.GetExportedTypes().SelectMany(type => type.GetProperties())
+            .Where(property => property.IsDefined(typeof(OutputAttribute)) && property.Name != "Urn")
+            .Select(property => property.Name).Distinct();
         Assert.Equal(declared.Order(StringComparer.Ordinal), listed.Order(StringComparer.Ordinal));
     }
+
+    [Fact]
+    public void PublicTypes_AreFewEnoughToReadAtOnce() =>
+        Assert.InRange(typeof(RedisCluster).Assembly.GetExportedTypes().Length, 1, 55);
 
     /// <summary>The README's example, line by line, is the method below: it compiles and runs.</summary>
     [Fact]
@@ -49,6 +52,6 @@ public sealed partial class ReadmeTests
         // Up to here.
     }
 
-    [GeneratedRegex(@"^\| `(\w+)` \|", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^\| `([A-Z]\w+)` \|", RegexOptions.Multiline)]
     private static partial Regex OutputRow();
 }

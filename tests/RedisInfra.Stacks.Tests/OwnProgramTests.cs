@@ -85,7 +85,7 @@ public sealed class OwnProgramTests
     [InlineData("context", "is \"lab\"")]
     [InlineData("namespace", "isn't set")]
     public async Task Declare_AccessThatTheDefaultProviderDoesntHave_Refused(string key, string output) => Assert.Equal(
-        "RI2061 RedisCluster \"cache\": Access.Context is \"other\", but the Kubernetes objects follow "
+        "RI2061 RedisCluster \"cache\": Kubernetes.Context is \"other\", but the Kubernetes objects follow "
         + $"kubernetes:context, which {output}. Remove Access and select the cluster in the stack's configuration, or "
         + "pass a Kubernetes provider with the same settings as Access.",
         await RefusalAsync(() => Declare("cluster", new() { Context = "other" }), (key, "lab")));

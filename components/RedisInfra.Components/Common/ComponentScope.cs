@@ -8,18 +8,17 @@ namespace RedisInfra.Components;
 /// <param name="Parent">The component.</param>
 /// <param name="Namespace">The namespace. It is known only after all inputs are validated, so no object is created from
 /// refused inputs.</param>
-/// <param name="Access">Access to the objects' Kubernetes cluster; null if only the component's Pulumi provider has
-/// it.</param>
+/// <param name="Access">Access to the objects' Kubernetes cluster.</param>
 internal abstract record ComponentScope(
-    string Name, ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs? Access)
+    string Name, ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs Access)
 {
     /// <summary>The Kubernetes cluster and namespace, as the redisinfra provider takes them.</summary>
     public KubernetesTargetArgs Kubernetes => new()
     {
         Namespace = Namespace,
         Deployment = Declared.GetResourceName(),
-        Context = Access?.Context,
-        Kubeconfig = Access?.Kubeconfig,
+        Context = Access.Context,
+        Kubeconfig = Access.Kubeconfig,
     };
 
     /// <summary>
@@ -34,19 +33,14 @@ internal abstract record ComponentScope(
     /// <summary>The children that are declared so far. Copies of a scope share them.</summary>
     public List<Resource> Children { get; } = [];
 
-    /// <summary>
-    /// The option Protect of children; null to inherit it. Ordinary changes replace or delete almost every kind of
-    /// child, so only a <see cref="Guard"/> inherits it.
-    /// </summary>
-    public virtual bool? ProtectsChildren => false;
-
     /// <summary>The options of a child. Its parent is this component; the caller's options aren't merged in.</summary>
     public CustomResourceOptions Child(params Resource[] dependsOn)
     {
         var options = new CustomResourceOptions
         {
             Parent = Parent,
-            Protect = ProtectsChildren,
+            // Ordinary changes replace or delete almost every kind of child, so only a guard inherits the option.
+            Protect = false,
             ResourceTransformations = { DeclaredObjects.LookFor(this), Note },
         };
         if (First is not null)

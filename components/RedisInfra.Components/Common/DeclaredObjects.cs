@@ -27,7 +27,7 @@ internal sealed class DeclaredObjects
         var program = s_ofPrograms.GetOrCreateValue(Deployment.Instance);
         return seen =>
         {
-            if (scope.Access is null || Read(seen.Resource, seen.Args) is not { } objects)
+            if (Read(seen.Resource, seen.Args) is not { } objects)
                 return null;
             var cluster = Output.Tuple(Inputs.Text(scope.Access.Context), Inputs.Text(scope.Access.Kubeconfig))
                 .Apply(parts => $"{parts.Item1}\n{parts.Item2}");

@@ -11,7 +11,7 @@ namespace RedisInfra.Components;
 /// <param name="Access">Access to the objects' Kubernetes cluster.</param>
 /// <param name="Shared">The arguments that all components with Redis have.</param>
 internal abstract record RedisScope(
-    string Name, ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs? Access,
+    string Name, ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs Access,
     RedisComponentArgs Shared)
     : ComponentScope(Name, Parent, Namespace, Access)
 {

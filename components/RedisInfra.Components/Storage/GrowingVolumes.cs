@@ -31,7 +31,7 @@ internal static class GrowingVolumes
             Pods = pods.ToArray(),
             Claims = claims,
         };
-        var own = new CustomResourceOptions { Parent = scope.Parent, Protect = scope.ProtectsChildren };
+        var own = new CustomResourceOptions { Parent = scope.Parent, Protect = false };
         own.DependsOn.AddRange(options.DependsOn);
         if (drain is not null)
             own.DependsOn.Add(drain);

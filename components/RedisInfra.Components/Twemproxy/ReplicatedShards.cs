@@ -17,7 +17,7 @@ internal static class ReplicatedShards
     {
         List<Resource> shards = [.. ring.Shards.Select(shard => new RedisSentinel(
             shard.Pod, Args(scope, ring, auth, drain),
-            new ComponentResourceOptions { Parent = scope.Component, Protect = scope.ProtectsChildren }))];
+            new ComponentResourceOptions { Parent = scope.Component, Protect = false }))];
         scope.Children.AddRange(shards);
         return shards;
     }
@@ -53,7 +53,7 @@ internal static class ReplicatedShards
         if (pool.DeclaredImagePullSecrets is { } secrets)
             args.ImagePullSecrets = secrets;
         (args.Pod, args.ClusterDomain) = (pool.Pod, pool.ClusterDomain);
-        (args.Kubernetes, args.Monitoring, args.First) = (scope.Access!, pool.Monitoring, drain);
+        (args.Kubernetes, args.Monitoring, args.First) = (scope.Access, pool.Monitoring, drain);
         (args.Resources, args.Config, args.Modules) = (ours.Resources, ours.Config, ours.Modules);
         (args.MaxMemoryPercent, args.MaxMemoryPolicy) = (ours.MaxMemoryPercent, ours.MaxMemoryPolicy);
         args.AllowDataLoss = ours.AllowDataLoss;

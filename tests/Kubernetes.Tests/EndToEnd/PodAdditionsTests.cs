@@ -8,13 +8,16 @@ public sealed class PodAdditionsTests(LabCluster lab)
 {
     private const string Password = "another:password@for/the-lab";
 
+    /// <summary>Such as OpenShift assigns.</summary>
+    private const string AnyUser = "userId: 1000680000, groupId: 1000680000";
+
     private static readonly string[] s_servers = ["alone-0", "pool-main-0", "set-0", "set-1", "shards-0-0", "zk-0"];
 
     [LabFact]
     public async Task Sidecar_InEveryTopology_RollsInAndSurvivesANewPassword()
     {
         await using var project = await CliProject.CreateAsync(lab);
-        project.WriteAll();
+        project.WriteAll($"pod: {{ {AnyUser} }},");
         await UpAsync(project);
         await project.WriteKeysAsync();
 
@@ -55,7 +58,8 @@ public sealed class PodAdditionsTests(LabCluster lab)
     }
 
     private static string Additions(string word) => $$"""
-        pod: { sidecars: [ { {{Container("helper", "trap exit TERM; sleep 9999 & wait")}} } ],
+        pod: { {{AnyUser}},
+               sidecars: [ { {{Container("helper", "trap exit TERM; sleep 9999 & wait")}} } ],
                initContainers: [ { {{Container("fetch", $"echo {word} > /mnt/word")}} } ],
                volumes: [ { name: more, emptyDir: {} } ], volumeMounts: [ { name: more, mountPath: /mnt } ] },
         """.ReplaceLineEndings(" ");

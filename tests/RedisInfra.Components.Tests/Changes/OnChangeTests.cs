@@ -31,7 +31,6 @@ public sealed class OnChangeTests
     {
         ["Storage.Server"] = args => args.Storage = s_nfs,
         ["Storage.Path"] = args => args.Storage = s_nfs,
-        ["Tls.Issuer"] = args => args.Tls = new RedisTlsArgs { Issuer = "other" },
         ["External.Type"] = args => args.External =
             new RedisExternalArgs { Type = RedisServiceType.NodePort, Host = "nodes.example", FirstNodePort = 30400 },
         ["Backups.ScratchSize"] = args => args.Backups.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
@@ -75,7 +74,6 @@ public sealed class OnChangeTests
             ["Persistence"] = args => args.Persistence = RedisPersistence.None,
             ["Storage.Size"] = args => args.Storage = s_nfs with { Size = Quantity.Gibibytes(9) },
             ["Tls"] = args => args.Tls = new(),
-            ["Tls.Issuer"] = args => args.Tls = new() { Issuer = "company" },
         }),
         .. Of(Twemproxy.Variants.Default, new()
         {
@@ -91,6 +89,11 @@ public sealed class OnChangeTests
         {
             ["Pool.ReplicasPerShard"] = args => args.Pools[0].ReplicasPerShard = 2,
         }),
+        new("Tls.Issuer", () => new RedisStandaloneArgs(), args =>
+            ((RedisStandaloneArgs)args).Tls = new() { Issuer = "a" })
+        {
+            Other = args => ((RedisStandaloneArgs)args).Tls!.Issuer = "other",
+        },
         .. Of(() => new ZookeeperEnsembleArgs(), new() { ["Tls"] = args => args.Tls = new() }),
         .. Of(() => new RedisClusterArgs(), new() { ["Tls"] = args => args.Tls = new() }),
         .. Of(() => new RedisSentinelArgs(), new() { ["Tls"] = args => args.Tls = new() }),

@@ -37,6 +37,7 @@ public sealed class RedisClusterTests
                 "cache > kubernetes:core/v1:ConfigMap cache-mark",
                 "cache > kubernetes:core/v1:ConfigMap cache-set",
                 "cache > kubernetes:core/v1:Secret cache-auth",
+                "cache > kubernetes:core/v1:Secret cache-binding",
                 "cache > kubernetes:core/v1:Service cache-nodes",
                 "cache > kubernetes:core/v1:Service cache-service",
                 "cache > kubernetes:core/v1:ServiceAccount cache-account",
@@ -112,7 +113,9 @@ public sealed class RedisClusterTests
             .Where(text => text.Value.Contains(password, StringComparison.Ordinal))
             .Select(text => text.Path)
             .Order(StringComparer.Ordinal);
-        Assert.Equal(["cache-auth.stringData.password"], places.Where(path => !path.EndsWith("-password.initial")));
+        Assert.Equal(
+            ["cache-auth.stringData.password", "cache-binding.stringData.password"],
+            places.Where(path => !path.EndsWith("-password.initial") && path != "cache-binding.stringData.uri"));
     }
 
     [Fact]
@@ -142,7 +145,7 @@ public sealed class RedisClusterTests
         await ClusterRun.OfAsync(() =>
             _ = new RedisCluster("cache", new RedisClusterArgs { Password = Variants.GivenPassword }, options));
 
-        Assert.Equal(4, marks.Count);
+        Assert.Equal(5, marks.Count);
         foreach (var (name, isSecret) in marks)
             Assert.True(await isSecret, name);
     }

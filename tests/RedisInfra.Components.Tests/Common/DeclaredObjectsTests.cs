@@ -40,7 +40,6 @@ public sealed class DeclaredObjectsTests
         { "b-c-d-data", () => Both(() => Standalone("c-d", "b"), () => Standalone("d", "b-c")) },
         // So have the objects of monitoring in a namespace of others.
         { "b-c-d", () => Both(() => Watched("c-d", "b"), () => Watched("d", "b-c")) },
-        { "data-cache-0-0", () => Both(() => Cluster("cache"), () => Volumes()) },
     };
 
     [Theory]
@@ -60,15 +59,9 @@ public sealed class DeclaredObjectsTests
         Standalone("cache", "other");
         var elsewhere = new RedisSentinelArgs { Kubernetes = { Context = "another" } };
         _ = new RedisSentinel("cache", elsewhere, ClusterRun.OptionsFor(elsewhere));
-        _ = new NfsVolumes(
-            "cache", s_volumes, new ComponentResourceOptions { Parent = new RedisCluster("last", new()) });
     });
 
     private static readonly RedisStorage.Nfs s_nfs = new() { Server = "nfs", Path = "/export" };
-
-    private static readonly NfsVolumesArgs s_volumes = new() { Export = s_nfs, Members = ["cache-0-0"] };
-
-    private static void Volumes() => _ = new NfsVolumes("vols", s_volumes);
 
     private static void Cluster(string name) => _ = new RedisCluster(name, new RedisClusterArgs
     {

@@ -16,15 +16,6 @@ public sealed class ProtectTests
         Assert.Equal([.. pools, "cache-last-check"], Heirs(children));
     }
 
-    [Fact]
-    public async Task Children_NfsVolumes_AllInherit()
-    {
-        var children = await ChildrenAsync(options => _ = new NfsVolumes(
-            "cache", new() { Export = new() { Server = "nfs.example", Path = "/export" } }, options));
-
-        Assert.Equal(["cache-claim", "cache-volume"], Heirs(children));
-    }
-
     private static IEnumerable<string> Heirs(List<ResourceTransformationArgs> children) => children
         .Where(child => child.Options is { Protect: not false, Parent: { } parent }
             && parent.GetResourceName() == "cache")

@@ -131,7 +131,7 @@ public sealed class RedisStandaloneTests
         var run = await ServerRun.OfAsync(Variants.Scenario());
 
         Assert.Equal(
-            ["cache-auth"],
+            ["cache-auth", "cache-binding"],
             run.Mocks.Requests
                 .Where(r => ManifestYaml.Write(r.Inputs).Contains("given-", StringComparison.Ordinal))
                 .Select(r => r.Name!).Order(StringComparer.Ordinal));

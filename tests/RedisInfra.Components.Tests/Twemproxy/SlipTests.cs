@@ -70,7 +70,8 @@ public sealed class SlipTests
             .Select(text => text.Path)
             .Order(StringComparer.Ordinal);
         Assert.Equal(
-            ["cache-access.files.password", "cache-auth.stringData.password"],
+            ["cache-access.files.password", "cache-auth.stringData.password",
+                "cache-binding-alpha.stringData.password"],
             places);
         Assert.DoesNotContain("redis_auth", ProxyRun.ConfigOf(run), StringComparison.Ordinal);
     }

@@ -33,6 +33,7 @@ public sealed class TwemproxyPoolTests
                 "cache > kubernetes:core/v1:PersistentVolume cache-alpha-volume",
                 "cache > kubernetes:core/v1:PersistentVolumeClaim cache-alpha-claim",
                 "cache > kubernetes:core/v1:Secret cache-auth",
+                "cache > kubernetes:core/v1:Secret cache-binding-alpha",
                 "cache > kubernetes:core/v1:Service cache-service",
                 "cache > kubernetes:core/v1:Service cache-shards",
                 "cache > kubernetes:core/v1:Service cache-stats",
@@ -68,7 +69,7 @@ public sealed class TwemproxyPoolTests
         Assert.Equal("cache.data.svc:22122", endpoints["pages"]);
         var connections = await OutputUtilities.GetValueAsync(pool.ConnectionStrings);
         Assert.Equal(
-            $"cache.data.svc:22122,password={RecordingMocks.GeneratedPassword},proxy=Twemproxy", connections["pages"]);
+            $"cache.data.svc:22122,proxy=Twemproxy,password={RecordingMocks.GeneratedPassword}", connections["pages"]);
         Assert.True(await Output.IsSecretAsync(pool.ConnectionStrings));
         Assert.False(await Output.IsSecretAsync(pool.Endpoints));
         var shards = await OutputUtilities.GetValueAsync(pool.Shards);

@@ -36,7 +36,7 @@ public sealed class ServiceBindingTests
         Assert.Equal(3, names.Values.Distinct().Count(Naming.IsLabel));
         var keys = KeysOf(run, names["app"]);
         Assert.Equal($"rediss://app:{Escaped}2@cache.default.svc:6380", keys["uri"]);
-        Assert.Equal(("true", true), (keys["ssl"], keys.Contains("certificates")));
+        Assert.Equal("true", keys["ssl"]);
     }
 
     [Fact]

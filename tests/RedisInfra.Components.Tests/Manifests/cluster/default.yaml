@@ -334,7 +334,7 @@ users:
 certificates: []
 claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}]
+images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.2', argument: Image}]
 immutable: {Name: cache, Namespace: default, Storage: claims}
 kubernetes: {namespace: default, deployment: cache}
 namespaceDeclared: false
@@ -349,8 +349,8 @@ rules:
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
-- {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {resources: [pods/portforward], verbs: [get, create]}
+- {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
 service: cache
@@ -385,6 +385,25 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
+---
+# Secret cache-binding
+apiVersion: v1
+kind: Secret
+metadata:
+  name: cache-binding
+  namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+stringData:
+  host: cache.default.svc
+  password: (the password)
+  port: "6379"
+  provider: redisinfra
+  ssl: "false"
+  type: redis
+  uri: redis://default:(the password)@cache.default.svc:6379
+  username: default
+type: servicebinding.io/redis
 ---
 # Service cache-nodes
 apiVersion: v1

@@ -517,9 +517,9 @@ certificates: []
 claims: [{argument: Storage.StorageClass}]
 clusterDomain: cluster.local
 images:
+- {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
 - {name: 'docker.io/library/redis:8.8.2', argument: Image}
 - {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}
-- {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
 immutable: {MasterName: cache, Name: cache, Namespace: default, Storage: claims}
 kubernetes: {namespace: default, deployment: cache}
 namespaceDeclared: false
@@ -534,10 +534,10 @@ rules:
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
+- {resources: [pods/portforward], verbs: [get, create]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
-- {resources: [pods/portforward], verbs: [get, create]}
 service: cache
 sizes: {cache: "3", cache-sentinel: "3"}
 subject: RedisSentinel "cache"
@@ -570,6 +570,29 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
+---
+# Secret cache-binding
+apiVersion: v1
+kind: Secret
+metadata:
+  name: cache-binding
+  namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+stringData:
+  host: cache.default.svc
+  masterName: cache
+  password: (the password)
+  port: "6379"
+  provider: redisinfra
+  sentinelPassword: (the password)
+  sentinelUsername: default
+  sentinels: cache-sentinel-0.cache-sentinels.default.svc.cluster.local:26379,cache-sentinel-1.cache-sentinels.default.svc.cluster.local:26379,cache-sentinel-2.cache-sentinels.default.svc.cluster.local:26379
+  ssl: "false"
+  type: redis
+  uri: redis://default:(the password)@cache.default.svc:6379
+  username: default
+type: servicebinding.io/redis
 ---
 # SentinelDrain cache-drain
 downAfterMs: 5000

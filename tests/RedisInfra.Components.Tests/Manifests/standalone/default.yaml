@@ -188,7 +188,7 @@ users:
 # Preflight cache-preflight
 certificates: []
 claims: [{argument: Storage.StorageClass}]
-images: [{name: 'docker.io/library/redis:8.8.2', argument: Image}, {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}]
+images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.2', argument: Image}]
 immutable: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
 kubernetes: {namespace: default, deployment: cache}
 namespaceDeclared: false
@@ -203,9 +203,9 @@ rules:
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
+- {resources: [pods/portforward], verbs: [get, create]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
-- {resources: [pods/portforward], verbs: [get, create]}
 - {resources: [persistentvolumeclaims], verbs: [get, create, patch, list, watch]}
 service: cache
 sizes: {cache: "1"}
@@ -233,6 +233,25 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
+---
+# Secret cache-binding
+apiVersion: v1
+kind: Secret
+metadata:
+  name: cache-binding
+  namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+stringData:
+  host: cache.default.svc
+  password: (the password)
+  port: "6379"
+  provider: redisinfra
+  ssl: "false"
+  type: redis
+  uri: redis://default:(the password)@cache.default.svc:6379
+  username: default
+type: servicebinding.io/redis
 ---
 # ServerClaim cache-claim
 name: cache-data

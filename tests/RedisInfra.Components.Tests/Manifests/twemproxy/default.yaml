@@ -369,9 +369,9 @@ certificates: []
 claims: [{argument: 'Pools["main"].Storage.StorageClass'}]
 clusterDomain: cluster.local
 images:
+- {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
 - {name: 'docker.io/library/redis:8.8.2', argument: Image}
 - {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}
-- {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
 immutable: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
 kubernetes: {namespace: default, deployment: cache}
 namespaceDeclared: false
@@ -386,8 +386,8 @@ rules:
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
-- {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {resources: [pods/portforward], verbs: [get, create]}
+- {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
 service: cache
@@ -460,6 +460,24 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
+---
+# Secret cache-binding-main
+apiVersion: v1
+kind: Secret
+metadata:
+  name: cache-binding-main
+  namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+stringData:
+  host: cache.default.svc
+  password: (the password)
+  port: "22121"
+  provider: redisinfra
+  ssl: "false"
+  type: redis
+  uri: redis://:(the password)@cache.default.svc:22121
+type: servicebinding.io/redis
 ---
 # Service cache-service
 apiVersion: v1

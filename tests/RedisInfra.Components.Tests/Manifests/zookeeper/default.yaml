@@ -201,7 +201,7 @@ workload: zk
 certificates: []
 claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
 clusterDomain: cluster.local
-images: [{name: 'docker.io/library/zookeeper:3.9.5', argument: Image}, {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}]
+images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/zookeeper:3.9.5', argument: Image}]
 immutable: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
 kubernetes: {namespace: default, deployment: zk}
 namespaceDeclared: false
@@ -216,10 +216,10 @@ rules:
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
+- {resources: [pods/portforward], verbs: [get, create]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
-- {resources: [pods/portforward], verbs: [get, create]}
 service: zk
 sizes: {zk: "3"}
 subject: ZookeeperEnsemble "zk"
