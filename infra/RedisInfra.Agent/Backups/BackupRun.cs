@@ -35,7 +35,7 @@ internal static class BackupRun
             string why;
             try
             {
-                await using var cut = new Cut(settings);
+                await using var cut = new CutAttempt(settings);
                 var (plan, folder) = (await cut.PlanAsync(), BackupCommand.Scratch("snapshots"));
                 if (plan.Obstacles is [])
                 {
@@ -50,7 +50,7 @@ internal static class BackupRun
 
                 why = string.Join("; ", plan.Obstacles);
             }
-            catch (Exception exception) when (Cut.IsExpected(exception))
+            catch (Exception exception) when (CutAttempt.IsExpected(exception))
             {
                 why = exception.Message;
             }

@@ -53,7 +53,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
                 await target.ConnectAsync();
                 return await AttemptAsync(target);
             }
-            catch (Exception exception) when (Cut.IsExpected(exception))
+            catch (Exception exception) when (CutAttempt.IsExpected(exception))
             {
                 if (exception is RedisErrorException { Code: "OOM" } || _attempts.Count >= MostAttempts
                     || TimeProvider.System.GetElapsedTime(_attempts.Last) > settings.Patience)

@@ -89,7 +89,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     private async Task<List<ServerReading>> ReadMastersAsync()
     {
-        await using var cut = new Cut(settings);
+        await using var cut = new CutAttempt(settings);
         var plan = await cut.PlanAsync();
         return plan.Obstacles is [] ? [.. plan.Shards.Select(shard => shard.Master)]
             : throw new IOException(string.Join("; ", plan.Obstacles));

@@ -11,11 +11,7 @@ public static class SnapshotFormat
     private const byte End = 0xFF;
 
     /// <summary>CRC-64/Jones, reflected: for each byte, followed by 0 to 7 zeros.</summary>
-    private static readonly ulong[] s_table =
-    [
-        .. Enumerable.Range(0, 8 * 256).Select(entry => Enumerable.Range(0, 8 * ((entry >> 8) + 1)).Aggregate(
-            (ulong)(byte)entry, (crc, _) => (crc >> 1) ^ ((crc & 1) * 0x95AC9329AC4BC9B5))),
-    ];
+    private static readonly ulong[] s_table = Table();
 
     /// <summary>Whether the file begins like a snapshot of Redis or Valkey.</summary>
     public static bool IsSnapshot(Stream file)
@@ -68,5 +64,19 @@ public static class SnapshotFormat
         foreach (var value in bytes)
             crc = table[(byte)crc ^ value] ^ (crc >> 8);
         return crc;
+    }
+
+    private static ulong[] Table()
+    {
+        var table = new ulong[8 * 256];
+        for (var entry = 0; entry < table.Length; entry++)
+        {
+            table[entry] = entry < 256
+                ? Enumerable.Range(0, 8).Aggregate((ulong)entry, (crc, _) =>
+                    (crc >> 1) ^ ((crc & 1) * 0x95AC9329AC4BC9B5))
+                : table[(byte)table[entry - 256]] ^ (table[entry - 256] >> 8);
+        }
+
+        return table;
     }
 }

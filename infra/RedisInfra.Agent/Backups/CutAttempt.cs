@@ -8,7 +8,7 @@ using RedisInfra.Model.Twemproxy.Ring;
 namespace RedisInfra.Agent;
 
 /// <summary>One attempt to get a snapshot of every shard from the same moment: see <see cref="CutPlanner"/>.</summary>
-internal sealed class Cut(BackupSettings settings) : IAsyncDisposable
+internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
 {
     /// <summary>Enough for the fields at the start of a snapshot.</summary>
     private const int HeadBytes = 1024;
