@@ -70,7 +70,7 @@ internal sealed class ClientCheck(
         }
         catch (OperationCanceledException)
         {
-            _ = connecting.ContinueWith(late => late.Result.Close(allowCommandsToComplete: false),
+            _ = connecting.ContinueWith(async late => (await late).Close(allowCommandsToComplete: false),
                 CancellationToken.None, TaskContinuationOptions.OnlyOnRanToCompletion, TaskScheduler.Default);
             throw;
         }

@@ -43,7 +43,7 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
         {
             await ((Task)opening).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (opening.IsCompletedSuccessfully)
-                await opening.Result.DisposeAsync();
+                await (await opening).DisposeAsync();
         }
     }
 
