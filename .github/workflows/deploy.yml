@@ -19,12 +19,11 @@ jobs:
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
-          submodules: true
           persist-credentials: false
       - uses: ./.github/actions/setup
         with:
           kubeconfig: ${{ secrets.KUBECONFIG }}
-      - run: ./redisinfra up --yes --stack "$STACK" --fail-on data-loss
+      - run: dotnet redisinfra up --yes --stack "$STACK" --fail-on data-loss
         env:
           STACK: ${{ matrix.stack }}
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}

@@ -21,13 +21,12 @@ jobs:
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
-          submodules: true
           persist-credentials: false
       - uses: ./.github/actions/setup
         with:
           kubeconfig: ${{ secrets.KUBECONFIG }}
       - run: |
-          ./redisinfra preview --stack "$STACK" --markdown "$STACK.md"
+          dotnet redisinfra preview --stack "$STACK" --markdown "$STACK.md"
           cat "$STACK.md" >> "$GITHUB_STEP_SUMMARY"
         env:
           STACK: ${{ matrix.stack }}

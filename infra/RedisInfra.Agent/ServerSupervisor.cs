@@ -38,7 +38,7 @@ internal class ServerSupervisor : RedisSupervisor
             return new(
                 AgentOutcome.Refused,
                 "these files can't be repaired, so nothing was changed. Restore a backup, or start without data with: "
-                + $"./redisinfra repair data --discard {Pod.Name}");
+                + $"redisinfra repair data --discard {Pod.Name}");
         }
 
         var folder = discard ? Pod.Data.SetAside() : Pod.Data.Cut(check.Cut!.Value.File, check.Cut.Value.Length);

@@ -9,11 +9,12 @@ internal static class ProjectFolder
     public static Option<string?> Option { get; } = new("--cwd", "-C")
     {
         Description = "The folder of Pulumi.yaml and the stack files. Default: the current folder or the nearest one "
-            + "above it that has a Pulumi.yaml, or else the folder of redisinfra itself.",
+            + "above it that has a Pulumi.yaml; for ./redisinfra of a clone, else that clone.",
         Recursive = true,
     };
 
     public static string Of(ParseResult parsed) => parsed.GetValue(Option) is { } folder
         ? Path.GetFullPath(folder)
-        : Repository.FindAbove(Environment.CurrentDirectory, "Pulumi.yaml") ?? Repository.Root;
+        : Repository.FindAbove(Environment.CurrentDirectory, "Pulumi.yaml")
+            ?? Repository.Clone ?? Environment.CurrentDirectory;
 }

@@ -3,9 +3,11 @@ namespace RedisInfra.Cli.Common;
 /// <summary>The folder that holds the solution: scripts, tests and the Pulumi project are found from there.</summary>
 internal static class Repository
 {
-    private static readonly Lazy<string> s_found = new(() => Find(AppContext.BaseDirectory));
+    /// <summary>The clone that this program was built in; null if it is installed as a .NET tool.</summary>
+    public static string? Clone { get; } = FindAbove(AppContext.BaseDirectory, "RedisInfra.sln");
 
-    public static string Root => s_found.Value;
+    public static string Root => Clone ?? throw new InvalidOperationException(
+        $"bug in RedisInfra: no RedisInfra.sln in or above {AppContext.BaseDirectory}");
 
     /// <summary>The nearest folder, from <paramref name="start"/> upwards, that has a file of this name.</summary>
     public static string? FindAbove(string start, string name)
@@ -15,7 +17,4 @@ internal static class Repository
             folder = folder.Parent;
         return folder?.FullName;
     }
-
-    internal static string Find(string start) => FindAbove(start, "RedisInfra.sln")
-        ?? throw new InvalidOperationException($"bug in RedisInfra: no RedisInfra.sln in or above {start}");
 }

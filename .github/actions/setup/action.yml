@@ -1,5 +1,5 @@
 name: Set up
-description: Installs .NET and the Pulumi CLI, and writes the kubeconfig.
+description: Installs .NET, the Pulumi CLI and the tools of dotnet-tools.json, and writes the kubeconfig.
 inputs:
   kubeconfig:
     description: The text of a kubeconfig. Stack files select its contexts.
@@ -11,6 +11,8 @@ runs:
       with:
         dotnet-version: 10.0.x
     - uses: pulumi/actions@8582a9e8cc630786854029b4e09281acd6794b58 # v6.6.1
+    - shell: bash
+      run: dotnet tool restore
     - shell: bash
       env:
         TEXT: ${{ inputs.kubeconfig }}

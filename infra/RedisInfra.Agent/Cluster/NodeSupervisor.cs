@@ -60,7 +60,7 @@ internal sealed class NodeSupervisor : ServerSupervisor
     protected override AgentReply Repair(bool discard) => discard || _holder is null ? base.Repair(discard) : new(
         AgentOutcome.Refused,
         $"nothing was changed, because {_holder} has data, too. If it doesn't take over within a minute, use its data "
-        + $"with: ./redisinfra repair data --discard {Pod.Name}. If it is outdated, delete its claim and its pod");
+        + $"with: redisinfra repair data --discard {Pod.Name}. If it is outdated, delete its claim and its pod");
 
     protected override async Task<TimeSpan> StepAsync()
     {

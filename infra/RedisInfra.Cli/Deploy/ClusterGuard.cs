@@ -33,7 +33,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
 
             if (request.Operation != "preview" || refused.Diagnostics.Any(d => d.Code != NoAnswer))
             {
-                if (request.IsExplicit)
+                if (request.IsExplicit || probe.IsWithoutLab)
                     throw;
 
                 throw new DiagnosticException([.. refused.Diagnostics, NotTheLab()]);
@@ -60,7 +60,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     private async Task<KubeContext?> FallBackAsync(
         ClusterRequest request, DiagnosticException none, CancellationToken cancellationToken)
     {
-        if (await probe.IsLabUpAsync(cancellationToken))
+        if (!probe.IsWithoutLab && await probe.IsLabUpAsync(cancellationToken))
         {
             request.Tell("No cluster is configured: using the lab that runs on this machine.");
         }
@@ -68,6 +68,10 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         {
             request.Tell("No cluster is configured: what depends on it is unknown until deployed.");
             return null;
+        }
+        else if (probe.IsWithoutLab)
+        {
+            throw none;
         }
         else
         {

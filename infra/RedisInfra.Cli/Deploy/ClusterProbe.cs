@@ -11,6 +11,8 @@ internal sealed class ClusterProbe(IAnsiConsole console) : IClusterProbe
         Environment.GetEnvironmentVariable("KUBECONFIG"),
         Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), LabKubeconfig);
 
+    public bool IsWithoutLab => Repository.Clone is null;
+
     public string LabKubeconfig => LabScripts.Kubeconfig;
 
     public async Task<KubeContext> ReachAsync(KubeTarget target, CancellationToken cancellationToken)

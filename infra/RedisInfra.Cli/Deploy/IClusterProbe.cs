@@ -10,6 +10,9 @@ internal interface IClusterProbe
     /// </summary>
     bool HasKubeconfig { get; }
 
+    /// <summary>Whether this is the installed tool. Only a clone has the lab.</summary>
+    bool IsWithoutLab { get; }
+
     /// <summary>The path of the lab's kubeconfig.</summary>
     string LabKubeconfig { get; }
 

@@ -11,7 +11,7 @@ internal static class SetupCommand
     public static Command Create(IAnsiConsole console)
     {
         var yes = new Option<bool>("--yes", "-y") { Description = "Create the lab if no cluster is configured." };
-        var command = new Command("setup", "Print the variables for plain pulumi: eval \"$(./redisinfra setup)\".")
+        var command = new Command("setup", "Print the variables for plain pulumi: eval \"$(redisinfra setup)\".")
         {
             yes,
         };
@@ -28,7 +28,7 @@ internal static class SetupCommand
             if (!probe.HasKubeconfig && await new ClusterGuard(probe).EnsureAsync(request, token) is not null)
                 variables["KUBECONFIG"] = probe.LabKubeconfig;
             foreach (var (name, value) in variables)
-                Console.WriteLine($"export {name}='{value.Replace("'", @"'\''")}'");
+                Console.WriteLine($"export {name}={Programs.Quoted(value)}");
             return ExitCodes.Done;
         });
         return command;

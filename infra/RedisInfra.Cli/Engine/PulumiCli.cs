@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Common.Tools;
 
 namespace RedisInfra.Cli.Engine;
 
@@ -19,8 +20,18 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
     private static bool SharesTerminal => !Console.IsInputRedirected;
 
     /// <summary>Finds or installs the CLI, and prepares its environment for a project.</summary>
+    /// <exception cref="RefusedException">RI6063, RI6075: there is no CLI that fits.</exception>
     public static async Task<PulumiCli> OpenAsync(Project project, CancellationToken cancellationToken)
     {
+        // The CLI that would be installed has no language host, and only the stand-ins bring their own.
+        if (PulumiEnvironment.Sdk == "official"
+            && SearchPath.Find(Environment.GetEnvironmentVariable("PATH"), "pulumi") is null)
+        {
+            throw new RefusedException(
+                "RI6075 pulumi: it runs your program, but it isn't on the PATH. Install Pulumi "
+                + $"{PulumiInstall.Tool.Needed}: https://www.pulumi.com/docs/install/");
+        }
+
         var path = await PulumiInstall.FindAsync(Console.Error.WriteLine, cancellationToken);
         return new(path, project.Folder, PulumiEnvironment.Prepare(path, project));
     }

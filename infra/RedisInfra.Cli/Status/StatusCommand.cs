@@ -44,7 +44,7 @@ internal static class StatusCommand
         {
             await Console.Error.WriteLineAsync(new Diagnostic(
                 "RI6060", server.Pod, server.Damage, "the server waits until its files are repaired",
-                "Run ./redisinfra repair data").ToString());
+                "Run redisinfra repair data").ToString());
         }
     }
 }

@@ -14,7 +14,7 @@ internal static class KubeErrors
         "RI4002", isDefault ? "kubeconfig" : $"kubeconfig {string.Join(", ", paths)}",
         isDefault ? $"KUBECONFIG is not set, so {paths[0]} is used" : "it should contain the cluster's address",
         "no such file exists",
-        "Set kubernetes:kubeconfig or KUBECONFIG to a file that exists, or start the lab: ./redisinfra lab up");
+        "Set kubernetes:kubeconfig or KUBECONFIG to a file that exists");
 
     public static DiagnosticException BadKubeconfig(string? path, string error) => Error(
         "RI4002", Place(path), "it should contain the cluster's address", $"it can't be read: {OneLine(error)}",

@@ -15,7 +15,7 @@ public sealed record JobHistory(
     /// <summary>What is wrong; null if nothing is. One backup that fails is only a warning.</summary>
     public Diagnostic? Judge(DateTimeOffset now, bool isTest)
     {
-        var fix = $"Run ./redisinfra backup {(isTest ? "verify" : "run")}: it tries now, and says why it fails";
+        var fix = $"Run redisinfra backup {(isTest ? "verify" : "run")}: it tries now, and says why it fails";
         if (now - (LastSuccess ?? Created) is var age && age > OverdueAfter)
         {
             return new(

@@ -84,7 +84,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
             return new(ServerStep.CheckFiles, "the server ended before it had loaded its files");
         if (check?.Damage is { } damage)
         {
-            return copy is null ? Wait($"the server can't start: {damage}. Run: ./redisinfra repair data")
+            return copy is null ? Wait($"the server can't start: {damage}. Run: redisinfra repair data")
                 : new(ServerStep.Discard, $"{damage}, but {copy} has the data");
         }
 

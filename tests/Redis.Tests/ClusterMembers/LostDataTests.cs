@@ -192,7 +192,7 @@ public sealed class LostDataTests
         await Task.WhenAll(both.Select(pod => pod.KillAsync(pods.Deadline)));
         both.ForEach(ClusterPods.Damage);
         await pods.StartAsync(both);
-        await Task.WhenAll(both.Select(pod => pod.UntilLoggedAsync("./redisinfra repair data", pods.Deadline)));
+        await Task.WhenAll(both.Select(pod => pod.UntilLoggedAsync("redisinfra repair data", pods.Deadline)));
         Assert.All(both, pod => Assert.Empty(Directory.GetDirectories(pod.Store, "damaged-*")));
     }
 
@@ -205,7 +205,7 @@ public sealed class LostDataTests
         await master.KillAsync(pods.Deadline);
         ClusterPods.Damage(master);
         await pods.StartAsync(master);
-        await master.UntilLoggedAsync("./redisinfra repair data", pods.Deadline);
+        await master.UntilLoggedAsync("redisinfra repair data", pods.Deadline);
 
         var reply = await master.CallAsync(new AgentCall.Repair(Discard: false), pods.Deadline);
         Assert.Contains($"{pods.Of(0, 1).Address} has data, too", reply.Message);

@@ -145,6 +145,16 @@ public class ClusterGuardTests
         Assert.Equal(["reach current", "start lab", "use lab", "reach current"], Calls);
     }
 
+    [Fact]
+    public async Task Ensure_NothingAnswersTheInstalledTool_OffersNoLab()
+    {
+        Refuses("RI4002");
+        LabIsUp();
+        _probe.Setup(probe => probe.IsWithoutLab).Returns(true);
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(Up() with { Yes = true }));
+        Assert.Equal(["RI4002"], refused.Diagnostics.Select(d => d.Code));
+    }
+
     [Theory]
     [InlineData(true, "reach current, ask, start lab, use lab, reach current")]
     [InlineData(false, "reach current, ask")]

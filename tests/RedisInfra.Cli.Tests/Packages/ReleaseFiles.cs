@@ -17,6 +17,9 @@ public sealed class ReleaseFiles : IAsyncLifetime
             Repository.Root, "PLATFORMS=linux-x64 osx-arm64 win-x64",
             Path.Combine(Repository.Root, ".ci", "release"), _folder);
         Assert.True(exit == 0, output);
+        (exit, output) = await DotNetAsync(
+            _folder, "tool", "install", "RedisInfra.Cli", "--tool-path", "tool", "--source", Packages);
+        Assert.True(exit == 0, output);
         await File.WriteAllTextAsync(Path.Combine(_folder, "closed"), ClosedCluster.Kubeconfig);
     }
 
@@ -39,9 +42,9 @@ public sealed class ReleaseFiles : IAsyncLifetime
         return project;
     }
 
-    /// <summary>Runs <c>redisinfra</c> in a project, where no Kubernetes answers.</summary>
+    /// <summary>Runs the installed <c>redisinfra</c> in a project, where no Kubernetes answers.</summary>
     public Task<(int Exit, string Output)> RedisInfraAsync(string project, params string[] arguments) =>
-        RunAsync(project, [.. CommandLine.RedisInfra, .. arguments]);
+        RunAsync(project, [Path.Combine(_folder, "tool", "redisinfra"), .. arguments]);
 
     public Task<(int Exit, string Output)> DotNetAsync(string project, params string[] arguments) =>
         RunAsync(project, [DotNet.Program, .. arguments]);

@@ -77,21 +77,17 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
     public async Task TestingExample_Passes() => Assert.Contains(
         "Passed!", await SucceedsAsync(release.DotNetAsync(release.NewProject("testing", "testing"), "test")));
 
-    /// <summary>What README.md and docs/how-to/csharp.md tell a new user.</summary>
     [Fact]
-    public async Task ProgramOfTheReadme_InANewProject_IsPreviewed()
+    public async Task Tool_WithOnlyStackFiles_PreviewsThem_AndOffersNoLab()
     {
-        var project = release.NewProject("shop");
-        var readme = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "README.md"));
-        var program = readme.Split("```csharp\n")[1].Split("```")[0];
-
-        await SucceedsAsync(release.DotNetAsync(project, "new", "console"));
-        await SucceedsAsync(release.DotNetAsync(project, "add", "package", "RedisInfra.Components"));
-        await File.WriteAllTextAsync(Path.Combine(project, "Program.cs"), program);
+        var project = release.NewProject("files");
         await File.WriteAllTextAsync(Path.Combine(project, "Pulumi.yaml"), "name: shop\nruntime: dotnet\n");
-        await SucceedsAsync(release.RedisInfraAsync(project, "stack", "init", "dev"));
+        File.Copy(Path.Combine(Repository.Root, "Pulumi.dev.yaml"), Path.Combine(project, "Pulumi.dev.yaml"));
 
         Assert.Contains("RedisCluster orders create", await SucceedsAsync(release.RedisInfraAsync(project, "preview")));
+        var (exit, output) = await release.RedisInfraAsync(project, "up", "--yes");
+        Assert.Equal(ExitCodes.Refused, exit);
+        Assert.DoesNotContain("lab up", output);
     }
 
     private static async Task<string> SucceedsAsync(Task<(int Exit, string Output)> run)

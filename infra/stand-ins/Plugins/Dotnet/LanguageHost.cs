@@ -65,7 +65,7 @@ internal sealed class LanguageHost(string engine)
             throw new DiagnosticException(new Diagnostic(
                 "RI4510", project, "the program should be built", "there is no project file",
                 "Correct `main` in Pulumi.yaml. For stack files only, set `runtime: { name: dotnet, options: "
-                + "{ binary: redisinfra-stacks } }` there, or use ./redisinfra"));
+                + "{ binary: redisinfra-stacks } }` there, or use redisinfra"));
         }
 
         // No build servers: the engine ends all processes of a plugin, and other builds might be using them.

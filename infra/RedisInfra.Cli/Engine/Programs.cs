@@ -1,0 +1,91 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text;
+using RedisInfra.Cli.Common;
+
+namespace RedisInfra.Cli.Engine;
+
+/// <summary>
+/// The executables by which the Pulumi CLI starts the programs that come with this one. In a clone they are links to
+/// ./redisinfra, which builds first. A .NET tool has only assemblies, so it writes a script for each.
+/// </summary>
+internal static class Programs
+{
+    private const string Provider = "pulumi-resource-redisinfra", Stacks = "redisinfra-stacks";
+
+    /// <summary>The kind, name and version of each plugin.</summary>
+    private static readonly (string Kind, string Name, string Version)[] s_plugins =
+    [
+        ("language", "dotnet", "0.1.0"), ("resource", "kubernetes", "4.32.0"), ("resource", "random", "4.21.1"),
+        ("resource", "redisinfra", typeof(Project).Assembly.GetName().Version!.ToString(3)),
+    ];
+
+    /// <summary>Each installation of the tool has its own, so that projects can have different versions.</summary>
+    private static string Cache => Path.Combine(
+        UserCache.Folder, "programs",
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(AppContext.BaseDirectory)))[..16]);
+
+    /// <summary>Returns a folder for the PATH, with the provider and the program that reads stack files.</summary>
+    public static string PrepareCommands()
+    {
+        if (Repository.Clone is { } clone)
+            return Path.Combine(clone, "infra", "commands");
+        var folder = Path.Combine(Cache, "commands");
+        WriteScript(folder, Provider);
+        WriteScript(folder, Stacks);
+        return folder;
+    }
+
+    /// <summary>Returns a PULUMI_HOME with the stand-ins. In the user's own, other projects would get them.</summary>
+    public static string PrepareStandInHome()
+    {
+        var home = Path.Combine(Repository.Clone is { } clone ? $"{clone}/infra/stand-ins/obj" : Cache, "home");
+        foreach (var (kind, name, version) in s_plugins)
+        {
+            Action<string, string> write = Repository.Clone is null ? WriteScript : WriteLink;
+            write(Path.Combine(home, "plugins", $"{kind}-{name}-v{version}"), $"pulumi-{kind}-{name}");
+        }
+
+        return home;
+    }
+
+    /// <summary>A text as one word of a shell.</summary>
+    public static string Quoted(string text) => $"'{text.Replace("'", @"'\''")}'";
+
+    private static void WriteScript(string folder, string name)
+    {
+        var (assembly, argument) = name switch
+        {
+            Provider => (Provider, ""),
+            Stacks => ("RedisInfra.Stacks", ""),
+            _ => ("pulumi-stand-ins", $" {name.Split('-')[^1]}"),
+        };
+        var dotnet = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../../dotnet"));
+        // Pulumi ends its plugins with kill -9, and each would leave the files for debuggers behind.
+        var text = "#!/bin/sh\nexport DOTNET_EnableDiagnostics=0\n"
+            + $"exec {Quoted(dotnet)} {Quoted($"{AppContext.BaseDirectory}{assembly}.dll")}{argument} \"$@\"\n";
+        var file = Path.Combine(Directory.CreateDirectory(folder).FullName, name);
+        if (File.Exists(file) && File.ReadAllText(file) == text)
+            return;
+
+        // Renamed, because another process may run it meanwhile.
+        var unfinished = $"{file}.{Path.GetRandomFileName()}";
+        File.WriteAllText(unfinished, text);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(unfinished, File.GetUnixFileMode(unfinished) | UnixFileMode.UserExecute);
+        File.Move(unfinished, file, overwrite: true);
+    }
+
+    private static void WriteLink(string folder, string name)
+    {
+        var link = Path.Combine(Directory.CreateDirectory(folder).FullName, name);
+        try
+        {
+            File.CreateSymbolicLink(link, Path.GetRelativePath(folder, Path.Combine(Repository.Root, "redisinfra")));
+        }
+        catch (IOException) when (File.Exists(link))
+        {
+            // An earlier run made it.
+        }
+    }
+}
