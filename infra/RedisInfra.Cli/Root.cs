@@ -2,6 +2,7 @@ using System.CommandLine;
 using RedisInfra.Cli.Backups;
 using RedisInfra.Cli.Cluster;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Connect;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Repairs;
 using RedisInfra.Cli.Sentinel;
@@ -23,6 +24,7 @@ internal static class Root
 
         root.Add(SetupCommand.Create(console));
         root.Add(StatusCommand.Create(console));
+        root.Add(new ConnectCommand(console).Create());
         root.Add(new BackupCommands(console).Create());
         root.Add(RepairCommands.Create(console));
         root.Add(ClusterCommands.Create(console, Environment.GetEnvironmentVariable));

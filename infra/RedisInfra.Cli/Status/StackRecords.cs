@@ -24,6 +24,9 @@ internal sealed record StackRecords(
 
     public ImmutableArray<BackupRecord> Backups { get; init; } = [];
 
+    /// <summary>Where each deployment is, by its name.</summary>
+    public IEnumerable<(string Name, PodPlace Place)> Places { get; init; } = [];
+
     /// <summary>Whether some of them are in the user's current cluster.</summary>
     public bool UseCurrentContext => Clusters.Select(cluster => cluster.Pods)
         .Concat(Servers.Select(server => server.Pods)).Concat(Pools.Select(pool => pool.Pods))
@@ -54,6 +57,14 @@ internal sealed record StackRecords(
         ])
     {
         Groups = [.. resources.Select(PodGroup.Of).OfType<PodGroup>()],
+        Places =
+            from one in resources
+            let place = PodPlace.Read(one.Inputs["kubernetes"])
+            where place is not null
+            let name = (string?)one.Inputs["kubernetes"]!["deployment"]
+            where name is not null
+            group place by (name, place.Namespace, place.Context, place.Kubeconfig) into same
+            select (same.Key.name, same.MaxBy(place => place.Identity is not null)!),
         Backups = [.. resources.Select(BackupRecord.Of).OfType<BackupRecord>()],
         Unfinished = [.. resources.Where(one => IsUnfinished(one, resources)).Select(one => one.Name)],
     };

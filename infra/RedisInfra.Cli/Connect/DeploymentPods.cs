@@ -1,0 +1,143 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Cli.Status;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+
+namespace RedisInfra.Cli.Connect;
+
+/// <summary>
+/// Opens connections to the pods of a deployment through the API server. Passwords and certificates come from the
+/// Secrets that these pods mount.
+/// </summary>
+internal sealed class DeploymentPods(
+    KubeClient client, string @namespace, Target target, int port, IMemberConnector connector, Login? admin,
+    Login? user)
+{
+    private static readonly TimeSpan s_answerTime = TimeSpan.FromSeconds(15);
+
+    public Target Target => target;
+
+    /// <exception cref="Model.Diagnostics.DiagnosticException">RI6070 to RI6072.</exception>
+    public static async Task<DeploymentPods> FindAsync(
+        KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
+    {
+        var (pods, port) = await ListAsync(client, @namespace, target, cancellationToken);
+        var files = new Dictionary<string, string>();
+        foreach (var (name, items) in MountedSecrets(pods[0]))
+        {
+            var texts = await ReadAsync(name) ?? throw new IOException($"the Secret {name} is missing");
+            foreach (var item in items)
+                files[(string)item!["path"]!] = texts.GetValueOrDefault((string)item["key"]!, "");
+        }
+
+        IMemberConnector connector = new PodConnector(client, @namespace);
+        if (Target.KindOf(pods[0]) == Target.Twemproxy)
+        {
+            // A tunnel ends at 127.0.0.1, where a proxy has no TLS.
+            var shared = files["password"].Split('\n')[0] is { Length: > 0 } first ? new Login(null, first) : null;
+            return new(client, @namespace, target, port, connector, null, shared);
+        }
+
+        // A tunnel is opened to a pod, not to a host name.
+        if (TlsSettings.Of(files) is { CaCertificate.Length: > 0 } tls)
+            connector = new SecureConnector(connector, tls with { SkipNameCheck = true });
+        var admin = new Login(PodLayout.AdminUser, files[PodLayout.Credential].TrimEnd('\n'));
+        if (target.User is not { } user)
+            return new(client, @namespace, target, port, connector, admin, admin);
+        var password = user == "default" ? (await ReadAsync($"{target.Name}-auth"))?.GetValueOrDefault("password", "")
+            : (await ReadAsync($"{target.Name}-users"))?.GetValueOrDefault(user);
+        return new(client, @namespace, target, port, connector, admin, new(user, password ?? throw target.Refusal(
+            "RI6072", $"--user is {user}", "no Secret of the deployment has its password", "Name one of its users")));
+
+        async Task<Dictionary<string, string>?> ReadAsync(string secret) =>
+            (await client.GetAsync("v1", "Secret", @namespace, secret, cancellationToken))?.SecretTexts()
+            .ToDictionary();
+    }
+
+    /// <summary>Asks the pods for their roles now. A proxy that is ready counts as a master.</summary>
+    public async Task<IReadOnlyList<PodRole>> RolesAsync(CancellationToken cancellationToken)
+    {
+        var (pods, _) = await ListAsync(client, @namespace, target, cancellationToken);
+        return await Task.WhenAll(pods.Select(async pod =>
+            !PodDiagnosis.IsServing(pod) ? new PodRole(pod.Name(), "not ready")
+            : admin is null ? new PodRole(pod.Name(), PodRole.Proxy)
+            : await AskAsync(pod.Name(), cancellationToken)));
+    }
+
+    /// <summary>Connects to a pod, and signs in as the user.</summary>
+    public Task<Connection> OpenAsync(string pod, CancellationToken cancellationToken) =>
+        WithinAsync(pod, token => OpenAsync(pod, user, token), cancellationToken);
+
+    private static async Task<(List<JsonObject> Pods, int Port)> ListAsync(
+        KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
+    {
+        var selector = new KubeSelector(Labels: "app.kubernetes.io/managed-by=redisinfra");
+        var pods = await client.ListAsync("v1", "Pod", @namespace, selector, cancellationToken);
+        return target.Among(@namespace, [.. pods.Items]);
+    }
+
+    private static IEnumerable<(string Name, JsonArray Items)> MountedSecrets(JsonObject pod) =>
+        from volume in pod["spec"]!["volumes"]!.AsArray()
+        where (string?)volume["name"] == PodLayout.Access
+        from source in volume["projected"]?["sources"]?.AsArray().AsEnumerable() ?? [volume]
+        let secret = source["secret"]!
+        select ((string)(secret["secretName"] ?? secret["name"])!, secret["items"]!.AsArray());
+
+    private static async Task<T> WithinAsync<T>(
+        string pod, Func<CancellationToken, Task<T>> action, CancellationToken cancellationToken)
+    {
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(s_answerTime);
+        try
+        {
+            return await action(deadline.Token);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new IOException($"{pod} gave no answer within {s_answerTime.TotalSeconds} s");
+        }
+    }
+
+    private async Task<PodRole> AskAsync(string pod, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await WithinAsync(pod, ReadAsync, cancellationToken);
+        }
+        catch (Exception silent) when (silent is IOException or RedisConnectionException)
+        {
+            return new(pod, silent.Message);
+        }
+
+        async Task<PodRole> ReadAsync(CancellationToken token)
+        {
+            await using var connection = await OpenAsync(pod, admin, token);
+            var role = await connection.SendAsync(RespCommand.Of("ROLE"), token);
+            var nodes = await connection.SendAsync(RespCommand.Of("CLUSTER", "NODES"), token);
+            return new(
+                pod, role.IsError ? role.Text : role.Items[0].Text,
+                nodes.IsError ? null : ClusterNodesText.Parse(nodes.Text).Single(node => node.IsMyself));
+        }
+    }
+
+    private async Task<Connection> OpenAsync(string pod, Login? login, CancellationToken cancellationToken)
+    {
+        var stream = await connector.ConnectAsync(new Member(pod, 0, 0, pod, port), cancellationToken);
+        var connection = new Connection(pod, stream);
+        try
+        {
+            var reply = login is null ? RespValue.Null : await connection.SendAsync(login.Command, cancellationToken);
+            return reply.IsError ? throw new IOException($"{pod} refuses the user {login}: {reply.Text}") : connection;
+        }
+        catch
+        {
+            await connection.DisposeAsync();
+            throw;
+        }
+    }
+}

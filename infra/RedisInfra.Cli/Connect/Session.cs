@@ -1,0 +1,96 @@
+using System.Globalization;
+using RedisInfra.Admin.Resp;
+
+namespace RedisInfra.Cli.Connect;
+
+/// <summary>
+/// Sends commands to the right pod, and follows the redirections of a Redis Cluster. A lost connection ends it: nobody
+/// knows whether the last command was carried out, and a transaction would be gone.
+/// </summary>
+internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
+{
+    private const int MaxRedirections = 5;
+    private readonly Dictionary<string, Connection> _open = [];
+
+    /// <summary>The last AUTH and SELECT. They are sent again to each pod that a command goes on to.</summary>
+    private readonly SortedDictionary<string, RespCommand> _settings = new(StringComparer.Ordinal);
+
+    private IReadOnlyList<PodRole> _roles = [];
+    private bool _isInTransaction;
+    private bool _isWatching;
+
+    /// <summary>The connection that gave the last reply.</summary>
+    public Connection Current { get; private set; } = null!;
+
+    /// <exception cref="Model.Diagnostics.DiagnosticException">RI6073: there is no master.</exception>
+    public static async Task<Session> StartAsync(DeploymentPods pods, CancellationToken cancellationToken)
+    {
+        var session = new Session(pods);
+        if (pods.Target.Pod is { } pod)
+        {
+            await session.UseAsync(pod, cancellationToken);
+            // Lets a replica of a Redis Cluster answer reads.
+            if (await pods.RolesAsync(cancellationToken) is [{ Node.IsReplica: true }])
+                await session.Current.SendAsync(RespCommand.Of("READONLY"), cancellationToken);
+            return session;
+        }
+
+        session._roles = await pods.RolesAsync(cancellationToken);
+        await session.UseAsync(
+            PodRole.First(session._roles) ?? throw pods.Target.Refusal(
+                "RI6073", "its master or a proxy should get the commands",
+                $"its pods don't show which one that is ({string.Join("; ", session._roles)})",
+                "Try again when a failover has ended, or select a pod with --pod"),
+            cancellationToken);
+        return session;
+    }
+
+    /// <summary>The reply. A redirection that isn't followed is an error like any other.</summary>
+    public async Task<RespValue> SendAsync(RespCommand command, CancellationToken cancellationToken)
+    {
+        var reply = await Current.SendAsync(command, cancellationToken);
+        // Another pod knows nothing of MULTI and WATCH.
+        var follows = pods.Target.Pod is null && !_isInTransaction && !_isWatching;
+        for (var count = 0; follows && count < MaxRedirections && reply.ErrorCode is "MOVED" or "ASK"; count++)
+        {
+            var isAsk = reply.ErrorCode == "ASK";
+            var slot = int.Parse(reply.Text.Split(' ')[1], CultureInfo.InvariantCulture);
+            if (isAsk || count > 0 || (PodRole.Owner(_roles, slot) ?? Current.Pod) == Current.Pod)
+                _roles = await pods.RolesAsync(cancellationToken);
+            if (((isAsk ? PodRole.Importer(_roles, slot) : null) ?? PodRole.Owner(_roles, slot)) is not { } pod)
+                break;
+            await UseAsync(pod, cancellationToken);
+            if (isAsk)
+                await Current.SendAsync(RespCommand.Of("ASKING"), cancellationToken);
+            reply = await Current.SendAsync(command, cancellationToken);
+        }
+
+        if (command.Name is "AUTH" or "SELECT" && reply.Text == "OK")
+            _settings[command.Name] = command;
+        (_isInTransaction, _isWatching) = (command.Name, reply.Text) switch
+        {
+            ("MULTI", "OK") => (true, _isWatching),
+            ("WATCH", "OK") => (false, true),
+            ("UNWATCH", "OK") or ("RESET", "RESET") => (false, false),
+            ("EXEC" or "DISCARD", _) when _isInTransaction => (false, false),
+            _ => (_isInTransaction, _isWatching),
+        };
+        return reply;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var connection in _open.Values)
+            await connection.DisposeAsync();
+    }
+
+    private async Task UseAsync(string pod, CancellationToken cancellationToken)
+    {
+        Current = _open[pod] = _open.GetValueOrDefault(pod) ?? await pods.OpenAsync(pod, cancellationToken);
+        foreach (var setting in _settings.Values)
+        {
+            if (await Current.SendAsync(setting, cancellationToken) is { IsError: true } refusal)
+                throw new IOException($"{pod} refuses {setting}: {refusal.Text}");
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using System.Text;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Cli.Connect;
+
+/// <summary>Reads commands and prints their replies. Its methods return whether all went well.</summary>
+/// <param name="session">Gets the commands.</param>
+/// <param name="output">Gets the replies.</param>
+/// <param name="errors">Gets the replies that are errors.</param>
+/// <param name="isRaw">Whether replies are for programs.</param>
+internal sealed class Shell(Session session, Stream output, TextWriter errors, bool isRaw)
+{
+    private static readonly string[] s_endless = ["SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR"];
+
+    /// <summary>Runs the lines of the standard input. Unless a person types them, the first error ends it.</summary>
+    public async Task<bool> ReadAsync(CancellationToken cancellationToken)
+    {
+        var editor = Console.IsInputRedirected ? null : new LineEditor();
+        // Latin-1 keeps all bytes as they are.
+        using var piped = editor is null ? new StreamReader(Console.OpenStandardInput(), Encoding.Latin1) : null;
+        for (var number = 1; await Task.Run(Next).WaitAsync(cancellationToken) is { } line; number++)
+        {
+            var words = CommandText.Split(line);
+            if (words is [var only] && Encoding.UTF8.GetString(only).ToUpperInvariant() is "EXIT" or "QUIT")
+                break;
+            if (words is null)
+            {
+                await errors.WriteLineAsync(new Diagnostic(
+                    "RI6074", $"line {number}", "it should be a command", "its quotes don't enclose whole words",
+                    "Close each quote, and put a space after it").ToString());
+            }
+
+            var isDone = words is [] || (words is not null && await RunAsync(words, cancellationToken));
+            if (!isDone && editor is null)
+                return false;
+        }
+
+        return true;
+
+        byte[]? Next() => editor is null
+            ? piped!.ReadLine() is { } bytes ? Encoding.Latin1.GetBytes(bytes) : null
+            : editor.Read($"{session.Current.Pod}> ") is { } typed ? Encoding.UTF8.GetBytes(typed) : null;
+    }
+
+    public async Task<bool> RunAsync(IReadOnlyList<byte[]> words, CancellationToken cancellationToken)
+    {
+        var command = RespCommand.OfBinary([], words.Select(word => (ReadOnlyMemory<byte>)word));
+        var reply = await session.SendAsync(command, cancellationToken);
+        while (!reply.IsError)
+        {
+            await output.WriteAsync(isRaw ? ReplyText.Raw(reply) : ReplyText.Readable(reply), cancellationToken);
+            if (!s_endless.Contains(command.Name) || reply.Text == "QUEUED")
+                return !ReplyText.HasError(reply);
+            reply = await session.Current.ReadAsync(cancellationToken);
+        }
+
+        await errors.WriteLineAsync($"(error) {reply.Text}");
+        return false;
+    }
+}

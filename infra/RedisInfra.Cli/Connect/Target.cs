@@ -1,0 +1,82 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Cli.Connect;
+
+/// <summary>What the user wants to connect to. Null means that the option isn't set.</summary>
+internal sealed record Target(string Name, string? Pod = null, string? User = null, string? Pool = null)
+{
+    /// <summary>Values of the label app.kubernetes.io/name.</summary>
+    public const string Redis = "redis", Sentinel = "redis-sentinel", Twemproxy = "twemproxy", Zookeeper = "zookeeper";
+
+    private const string Instance = "app.kubernetes.io/instance", StatsPort = "stats";
+
+    public static string KindOf(JsonObject pod) => Label(pod, "app.kubernetes.io/name");
+
+    /// <summary>The pods that may get commands, all of one kind, and their port without TLS.</summary>
+    /// <param name="namespace">Where it was looked for.</param>
+    /// <param name="all">All pods of RedisInfra there.</param>
+    /// <exception cref="DiagnosticException">RI6070 to RI6072.</exception>
+    public (List<JsonObject> Pods, int Port) Among(string @namespace, IReadOnlyList<JsonObject> all)
+    {
+        var own = all.Where(pod => Label(pod, Instance) == Name).ToLookup(KindOf);
+        if (own[Zookeeper].FirstOrDefault() is { } server)
+        {
+            throw Refusal(
+                "RI6071", "it is a ZooKeeper ensemble", "connect speaks the protocol of Redis",
+                $"Run kubectl port-forward --namespace {@namespace} {server.Name()} 2181, and connect with zkCli.sh");
+        }
+
+        var hasProxies = own.Contains(Twemproxy) || own[Redis].Any(pod => Label(pod, "redisinfra.io/pool") != "");
+        List<JsonObject> pods = [.. own[hasProxies ? Twemproxy : Redis]];
+        if (pods.Count == 0 && (Pod is null || own.Count == 0))
+        {
+            throw Refusal(
+                "RI6070", "it should be deployed", $"the namespace {@namespace} has none of its servers or proxies",
+                "Correct the name, or run up");
+        }
+
+        if (Pod is not null)
+        {
+            // Each shard of twemproxy with replicas is an instance of its own.
+            var servers =
+                from pod in all
+                where KindOf(pod) is Redis or Sentinel or Twemproxy
+                let instance = Label(pod, Instance)
+                where instance == Name || (hasProxies && instance.StartsWith($"{Name}-", StringComparison.Ordinal))
+                select pod;
+            pods = [Choose("--pod", Pod, servers.ToDictionary(pod => pod.Name()))];
+        }
+
+        var kind = KindOf(pods[0]);
+        if (kind != Twemproxy && Pool is not null)
+            throw Refusal("RI6072", "--pool is set", "only the proxies of twemproxy have pools", "Remove it");
+        if (kind != Redis && User is not null)
+            throw Refusal("RI6072", "--user is set", "only Redis servers have these users", "Remove it");
+        return (pods, kind switch
+        {
+            Redis => PodLayout.ServerPort,
+            Sentinel => PodLayout.SentinelPort,
+            _ => Choose("--pool", Pool, PoolsOf(pods[0])),
+        });
+    }
+
+    public DiagnosticException Refusal(string code, string what, string why, string fix) =>
+        new(new Diagnostic(code, Name, what, why, fix));
+
+    private static string Label(JsonObject pod, string key) => (string?)pod["metadata"]?["labels"]?[key] ?? "";
+
+    private static Dictionary<string, int> PoolsOf(JsonObject proxy) => proxy["spec"]!["containers"]!.AsArray()
+        .First(container => (string?)container!["name"] == "nutcracker")!["ports"]!.AsArray()
+        .Where(port => (string?)port!["name"] != StatsPort)
+        .ToDictionary(port => (string)port!["name"]!, port => (int)port!["containerPort"]!);
+
+    /// <summary>The value that an option names, or without it the only one.</summary>
+    private T Choose<T>(string option, string? name, Dictionary<string, T> known) =>
+        known.TryGetValue(name ?? (known.Count == 1 ? known.Keys.Single() : ""), out var value) ? value
+        : throw Refusal(
+            "RI6072", $"{option} is {name ?? "not set"}",
+            $"there are {string.Join(", ", known.Keys.Order(StringComparer.Ordinal))}", $"Set {option} to one of them");
+}
