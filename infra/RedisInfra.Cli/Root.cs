@@ -2,6 +2,7 @@ using System.CommandLine;
 using RedisInfra.Cli.Backups;
 using RedisInfra.Cli.Cluster;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Completion;
 using RedisInfra.Cli.Connect;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Repairs;
@@ -30,6 +31,7 @@ internal static class Root
         root.Add(ClusterCommands.Create(console, Environment.GetEnvironmentVariable));
         root.Add(RingCommands.Create(console, Environment.GetEnvironmentVariable));
         root.Add(SentinelCommands.Create(console, Environment.GetEnvironmentVariable));
+        CompletionCommand.AddTo(root);
         return root;
     }
 }
