@@ -125,6 +125,14 @@ public sealed class StackFileTests
         Assert.Equal(image, await Inputs.KnownAsync(args.Image));
     }
 
+    [Fact]
+    public async Task Read_EmptyPasswordThatIsAllowed_IsNone()
+    {
+        var args = await Stack.ArgsAsync<RedisClusterArgs>("""{"a": {"password": "", "allowWeakPasswords": true}}""");
+
+        Assert.Equal("", await Inputs.KnownAsync(args.Password));
+    }
+
     [Theory]
     [InlineData("", """{ "redis": "site:1" }""", Images.Valkey)]
     [InlineData("", """{ "redis": "site:1", "valkey": "site:2" }""", "site:2")]

@@ -40,7 +40,7 @@ public abstract class RedisComponent : ComponentResource
     [Output("user")]
     public Output<string?> User { get; private set; } = null!;
 
-    /// <summary>The password of this user. It is a secret.</summary>
+    /// <summary>The password of this user; null if clients don't log in. It is a secret.</summary>
     [Output("password")]
     public Output<string?> Password { get; private set; } = null!;
 

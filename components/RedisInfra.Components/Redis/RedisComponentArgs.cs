@@ -38,7 +38,7 @@ public abstract class RedisComponentArgs : ComponentArgs
     /// </summary>
     /// <value>false unless set.</value>
     [OnChange(ChangeKind.Nothing)]
-    public bool AllowWeakPassword { get; set; }
+    public bool AllowWeakPasswords { get; set; }
 
     /// <summary>
     /// Any text. When it changes, all users that RedisInfra itself needs in this deployment get new

@@ -23,7 +23,7 @@ internal static class SecurityWarnings
     {
         OfConfig("", args, found);
         OfIssuer(args.Tls, found);
-        var passwords = new PasswordRules(args.AllowWeakPassword, found);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
         passwords.WarnOfServers(args.Password, args.PreviousPassword);
         passwords.WarnOfUsers(nameof(args.Users), args.Users);
         // The shards of a twemproxy pool have the pool's image, and the pool warns about it once.
@@ -73,7 +73,7 @@ internal static class SecurityWarnings
             });
         }
 
-        var passwords = new PasswordRules(args.AllowWeakPassword, found);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
         passwords.Warn(nameof(args.SentinelPassword), args.SentinelPassword, ifEmpty: "see the servers' addresses");
         passwords.WarnOfUsers(nameof(args.SentinelUsers), args.SentinelUsers);
         OfImage("Proxy.Image", args.Proxy?.Image, found);

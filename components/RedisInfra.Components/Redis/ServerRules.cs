@@ -8,7 +8,7 @@ internal static class ServerRules
     {
         PodRules.Check(args, found);
         Engines.CheckImage(args, found);
-        var passwords = new PasswordRules(args.AllowWeakPassword, found);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
         passwords.OfDefaultUser("Password", args.Password);
         passwords.Check("PreviousPassword", args.PreviousPassword);
         UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, found);

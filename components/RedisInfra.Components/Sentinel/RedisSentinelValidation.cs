@@ -32,7 +32,7 @@ internal static class RedisSentinelValidation
         ValueRules.Memory(
             "SentinelResources.Memory", "a Sentinel", SentinelDefaults.MinSentinelMebibytes,
             args.SentinelResources.Memory, found);
-        var passwords = new PasswordRules(args.AllowWeakPassword, found);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
         passwords.OfDefaultUser(nameof(args.SentinelPassword), args.SentinelPassword);
         UserRules.Check(nameof(args.SentinelUsers), args.SentinelUsers, AclSyntax.Sentinel, passwords, found);
         if (!args.DefaultUser && args.Proxy is null && args.Users is [{ Name: var first }, ..]

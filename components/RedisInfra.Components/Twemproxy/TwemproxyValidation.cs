@@ -28,7 +28,7 @@ internal static class TwemproxyValidation
         CheckProxy(args.Proxy, found);
         PodRules.Check(args, found);
         Engines.CheckImage(args, found);
-        var passwords = new PasswordRules(args.AllowWeakPassword, found);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
         passwords.OfDefaultUser("Password", args.Password);
         passwords.Check("PreviousPassword", args.PreviousPassword);
         TlsRules.Check(args.Tls, found);
@@ -59,7 +59,7 @@ internal static class TwemproxyValidation
                 SecurityWarnings.OfConfig($"Pools[\"{pool.Name}\"].", pool, found);
         }
 
-        new PasswordRules(args.AllowWeakPassword, found).WarnOfServers(args.Password, args.PreviousPassword);
+        new PasswordRules(args.AllowWeakPasswords, found).WarnOfServers(args.Password, args.PreviousPassword);
         SecurityWarnings.OfImage("Image", args.Image, found);
         SecurityWarnings.OfImage("Proxy.Image", args.Proxy.Image, found);
         if (args.Tls is not null)

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The rules for declared passwords.</summary>
-/// <param name="allowsWeak">The argument AllowWeakPassword; null if the component doesn't have it.</param>
+/// <param name="allowsWeak">The argument AllowWeakPasswords; null if the component doesn't have it.</param>
 /// <param name="found">Receives the findings.</param>
 internal sealed class PasswordRules(bool? allowsWeak, Violations found)
 {
@@ -22,7 +22,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
         {
             found.Add(
                 "RI2072", $"{field} is empty", "every client could then connect without a password",
-                "Leave it out to generate one. If your clients can't log in, set AllowWeakPassword to true");
+                "Leave it out to generate one. If your clients can't log in, set AllowWeakPasswords to true");
         }
     });
 
@@ -30,7 +30,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
     public void Check(string field, Input<string>? password) =>
         found.CheckSource(password, (value, isInUse) => Check(field, value, isInUse));
 
-    /// <summary>Warns about the passwords of servers that are only accepted because of AllowWeakPassword.</summary>
+    /// <summary>Warns about the passwords of servers that are only accepted because of AllowWeakPasswords.</summary>
     public void WarnOfServers(Input<string>? password, Input<string>? previous)
     {
         Warn("Password", password, ifEmpty: "read, change and delete all keys");
@@ -72,7 +72,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
             found.Add(
                 "RI2011", $"{field} has {value.Length} characters", $"{Guessable}, so it needs {MinLength} or more",
                 "Use a longer password, or leave it out to generate one of 32 characters"
-                + (allowsWeak is false && value.Length > 0 ? ". To keep this one, set AllowWeakPassword to true" : ""));
+                + (allowsWeak is false && value.Length > 0 ? ". To keep it, set AllowWeakPasswords to true" : ""));
         }
 
         if (value.Any(c => c is <= ' ' or > '~' or ','))

@@ -18,6 +18,7 @@ internal static class ClearPasswords
     {
         YamlMappingNode map => map.Children.SelectMany(entry => Paths($"{path}.{entry.Key}", entry.Value)),
         YamlSequenceNode list => list.Children.SelectMany((item, index) => Paths($"{path}[{index}]", item)),
+        YamlScalarNode { Value: "" } => [],
         _ => path.EndsWith("password", StringComparison.OrdinalIgnoreCase) ? [path] : [],
     };
 }

@@ -6,8 +6,8 @@ namespace Kubernetes.Tests.EndToEnd;
 [Collection(LightLabCollection.Name)]
 public sealed class WeakPasswordTests(LabCluster lab)
 {
-    private const string None = "allowWeakPassword: true\npassword: \"\"";
-    private const string Short = "allowWeakPassword: true\npassword: short";
+    private const string None = "allowWeakPasswords: true\npassword: \"\"";
+    private const string Short = "allowWeakPasswords: true\npassword: short";
 
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(5);
 

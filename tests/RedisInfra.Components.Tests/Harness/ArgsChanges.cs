@@ -82,7 +82,7 @@ internal static class ArgsChanges
         ["AllowDataLoss"] = args => args.AllowDataLoss = "always",
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
-        ["AllowWeakPassword"] = args => (args.AllowWeakPassword, args.Password) = (true, "another-password"),
+        ["AllowWeakPasswords"] = args => (args.AllowWeakPasswords, args.Password) = (true, "another-password"),
         ["DefaultUser"] = args => (args.DefaultUser, args.Users) =
             (false, [new RedisUserArgs { Name = "app", Rules = "~* +@read" }]),
         ["Users"] = args => args.Users = [new RedisUserArgs { Name = "app", Rules = "~* +@read" }],

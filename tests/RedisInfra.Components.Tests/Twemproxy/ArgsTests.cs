@@ -56,7 +56,7 @@ public sealed class ArgsTests
         ["Pool.ReplicasPerShard"] = args => args.Pools[0].ReplicasPerShard = 1,
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
-        ["AllowWeakPassword"] = args => (args.AllowWeakPassword, args.Password) = (true, "another-password"),
+        ["AllowWeakPasswords"] = args => (args.AllowWeakPasswords, args.Password) = (true, "another-password"),
         ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),

@@ -14,10 +14,10 @@ public sealed class PasswordRulesTests
     public async Task Check_WeakPassword_NeedsTheChoice_AndThenWarns(
         string password, bool allows, string? error, string? warning)
     {
-        var set = new RedisSentinelArgs { SentinelPassword = password, AllowWeakPassword = allows };
-        var server = new RedisStandaloneArgs { Password = password, AllowWeakPassword = allows };
+        var set = new RedisSentinelArgs { SentinelPassword = password, AllowWeakPasswords = allows };
+        var server = new RedisStandaloneArgs { Password = password, AllowWeakPasswords = allows };
         var pool = Twemproxy.Variants.Default();
-        (pool.Password, pool.AllowWeakPassword) = (password, allows);
+        (pool.Password, pool.AllowWeakPasswords) = (password, allows);
         (Violations Errors, Violations Warnings)[] all =
         [
             (RedisSentinelValidation.Check("a", set), SecurityWarnings.OfSentinelSet(set, new("a"))),
@@ -29,7 +29,7 @@ public sealed class PasswordRulesTests
         {
             var refusal = (await errors.AllAsync()).SingleOrDefault();
             Assert.Equal(error, refusal?.Code);
-            Assert.Contains("AllowWeakPassword", refusal?.Fix ?? "AllowWeakPassword");
+            Assert.Contains("AllowWeakPasswords", refusal?.Fix ?? "AllowWeakPasswords");
             Assert.Equal(warning, (await warnings.AllAsync()).SingleOrDefault(one => one.Code[..5] == "RI239")?.Code);
         }
     }
@@ -39,7 +39,7 @@ public sealed class PasswordRulesTests
     {
         var found = RedisSentinelValidation.Check("a", new()
         {
-            AllowWeakPassword = true,
+            AllowWeakPasswords = true,
             MasterName = "my master",
             Users = [new() { Name = "app", Rules = "+get", Password = "" }],
         });
@@ -53,7 +53,7 @@ public sealed class PasswordRulesTests
         Output<string>? connection = null;
 
         var run = await ClusterRun.OfAsync(() => connection = new RedisSentinel(
-            "a", new() { Password = "", AllowWeakPassword = true, MasterName = "mymaster" }).SentinelConnectionString);
+            "a", new() { Password = "", AllowWeakPasswords = true, MasterName = "mymaster" }).SentinelConnectionString);
 
         var secret = run.Mocks.Requests.Single(request => request.Type == "redisinfra:index:PodSecret");
         Assert.All(

@@ -68,7 +68,7 @@ public sealed class ServiceBindingTests
     public async Task Outputs_WithoutAPassword_HaveNone()
     {
         var (_, server) = await RunAsync(
-            () => new RedisStandalone("cache", new() { Password = "", AllowWeakPassword = true }));
+            () => new RedisStandalone("cache", new() { Password = "", AllowWeakPasswords = true }));
 
         Assert.Null(await ValueAsync(server.Password));
         Assert.Equal("redis://cache.default.svc:6379", await ValueAsync(server.Uri));
