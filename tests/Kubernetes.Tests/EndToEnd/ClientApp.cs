@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json;
-using RedisInfra.Cli.Common;
 using RedisInfra.Client;
 
 namespace Kubernetes.Tests.EndToEnd;
@@ -10,7 +9,7 @@ namespace Kubernetes.Tests.EndToEnd;
 /// </summary>
 internal sealed class ClientApp : IAsyncDisposable
 {
-    private const string Keys = "200", Ioredis = "ioredis@6.2.0";
+    private const string Keys = "200";
 
     /// <summary>The names that pods resolve, and only they. $1 is the namespace.</summary>
     private const string InsideScript = """
@@ -54,16 +53,7 @@ internal sealed class ClientApp : IAsyncDisposable
     /// <summary>The same with ioredis, without TLS. It installs Node.js and the package.</summary>
     public static async Task<ClientApp> IoredisAsync(CliProject project, string name)
     {
-        var folder = Path.Combine(LabScripts.Home, Ioredis);
-        if (!Directory.Exists($"{folder}/node_modules/ioredis"))
-        {
-            if (!File.Exists("/usr/bin/npm"))
-                Assert.Equal(0, await LabScripts.RunAsync("packages.sh", ["npm"], null, CancellationToken.None));
-            using var npm = Process.Start(
-                "npm", ["install", "--silent", "--ignore-scripts", "--prefix", folder, Ioredis]);
-            await npm.WaitForExitAsync();
-        }
-
+        var folder = await ClientLibraries.NodeAsync(CancellationToken.None);
         string[] command =
             ["env", $"NODE_PATH={folder}/node_modules", "node", $"{AppContext.BaseDirectory}/ioredis/app.js", Keys];
         return await StartAsync(new ClientApp(project, isOutside: false, application: command), name);
