@@ -21,10 +21,18 @@ internal static class Stack
     public static async Task<T> ScenarioAsync<T>(string scenario, string? images = null) where T : ResourceArgs
     {
         var file = TextFile($"../../../examples/stacks/Pulumi.{scenario}.yaml");
-        var yaml = new DeserializerBuilder().WithAttemptingUnquotedStringTypeDeserialization().Build();
-        var config = yaml.Deserialize<Dictionary<string, Dictionary<string, object>>>(File.ReadAllText(file))["config"];
-        var deployments = await ReadAsync(JsonSerializer.Serialize(Plain(config["redis-infra:redis"])), images);
+        var deployments = await ReadAsync(DeploymentsOf(File.ReadAllText(file)), images);
         return deployments.Select(deployment => deployment.Args).OfType<T>().Last();
+    }
+
+    /// <summary>The deployments as JSON. The YAML is a whole stack file, or only its deployments.</summary>
+    public static string DeploymentsOf(string yaml)
+    {
+        var reader = new DeserializerBuilder().WithAttemptingUnquotedStringTypeDeserialization().Build();
+        var value = reader.Deserialize<object>(yaml);
+        foreach (var key in new[] { "config", "redis-infra:redis" })
+            value = ((Dictionary<object, object>)value).GetValueOrDefault(key, value);
+        return JsonSerializer.Serialize(Plain(value));
     }
 
     /// <summary>Everything that is wrong with <c>Texts/NAME.json</c> is <c>Texts/NAME.txt</c>.</summary>
