@@ -2,6 +2,8 @@ using System.CommandLine;
 using RedisInfra.Cli.Backups;
 using RedisInfra.Cli.Cluster;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Completion;
+using RedisInfra.Cli.Connect;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Repairs;
 using RedisInfra.Cli.Sentinel;
@@ -23,11 +25,13 @@ internal static class Root
 
         root.Add(SetupCommand.Create(console));
         root.Add(StatusCommand.Create(console));
+        root.Add(new ConnectCommand(console).Create());
         root.Add(new BackupCommands(console).Create());
         root.Add(RepairCommands.Create(console));
         root.Add(ClusterCommands.Create(console, Environment.GetEnvironmentVariable));
         root.Add(RingCommands.Create(console, Environment.GetEnvironmentVariable));
         root.Add(SentinelCommands.Create(console, Environment.GetEnvironmentVariable));
+        CompletionCommand.AddTo(root);
         return root;
     }
 }
