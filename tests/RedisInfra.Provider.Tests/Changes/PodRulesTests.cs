@@ -79,6 +79,38 @@ public sealed class PodRulesTests
         Assert.Equal(128 << 20, DeclaredPod.Amount(trial["spec"], "limits", "memory"));
     }
 
+    [Fact]
+    public void AsTrial_PodWithAdditions_TriesAllButSidecars()
+    {
+        var declared = Declared("4Gi", """
+            "initContainers": [ { "name": "fetch" }, { "name": "tunnel", "restartPolicy": "Always" },
+              { "name": "agent", "restartPolicy": "Always" } ],
+            """);
+        declared.Spec["containers"]!.AsArray().Add(Json("""{ "name": "logs" }"""));
+        declared.Spec["volumes"]!.AsArray().Add(Json("""{ "name": "more", "secret": {} }"""));
+
+        var spec = declared.AsTrial("prod", "q-trial")["spec"]!;
+
+        Assert.Equal(["fetch", "agent"], Names(spec["initContainers"]));
+        Assert.Equal(["redis"], Names(spec["containers"]));
+        Assert.Contains("more", Names(spec["containers"]![0]!["volumeMounts"]));
+        Assert.NotEqual(Declared("4Gi").Additions, declared.Additions);
+
+        static string[] Names(JsonNode? list) => [.. DeclaredPod.Items(list).Select(item => $"{item["name"]}")];
+    }
+
+    [Fact]
+    public void Total_OfSidecars_CountsTheDeclaredOnes()
+    {
+        var declared = Declared("1Mi", """
+            "initContainers": [
+              { "name": "tunnel", "restartPolicy": "Always", "resources": { "limits": { "memory": "2Mi" } } } ],
+            """);
+
+        Assert.Equal(3 << 20, declared.Total(declared.Spec, "limits", "memory"));
+        Assert.Equal(1 << 20, Declared("1Mi").Total(declared.Spec, "limits", "memory"));
+    }
+
     private static DeclaredPod Declared(string memory, string more = "") =>
         new(Json("""{ "app.kubernetes.io/instance": "q" }"""), Json("{}"), Pod(memory, more)["spec"]!.AsObject());
 
