@@ -15,7 +15,7 @@ internal static class TestCommand
         {
             Description = "What to run: unit, redis (real servers), kubernetes (the lab), soak (what takes long, "
                 + "and the same faults again and again: hours), all. When left out: the tests of every run, "
-                + "which end within 15 minutes.",
+                + "which take about 20 minutes.",
             Arity = ArgumentArity.ZeroOrMore,
         };
         group.AcceptOnlyFromAmong([.. TestGroup.All.Select(g => g.Name), All]);
