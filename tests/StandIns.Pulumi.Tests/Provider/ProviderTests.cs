@@ -18,7 +18,7 @@ public sealed class ProviderTests : IAsyncLifetime, IDisposable
     public async Task InitializeAsync()
     {
         var port = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _serving = new RpcServer(new ProviderService(_provider, "1.2.3").AnswerAsync, _stop.Token)
+        _serving = new RpcServer(new ProviderService(_provider, "1.2.3", engine: null!).AnswerAsync, _stop.Token)
             .RunAsync(port.SetResult);
         _address = $"127.0.0.1:{await port.Task.WaitAsync(s_deadline)}";
     }

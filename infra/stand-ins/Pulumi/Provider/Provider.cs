@@ -43,14 +43,19 @@ public abstract class Provider
 
     public virtual Task Delete(DeleteRequest request, CancellationToken ct) => throw Unsupported(nameof(Delete));
 
+    public virtual Task<ConstructResponse> Construct(ConstructRequest request, CancellationToken ct) =>
+        throw Unsupported(nameof(Construct));
+
     /// <summary>
     /// Opens a port on loopback, prints it, and answers the engine until that ends or the token is cancelled.
     /// </summary>
     public static Task Serve(
-        string[] args, string? version, Func<IEngine, Provider> factory, CancellationToken cancellationToken) =>
-        RpcServer.RunPluginAsync(
-            new ProviderService(factory(new EngineClient(RpcServer.EngineIn(args))), version ?? "").AnswerAsync,
-            cancellationToken);
+        string[] args, string? version, Func<IEngine, Provider> factory, CancellationToken cancellationToken)
+    {
+        var engine = new EngineClient(RpcServer.EngineIn(args));
+        return RpcServer.RunPluginAsync(
+            new ProviderService(factory(engine), version ?? "", engine).AnswerAsync, cancellationToken);
+    }
 
     private NotImplementedException Unsupported(string method) =>
         new($"The method '{method}' is not implemented by {GetType().Name}.");

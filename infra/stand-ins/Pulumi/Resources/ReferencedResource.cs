@@ -9,4 +9,8 @@ internal sealed class ReferencedResource : CustomResource
         : base(reference.URN, reference.Id is { } id && id.TryGetString(out var known) ? known : null)
     {
     }
+
+    public ReferencedResource(string urn) : base(urn, id: null)
+    {
+    }
 }

@@ -1,12 +1,13 @@
 using System.Collections.Immutable;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
+using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 
 namespace Pulumi.Rpc;
 
 /// <summary>Passes the engine's calls to a provider.</summary>
-internal sealed class ProviderService(Provider provider, string version)
+internal sealed class ProviderService(Provider provider, string version, IEngine engine)
 {
     private const string NotReadyType = "type.googleapis.com/pulumirpc.ErrorResourceInitFailed";
     private readonly CancellationTokenSource _cancelled = new();
@@ -30,6 +31,7 @@ internal sealed class ProviderService(Provider provider, string version)
                 "Read" => await ReadAsync(Frames.Read<ReadCall>(call), token),
                 "Update" => await UpdateAsync(Frames.Read<UpdateCall>(call), token),
                 "Delete" => await DeleteAsync(Frames.Read<DeleteCall>(call), token),
+                "Construct" => await Construction.RunAsync(provider, engine, Frames.Read<ConstructCall>(call), token),
                 "Cancel" => await CancelAsync(),
                 _ => null,
             };
@@ -60,6 +62,7 @@ internal sealed class ProviderService(Provider provider, string version)
         {
             AcceptsSecrets = response.AcceptSecrets,
             AcceptsReferences = response.AcceptResources,
+            AcceptsOutputs = response.AcceptOutputs,
             Previews = response.SupportsPreview,
         };
     }

@@ -14,6 +14,7 @@ internal static class WireValues
     private const string Mark = "4dabf18193072939515e22adb298388d";
     private const string SecretMark = "1b47061264138c4ac30d75fd1eb44270";
     private const string ReferenceMark = "5cf8f73096256a8f31e491e813e4eb8e";
+    private const string OutputMark = "d0e6a833031e9bbcd3f4e8bde6ca49a4";
 
     public static Struct? ToWire(this IDictionary<string, PropertyValue>? bag) =>
         bag is null ? null : new() { Fields = { bag.ToDictionary(pair => pair.Key, pair => Write(pair.Value)) } };
@@ -66,6 +67,10 @@ internal static class WireValues
         ReferenceMark => new(new ResourceReference(
             new Urn(Text(map, "urn")!), Text(map, "id") is "" ? PropertyValue.Computed : map.GetValueOrDefault("id"),
             Text(map, "packageVersion") ?? "")),
+        OutputMark => map.GetValueOrDefault("value", PropertyValue.Computed)
+            .WithSecret(map.TryGetValue("secret", out var flag) && flag.TryGetBool(out var isSecret) && isSecret)
+            .WithDependencies(map.TryGetValue("dependencies", out var list) && list.TryGetArray(out var urns)
+                ? [.. urns.Select(urn => new Urn($"{urn}"))] : []),
         var other => throw new NotSupportedException($"The stand-in SDK can't read a value with the mark {other}."),
     };
 

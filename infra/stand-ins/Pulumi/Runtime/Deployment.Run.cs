@@ -32,6 +32,18 @@ public sealed partial class Deployment
     public static Task<int> RunAsync<TStack>() where TStack : Stack, new() =>
         RunAsync(HostContext.OfRun(), () => RegisterOutputsOf(new TStack()));
 
+    /// <summary>
+    /// Runs a part of another program's stack. As in the official SDK, a failed task is only noticed after
+    /// <paramref name="func"/> has ended.
+    /// </summary>
+    internal static async Task<T> RunInlineAsync<T>(HostContext context, Func<Task<T>> func)
+    {
+        var deployment = Start(context);
+        var result = await func().ConfigureAwait(false);
+        var failures = await deployment.Tasks.IdleAsync().ConfigureAwait(false);
+        return failures.Count == 0 ? result : throw failures[0];
+    }
+
     private static Stack RegisterOutputsOf(Stack stack)
     {
         stack.RegisterPropertyOutputs();
