@@ -4,6 +4,7 @@ using RedisInfra.Provider.Agents;
 using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Changes;
 using RedisInfra.Provider.Cluster;
+using RedisInfra.Provider.Construction;
 using RedisInfra.Provider.Copies;
 using RedisInfra.Provider.Files;
 using RedisInfra.Provider.Identity;
@@ -86,10 +87,10 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     }
 
     public override Task<GetSchemaResponse> GetSchema(GetSchemaRequest request, CancellationToken cancellationToken) =>
-        Task.FromResult(new GetSchemaResponse
-        {
-            Schema = ProviderSchema.Of(_resources.Values.Select(resource => resource.Schema)),
-        });
+        Task.FromResult(new GetSchemaResponse { Schema = PackageSchema.Write() });
+
+    public override Task<ConstructResponse> Construct(ConstructRequest request, CancellationToken cancellationToken) =>
+        ComponentFactory.ConstructAsync(request);
 
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken)
     {
@@ -101,8 +102,9 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override Task<DiffResponse> DiffConfig(DiffRequest request, CancellationToken cancellationToken) =>
         Task.FromResult(new DiffResponse { Changes = false });
 
+    /// <summary>The engine sends outputs, with their dependencies, only in the inputs of components.</summary>
     public override Task<ConfigureResponse> Configure(ConfigureRequest request, CancellationToken cancellationToken) =>
-        Task.FromResult(new ConfigureResponse { AcceptSecrets = true, AcceptOutputs = false, SupportsPreview = true });
+        Task.FromResult(new ConfigureResponse { AcceptSecrets = true, AcceptOutputs = true, SupportsPreview = true });
 
     public override Task<CheckResponse> Check(CheckRequest request, CancellationToken cancellationToken) =>
         Of(request.Type).CheckAsync(request, cancellationToken);

@@ -129,7 +129,7 @@ internal sealed class StackFile
     }
 
     /// <summary>Refuses keys that have no effect because of another key, which the arguments don't show.</summary>
-    private static void CheckIdleKeys(ResourceArgs args, ObjectReader reader)
+    public static void CheckIdleKeys(ResourceArgs args, ObjectReader reader)
     {
         void Refuse(ObjectReader group, string key, string why)
         {

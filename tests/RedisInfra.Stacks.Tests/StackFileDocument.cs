@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using System.Xml.Linq;
 using Pulumi;
 using RedisInfra.Components;
 using RedisInfra.Stacks.Reading;
@@ -37,9 +36,8 @@ internal sealed partial class StackFileDocument
         [ChangeKind.Refused] = "can't be changed",
     };
 
-    private readonly Dictionary<string, XElement> _documentation = XDocument
-        .Load(Path.ChangeExtension(typeof(RedisClusterArgs).Assembly.Location, ".xml"))
-        .Descendants("member").ToDictionary(member => member.Attribute("name")!.Value);
+    private readonly ArgumentDocs _docs =
+        new(File.OpenRead(Path.ChangeExtension(typeof(RedisClusterArgs).Assembly.Location, ".xml")));
 
     private readonly List<(string Row, string Topology)> _deploymentKeys = [];
     private readonly List<(Type Type, string Title, PropertyInfo Argument)> _groups = [];
@@ -111,7 +109,7 @@ internal sealed partial class StackFileDocument
     private (string Range, string Default) ValueOf(PropertyInfo argument)
     {
         var none = Keys.NoneOf(argument) is { Length: 0 } ? "\"\"" : Keys.NoneOf(argument);
-        var text = Null().Replace(Documentation(argument, "value"), $"`{none}`");
+        var text = ArgumentDocs.WithNone(Documentation(argument, "value"), none);
         var match = UnlessSet().Match(text);
         if (!match.Success)
             return (InSentence(text.TrimEnd('.')), "");
@@ -167,7 +165,7 @@ internal sealed partial class StackFileDocument
         var words = Keys.WordsOf(type);
         foreach (var (word, value) in words)
         {
-            var row = $"`{word}` | {Text(_documentation[$"F:{type.FullName}.{value}"].Element("summary")!)} |";
+            var row = $"`{word}` | {InCell(_docs.Of((Enum)value))} |";
             if (!_choices.Exists(choice => choice.EndsWith(row, StringComparison.Ordinal)))
                 _choices.Add($"| `{key}` | {row}");
         }
@@ -175,41 +173,9 @@ internal sealed partial class StackFileDocument
         return string.Join(", ", words.Select(choice => $"`{choice.Word}`"));
     }
 
-    /// <summary>The arguments of a record are documented as parameters of it.</summary>
-    private string Documentation(PropertyInfo argument, string part)
-    {
-        var type = argument.DeclaringType!.FullName!.Replace('+', '.');
-        if (_documentation.TryGetValue($"P:{type}.{argument.Name}", out var property))
-            return property.Element(part) is { } text ? Text(text) : "";
-        return part == "summary"
-            ? Text(_documentation[$"T:{type}"].Elements("param").Single(
-                parameter => parameter.Attribute("name")!.Value == argument.Name))
-            : "";
-    }
+    private string Documentation(PropertyInfo argument, string part) => InCell(_docs.Of(argument, part));
 
-    private static string Text(XElement element) => Spaces().Replace(
-        string.Concat(element.Nodes().Select(node => node switch
-        {
-            XElement { Name.LocalName: "c" } code => $"`{code.Value}`",
-            XElement see when Named(see.Attribute("cref")!.Value) is var name => name == "none" ? name : $"`{name}`",
-            _ => ((XText)node).Value,
-        })), " ").Trim().Replace("|", "\\|", StringComparison.Ordinal);
-
-    /// <summary>What a stack file calls what documentation refers to.</summary>
-    private static string Named(string reference)
-    {
-        var (kind, name) = (reference[0], reference[2..].Split('(')[0]);
-        var member = name[(name.LastIndexOf('.') + 1)..];
-        var type = typeof(RedisClusterArgs).Assembly.GetTypes()
-            .FirstOrDefault(type => type.FullName!.Replace('+', '.') == name[..^(member.Length + 1)]);
-        if (type is { IsEnum: true })
-            return Keys.WordsOf(type).FirstOrDefault(choice => choice.Value.ToString() == member).Word ?? "none";
-        if (kind == 'F')
-            return (string)type!.GetField(member)!.GetRawConstantValue()!;
-        return kind == 'P' && type!.GetProperty(member) is { SetMethod: not null } argument
-            ? Keys.Of(argument).TrimStart('/')
-            : member;
-    }
+    private static string InCell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
 
     // A dot ends the default only before a space: docker.io/redis has some too.
     [GeneratedRegex(
@@ -218,10 +184,4 @@ internal sealed partial class StackFileDocument
 
     [GeneratedRegex(@"^[A-Z][a-z]*(?=[ ,]|-[a-z]|$)")]
     private static partial Regex Sentence();
-
-    [GeneratedRegex(@"\b[Nn]ull\b")]
-    private static partial Regex Null();
-
-    [GeneratedRegex(@"\s+")]
-    private static partial Regex Spaces();
 }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
 using TolerationArgs = Pulumi.Kubernetes.Types.Inputs.Core.V1.TolerationArgs;
 
 namespace RedisInfra.Components;
@@ -196,7 +195,9 @@ internal static class PreflightBuilder
     {
         var waitedFor = options is null
             ? Output.Create(false)
-            : options.DependsOn.Apply(resources => resources.Any(resource => resource is Namespace));
+            // Of a resource in a program in another language, only the URN is known.
+            : options.DependsOn.Apply(resources => Output.All(resources.Select(resource => resource.Urn)))
+                .Apply(urns => urns.Any(urn => urn.Contains("kubernetes:core/v1:Namespace::")));
         return Output.Tuple(waitedFor, Output.Create(Inputs.HasSourceAsync(name)))
             .Apply(found => found.Item1 || found.Item2);
     }

@@ -13,7 +13,9 @@ internal static class AgentProgram
 
     /// <summary>The files of <see cref="PodLayout.AgentFolder"/> by name.</summary>
     public static IReadOnlyDictionary<string, byte[]> Files { get; } = new Dictionary<string, byte[]>(
-        typeof(AgentProgram).Assembly.GetManifestResourceNames().Select(name => KeyValuePair.Create(name, Read(name))))
+        from name in typeof(AgentProgram).Assembly.GetManifestResourceNames()
+        where !name.EndsWith(".xml", StringComparison.Ordinal) // The documentation of the components.
+        select KeyValuePair.Create(name, Read(name)))
     {
         [PodLayout.AgentBuild] = Encoding.ASCII.GetBytes(Build),
     };

@@ -33,30 +33,4 @@ internal sealed record ObjectSchema(string Name, string Description = "")
     public JsonObject Reference => new() { ["$ref"] = $"#/types/{Token}" };
 
     public IEnumerable<(string Name, JsonObject Schema)> Inputs => Required.Concat(Optional);
-
-    private IEnumerable<(string Name, JsonObject Schema)> Recorded => Inputs.Any(input => input.Name == "kubernetes")
-        ? [(ClusterIdentityName, SchemaBuilder.Text("The identity of the cluster that it was deployed to."))]
-        : [];
-
-    public JsonObject AsType() => new()
-    {
-        ["type"] = "object",
-        ["properties"] = Properties(Inputs),
-        ["required"] = Names(Required),
-    };
-
-    public JsonObject AsResource() => new()
-    {
-        ["description"] = Description,
-        ["inputProperties"] = Properties(Inputs),
-        ["requiredInputs"] = Names(Required),
-        ["properties"] = Properties(Inputs.Concat(Outputs).Concat(Recorded)),
-        ["required"] = Names(Required.Concat(Outputs)),
-    };
-
-    private static JsonObject Properties(IEnumerable<(string Name, JsonObject Schema)> properties) =>
-        new(properties.Select(one => KeyValuePair.Create(one.Name, (JsonNode?)one.Schema.DeepClone())));
-
-    private static JsonArray Names(IEnumerable<(string Name, JsonObject Schema)> properties) =>
-        [.. properties.Select(one => JsonValue.Create(one.Name))];
 }

@@ -43,6 +43,15 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     /// <summary>The stack file's words for the values of choices.</summary>
     private readonly Dictionary<string, string> _words = new(StringComparer.Ordinal);
 
+    /// <summary>
+    /// Gets the path and the type of each argument, and the function that reads it. The provider uses it for values
+    /// that are more than their JSON: unknown, secret, or from a resource.
+    /// </summary>
+    public Func<string, Type, Func<object?>, object?> ReadInput { get; init; } = (_, _, read) => read();
+
+    /// <summary>Fills arguments that have no key in a stack file.</summary>
+    public void Fill(ResourceArgs args, string key) => Fill(args, deployment.Group(key), $"{key}.");
+
     public void Fill(ResourceArgs args)
     {
         Fill(args, deployment, "");
@@ -88,11 +97,13 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
                 continue;
             }
 
-            var value = Read(args, argument, keys, key, name);
+            var isSet = keys.Has(key);
+            var value = ReadInput(
+                keys.PathOf(key), argument.PropertyType, () => Read(args, argument, keys, key, name));
             if (value is null && Keys.IsNeeded(argument))
             {
                 isWhole = false;
-                if (!keys.Has(key))
+                if (!isSet)
                     keys.Missing(key, "it has no default", "Add it");
             }
 
@@ -118,7 +129,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     {
         var type = Nullable.GetUnderlyingType(argument.PropertyType) ?? argument.PropertyType;
         if (KubernetesReader.Reads(type))
-            return new KubernetesReader(ReadSimple).Read(type, group, key);
+            return new KubernetesReader(ReadSimple, ReadInput).Read(type, group, key);
         if (argument.GetCustomAttribute<ChoicesAttribute>() is { } choices)
         {
             var word = group.Word(key, choices.Words);
@@ -127,7 +138,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
 
         switch (argument.Name)
         {
-            case var password when password.EndsWith(nameof(RedisClusterArgs.Password), StringComparison.Ordinal):
+            case var _ when Keys.IsPassword(argument):
                 // The configuration may have been encrypted, but it reaches a program in clear: mark it again.
                 return group.Password(key) is { } text ? (Input<string>)Output.CreateSecret(text) : null;
             // The key "snapshots" is true, false or the rules.

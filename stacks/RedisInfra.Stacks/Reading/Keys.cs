@@ -51,6 +51,9 @@ internal static class Keys
     public static string Of(PropertyInfo argument) =>
         s_otherKeys.GetValueOrDefault(argument.Name) ?? InCamelCase(argument.Name);
 
+    public static bool IsPassword(PropertyInfo argument) =>
+        argument.Name.EndsWith(nameof(RedisClusterArgs.Password), StringComparison.Ordinal);
+
     public static string? NoneOf(PropertyInfo argument) =>
         s_nones.GetValueOrDefault((argument.DeclaringType!, argument.Name));
 

@@ -6,7 +6,9 @@ namespace RedisInfra.Stacks.Reading;
 
 /// <summary>Reads values of Kubernetes' own types, written as in its manifests.</summary>
 /// <param name="readSimple">Reads a text, a number, or a list or a map of texts; false for other types.</param>
-internal sealed class KubernetesReader(KubernetesReader.ReadSimple readSimple)
+/// <param name="readInput">As <see cref="DeploymentReader.ReadInput"/>.</param>
+internal sealed class KubernetesReader(
+    KubernetesReader.ReadSimple readSimple, Func<string, Type, Func<object?>, object?> readInput)
 {
     public delegate bool ReadSimple(Type type, ObjectReader group, string key, out object? value);
 
@@ -58,10 +60,11 @@ internal sealed class KubernetesReader(KubernetesReader.ReadSimple readSimple)
 
             var property = type.GetProperty(
                 member.Name.TrimStart('_'), BindingFlags.Instance | BindingFlags.Public | BindingFlags.IgnoreCase)!;
-            if (Read(property.PropertyType, group, key) is { } value)
+            var (isSet, kind) = (group.Has(key), property.PropertyType);
+            if (readInput(group.PathOf(key), kind, () => Read(kind, group, key)) is { } value)
                 property.SetValue(created, value);
             // Components have defaults for these two.
-            else if (isNeeded && group.Exists && !group.Has(key) && key is not ("maxSkew" or "whenUnsatisfiable"))
+            else if (isNeeded && group.Exists && !isSet && key is not ("maxSkew" or "whenUnsatisfiable"))
                 group.Missing(key, "it has no default", "Add it");
         }
 

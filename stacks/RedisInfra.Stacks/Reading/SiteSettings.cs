@@ -15,6 +15,9 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
     /// <summary>The key "version" of the deployment that is read. An image of the site takes precedence.</summary>
     public string? Version { get; init; }
 
+    /// <summary>No settings: the defaults of the components apply.</summary>
+    public static SiteSettings None { get; } = new(ImageKeys.ToDictionary(key => key, _ => (string?)null), null);
+
     /// <summary>The value of an argument that a deployment doesn't set; null: the component's default.</summary>
     public Input<string>? ValueOf(object args, string argument) => Optional(
         (argument, args) switch

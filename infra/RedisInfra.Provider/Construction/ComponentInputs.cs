@@ -1,0 +1,128 @@
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Utilities;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Provider.Construction;
+
+/// <summary>
+/// The inputs of a component as JSON, for the reader of stack files. JSON can't say that a value is unknown, is secret
+/// or comes from a resource, so that is kept by path, and given back to the arguments that are Pulumi inputs.
+/// </summary>
+internal sealed class ComponentInputs
+{
+    private const string UnknownKey = "RI1101";
+
+    /// <summary>The innermost values that are unknown, secret or from a resource, until an input takes them.</summary>
+    private readonly Dictionary<string, PropertyValue> _marked = [];
+    private readonly List<string> _secrets = [];
+
+    public ComponentInputs(string root, PropertyBag inputs) =>
+        Json = JsonSerializer.SerializeToElement(ToJson(root, new PropertyValue(inputs), PropertyValue.Null));
+
+    /// <summary>The values. An unknown one is null.</summary>
+    public JsonElement Json { get; }
+
+    /// <summary>Whether an argument of this type can be unknown or secret.</summary>
+    public static bool IsInput(Type type) => WrapperOf(type) is not null;
+
+    /// <summary>
+    /// The argument at a path, which <paramref name="read"/> reads from the JSON. A list or a map is unknown or secret
+    /// as a whole if a part of it is.
+    /// </summary>
+    public object? Read(string path, Type type, Func<object?> read)
+    {
+        var paths = _marked.Keys.Where(inner => IsIn(inner, path)).ToList();
+        if (paths.Count == 0 || WrapperOf(type) is not { } wrapper)
+            return read();
+        var values = paths.ConvertAll(inner => _marked[inner]);
+        paths.ForEach(inner => _marked.Remove(inner));
+        object? known = null;
+        if (!values.Exists(value => value.IsComputed) && (known = read()) is null)
+            return null;
+        return typeof(ComponentInputs).GetMethod(wrapper, BindingFlags.NonPublic | BindingFlags.Static)!
+            .MakeGenericMethod(type.GenericTypeArguments).Invoke(null, [OutputValues.Like(values), known]);
+    }
+
+    /// <summary>The resources that plain arguments came from. The component waits for them.</summary>
+    public async Task<Resource[]> SourcesOfPlainValuesAsync() =>
+        [.. await OutputUtilities.GetDependenciesAsync(OutputValues.Like(_marked.Values))];
+
+    /// <summary>Adds errors for plain arguments that are unknown or secret, and hides secrets.</summary>
+    /// <param name="found">The reader's errors, with paths as their places.</param>
+    public List<Diagnostic> Review(IEnumerable<Diagnostic> found)
+    {
+        var errors = found.ToList();
+        foreach (var (path, value) in _marked.OrderBy(entry => entry.Key, StringComparer.Ordinal))
+        {
+            if (errors.Exists(error => error.Code == UnknownKey && IsIn(path, error.Where)))
+                continue;
+            if (value.IsComputed)
+            {
+                // The reader has seen null there.
+                errors.RemoveAll(error => error.Where == path || path.StartsWith($"{error.Where}[")
+                    && !path[error.Where.Length..].Contains('.'));
+                errors.Add(new(
+                    "RI1150", path, "it isn't known before the deployment", "it decides which resources there are",
+                    "Give it a plain value, not the output of a resource"));
+            }
+            else if (value.IsSecret)
+            {
+                errors.Add(new(
+                    "RI1151", path, "it is a secret", "it would be stored and shown in clear text",
+                    "Give it a plain value. In a group or a list, make only the secret keys secrets"));
+            }
+        }
+
+        return errors.ConvertAll(error => error with { What = Hide(error.What), Fix = Hide(error.Fix) });
+    }
+
+    private static bool IsIn(string inner, string outer) =>
+        inner.StartsWith(outer, StringComparison.Ordinal) && inner.AsSpan(outer.Length) is [] or ['.' or '[', ..];
+
+    private static string? WrapperOf(Type type) => !type.IsGenericType ? null : type.GetGenericTypeDefinition() switch
+    {
+        var kind when kind == typeof(Input<>) => nameof(One),
+        var kind when kind == typeof(InputList<>) => nameof(List),
+        var kind when kind == typeof(InputMap<>) => nameof(Map),
+        _ => null,
+    };
+
+    private static Input<T> One<T>(Output<string> like, Input<T> known) => like.Apply(_ => known.ToOutput());
+
+    private static InputList<T> List<T>(Output<string> like, InputList<T> known) => like.Apply(_ => known.ToOutput());
+
+    private static InputMap<T> Map<T>(Output<string> like, InputMap<T> known) => like.Apply(_ => known.ToOutput());
+
+    private string Hide(string text) => _secrets.OrderByDescending(secret => secret.Length)
+        .Aggregate(text, (shown, secret) => shown.Replace(secret, "[secret]", StringComparison.Ordinal));
+
+    /// <summary>A value is secret if the one around it is, and has the dependencies of that one too.</summary>
+    private JsonNode? ToJson(string path, PropertyValue value, PropertyValue outer)
+    {
+        value = value.WithSecret(value.IsSecret || outer.IsSecret)
+            .WithDependencies(value.Dependencies.Union(outer.Dependencies));
+        if (value.TryGetMap(out var map))
+        {
+            // Programs send null for what they don't set, and the engine adds keys such as __defaults.
+            return new JsonObject(
+                from entry in map.OrderBy(entry => entry.Key, StringComparer.Ordinal)
+                where !entry.Value.IsNull && !entry.Key.StartsWith("__", StringComparison.Ordinal)
+                select KeyValuePair.Create(entry.Key, ToJson($"{path}.{entry.Key}", entry.Value, value)));
+        }
+
+        if (value.TryGetArray(out var items))
+            return new JsonArray([.. items.Select((item, index) => ToJson($"{path}[{index}]", item, value))]);
+        if (value.IsComputed || value.IsSecret || !value.Dependencies.IsEmpty)
+            _marked[path] = value;
+        if (!value.TryGetString(out var text))
+            return value.TryGetNumber(out var number) ? number : value.TryGetBool(out var flag) ? flag : null;
+        // Hiding a shorter text would also change ordinary words.
+        if (value.IsSecret && text.Length > 3)
+            _secrets.Add(text);
+        return text;
+    }
+}

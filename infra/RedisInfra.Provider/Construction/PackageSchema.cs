@@ -1,0 +1,225 @@
+using System.Collections.Immutable;
+using System.Reflection;
+using System.Text.Json.Nodes;
+using Pulumi;
+using RedisInfra.Components;
+using RedisInfra.Stacks.Reading;
+
+namespace RedisInfra.Provider.Construction;
+
+/// <summary>
+/// Describes the components for the generators of SDKs: by reflection, with the keys and the documentation of a stack
+/// file. A new argument or output needs no line here. The provider's own resources are left out: only components
+/// declare them, and the engine needs no schema for that.
+/// </summary>
+internal sealed class PackageSchema
+{
+    private static readonly Dictionary<Type, string> s_scalars = new()
+    {
+        [typeof(string)] = "string",
+        [typeof(TimeSpan)] = "string",
+        [typeof(Quantity)] = "string",
+        [typeof(bool)] = "boolean",
+        [typeof(int)] = "integer",
+    };
+
+    private static readonly Type[] s_lists = [typeof(InputList<>), typeof(IReadOnlyList<>), typeof(ImmutableArray<>)];
+
+    private readonly ArgumentDocs _docs =
+        new(typeof(PackageSchema).Assembly.GetManifestResourceStream("RedisInfra.Components.xml")!);
+
+    private readonly JsonObject _types = [];
+
+    /// <summary>The inputs of the component that is being described.</summary>
+    private Group _inputs = new();
+
+    /// <summary>The schema as JSON.</summary>
+    public static string Write()
+    {
+        var schema = new PackageSchema();
+        var resources = new JsonObject();
+        foreach (var component in Component.All)
+            resources[component.Token] = schema.Describe(component);
+        return new JsonObject
+        {
+            ["name"] = "redisinfra",
+            ["version"] = typeof(PackageSchema).Assembly.GetName().Version!.ToString(3),
+            ["description"] = "Redis on Kubernetes that scales without losing a key.",
+            ["license"] = "Apache-2.0",
+            ["types"] = schema._types,
+            ["resources"] = resources,
+            ["provider"] = Scalar("object"),
+        }.ToJsonString();
+    }
+
+    private static JsonObject Scalar(string type) => new() { ["type"] = type };
+
+    private static JsonObject MapOf(JsonObject values) =>
+        new() { ["type"] = "object", ["additionalProperties"] = values };
+
+    private static JsonObject OneOf(params JsonNode[] types) => new() { ["oneOf"] = new JsonArray(types) };
+
+    private JsonObject Describe(Component component)
+    {
+        var args = component.Topology.Args().GetType();
+        _inputs = new Group();
+        Add(args, _inputs);
+        _inputs.Properties[ComponentFactory.ClusterKey] = InputOf(args.GetProperty(nameof(ComponentArgs.Kubernetes))!);
+
+        var outputs = new Group();
+        foreach (var (name, property) in component.Outputs)
+        {
+            var output = TypeOf(property.PropertyType, isPlain: false);
+            output["description"] = _docs.Of(property, "summary");
+            outputs.Properties[name] = output;
+            if (new NullabilityInfoContext().Create(property).GenericTypeArguments[0].ReadState
+                is NullabilityState.NotNull)
+            {
+                outputs.Required.Add((JsonNode)name);
+            }
+        }
+
+        return new()
+        {
+            ["isComponent"] = true,
+            ["description"] = _docs.Of(component.Type),
+            ["inputProperties"] = _inputs.Properties,
+            ["requiredInputs"] = _inputs.Required,
+            ["properties"] = outputs.Properties,
+            ["required"] = outputs.Required,
+        };
+    }
+
+    /// <summary>Adds the keys of a type's arguments. Those that lead into a group come last, after the group.</summary>
+    private void Add(Type type, Group group)
+    {
+        foreach (var argument in Keys.ArgumentsOf(type).OrderBy(argument => Keys.Of(argument).Contains('.')))
+        {
+            var (key, input) = (Keys.Of(argument), InputOf(argument));
+            if (key.StartsWith('/'))
+                _inputs.Properties[key[1..]] = input;
+            else if (key.Split('.') is [var outer, var inner])
+                PropertiesOf(type, group, outer)[inner] = input;
+            else
+                group.Properties[key] = group.Properties[key] is JsonObject other ? Either(other, input) : input;
+            if (Keys.IsNeeded(argument))
+                group.Required.Add((JsonNode)key);
+        }
+
+        // Two arguments can share a key.
+        static JsonObject Either(JsonObject first, JsonObject second)
+        {
+            var either = OneOf(first.DeepClone(), second);
+            either["description"] = $"{first["description"]} {second["description"]}";
+            return either;
+        }
+    }
+
+    private JsonNode PropertiesOf(Type owner, Group group, string key)
+    {
+        if (group.Properties[key] is null)
+        {
+            var name = NameOf(owner) + char.ToUpperInvariant(key[0]) + key[1..];
+            group.Properties[key] = Declare(name, new Group().AsType("See its keys."), isPlain: true);
+            group.Properties[key]!["description"] = "See its keys.";
+        }
+
+        return _types[((string)group.Properties[key]!["$ref"]!)["#/types/".Length..]]!["properties"]!;
+    }
+
+    private JsonObject InputOf(PropertyInfo argument)
+    {
+        var (type, isPlain) = (argument.PropertyType, !ComponentInputs.IsInput(argument.PropertyType));
+        var input = argument.Name == nameof(TwemproxyPoolArgs.Pools)
+            ? MapOf(TypeOf(type.GenericTypeArguments[0], isPlain))
+            : TypeOf(type, isPlain);
+        var value = _docs.Of(argument, "value");
+        if (Keys.NoneOf(argument) is { } none)
+        {
+            value = ArgumentDocs.WithNone(value, $"\"{none}\"");
+            if ((string?)input["type"] != "string")
+                input = OneOf(input, Scalar("string"));
+        }
+
+        input["description"] = $"{_docs.Of(argument, "summary")} {value}".Trim();
+        if (isPlain)
+            input["plain"] = true;
+        if (Keys.IsPassword(argument))
+            input["secret"] = true;
+        return input;
+    }
+
+    private JsonObject TypeOf(Type type, bool isPlain)
+    {
+        var described = type switch
+        {
+            _ when s_scalars.TryGetValue(type, out var scalar) => Scalar(scalar),
+            { IsGenericType: true } => GenericTypeOf(type.GetGenericTypeDefinition(), type.GenericTypeArguments[^1]),
+            // Kubernetes' own types: a reference to them would make this schema need that of the Kubernetes provider.
+            _ when type.Assembly != typeof(ComponentArgs).Assembly => new() { ["$ref"] = "pulumi.json#/Any" },
+            _ => Declare(NameOf(type), type.IsEnum ? ChoiceOf(type) : GroupOf(type), isPlain),
+        };
+        if (isPlain)
+            described["plain"] = true;
+        return described;
+
+        JsonObject GenericTypeOf(Type kind, Type item) =>
+            s_lists.Contains(kind) ? new() { ["type"] = "array", ["items"] = TypeOf(item, isPlain) }
+            : kind == typeof(InputMap<>) || type.GenericTypeArguments.Length == 2 ? MapOf(TypeOf(item, isPlain))
+            : TypeOf(item, isPlain);
+    }
+
+    private JsonObject ChoiceOf(Type type) => new()
+    {
+        ["type"] = "string",
+        ["description"] = _docs.Of(type),
+        ["enum"] = new JsonArray([.. Keys.WordsOf(type).Select(choice => new JsonObject
+        {
+            ["name"] = $"{choice.Value}",
+            ["value"] = choice.Word,
+            ["description"] = _docs.Of((Enum)choice.Value),
+        })]),
+    };
+
+    /// <summary>An abstract type has a key for each of its kinds.</summary>
+    private JsonObject GroupOf(Type type)
+    {
+        var group = new Group();
+        if (!type.IsAbstract)
+            Add(type, group);
+        foreach (var kind in type.IsAbstract ? type.GetNestedTypes() : [])
+        {
+            var input = TypeOf(kind, isPlain: true);
+            input["description"] = _docs.Of(kind);
+            group.Properties[Keys.InCamelCase(kind.Name)] = input;
+        }
+
+        return group.AsType(_docs.Of(type));
+    }
+
+    private JsonObject Declare(string name, JsonObject type, bool isPlain)
+    {
+        var token = $"redisinfra:index:{name}";
+        _types[token] = type;
+        return new() { ["$ref"] = $"#/types/{token}", ["plain"] = isPlain };
+    }
+
+    /// <summary>The generators add "Args" by themselves.</summary>
+    private static string NameOf(Type type) => type.DeclaringType?.Name
+        + (type.Name.EndsWith("Args", StringComparison.Ordinal) ? type.Name[..^"Args".Length] : type.Name);
+
+    private sealed class Group
+    {
+        public JsonObject Properties { get; } = [];
+
+        public JsonArray Required { get; } = [];
+
+        public JsonObject AsType(string description) => new()
+        {
+            ["type"] = "object",
+            ["description"] = description,
+            ["properties"] = Properties,
+            ["required"] = Required,
+        };
+    }
+}

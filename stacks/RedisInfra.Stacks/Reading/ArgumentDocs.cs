@@ -1,0 +1,69 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using RedisInfra.Components;
+
+namespace RedisInfra.Stacks.Reading;
+
+/// <summary>
+/// The documentation of the components as Markdown, with the names of a stack file. The reference of stack files and
+/// the provider's schema are made of it.
+/// </summary>
+/// <param name="xml">The file of documentation comments that the compiler writes.</param>
+internal sealed partial class ArgumentDocs(Stream xml)
+{
+    private readonly Dictionary<string, XElement> _members =
+        XDocument.Load(xml).Descendants("member").ToDictionary(member => member.Attribute("name")!.Value);
+
+    /// <summary>The text with the stack file's word in place of "null".</summary>
+    public static string WithNone(string text, string? none) => Null().Replace(text, $"`{none}`");
+
+    public string Of(Type type) => Text(_members[$"T:{NameOf(type)}"].Element("summary")!);
+
+    public string Of(Enum value) => Text(_members[$"F:{NameOf(value.GetType())}.{value}"].Element("summary")!);
+
+    /// <summary>The "summary" or the "value" of a property. Those of a record are documented as parameters.</summary>
+    public string Of(PropertyInfo argument, string part)
+    {
+        var type = NameOf(argument.DeclaringType!);
+        if (_members.TryGetValue($"P:{type}.{argument.Name}", out var property))
+            return property.Element(part) is { } text ? Text(text) : "";
+        return part == "summary"
+            ? Text(_members[$"T:{type}"].Elements("param").Single(
+                parameter => parameter.Attribute("name")!.Value == argument.Name))
+            : "";
+    }
+
+    private static string NameOf(Type type) => type.FullName!.Replace('+', '.');
+
+    private static string Text(XElement element) => Spaces().Replace(
+        string.Concat(element.Nodes().Select(node => node switch
+        {
+            XElement see when see.Attribute("cref") is { } target && Named(target.Value) is var name =>
+                name == "none" ? name : $"`{name}`",
+            XElement code => $"`{code.Attribute("name")?.Value ?? code.Value}`",
+            _ => ((XText)node).Value,
+        })), " ").Trim();
+
+    /// <summary>What a stack file calls what documentation refers to.</summary>
+    private static string Named(string reference)
+    {
+        var (kind, name) = (reference[0], reference[2..].Split('(')[0]);
+        var member = name[(name.LastIndexOf('.') + 1)..];
+        var type = typeof(RedisClusterArgs).Assembly.GetTypes()
+            .FirstOrDefault(type => NameOf(type) == name[..^(member.Length + 1)]);
+        if (type is { IsEnum: true })
+            return Keys.WordsOf(type).FirstOrDefault(choice => choice.Value.ToString() == member).Word ?? "none";
+        if (kind == 'F')
+            return $"{type!.GetField(member)!.GetRawConstantValue()}";
+        return kind == 'P' && type!.GetProperty(member) is { SetMethod: not null } argument
+            ? Keys.Of(argument).TrimStart('/')
+            : member;
+    }
+
+    [GeneratedRegex(@"\b[Nn]ull\b")]
+    private static partial Regex Null();
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Spaces();
+}

@@ -1,0 +1,50 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Provider.Construction;
+
+namespace RedisInfra.Provider.Tests.Construction;
+
+public sealed class PackageSchemaTests
+{
+    private static readonly JsonNode s_schema = JsonNode.Parse(PackageSchema.Write())!;
+
+    private static JsonObject Resources => s_schema["resources"]!.AsObject();
+
+    [Fact]
+    public void Resources_AreTheFiveComponents()
+    {
+        Assert.Equal(
+            ["RedisCluster", "RedisSentinel", "RedisStandalone", "TwemproxyPool", "ZookeeperEnsemble"],
+            Resources.Select(resource => resource.Key["redisinfra:index:".Length..]).Order());
+        Assert.All(Resources, resource => Assert.True((bool)resource.Value!["isComponent"]!));
+    }
+
+    [Fact]
+    public void Properties_AreAllDocumented() => Assert.Empty(
+        from type in Resources.Concat(s_schema["types"]!.AsObject())
+        from part in (string[])["inputProperties", "properties"]
+        from property in type.Value![part]?.AsObject() ?? []
+        where string.IsNullOrEmpty((string?)property.Value!["description"])
+        select $"{type.Key}.{property.Key}");
+
+    [Theory]
+    [InlineData("RedisCluster", "shards", """{"type":"integer","plain":true}""")]
+    [InlineData("RedisCluster", "password", """{"type":"string","secret":true}""")]
+    [InlineData("RedisCluster", "storage.claims.size", """{"type":"string"}""")]
+    [InlineData("RedisCluster", "kubernetes.kubeconfig", """{"type":"string"}""")]
+    [InlineData("RedisCluster", "pod.pullSecrets", """{"type":"array","items":{"type":"string"}}""")]
+    [InlineData("RedisSentinel", "readService.annotations",
+        """{"type":"object","additionalProperties":{"type":"string"}}""")]
+    [InlineData("ZookeeperEnsemble", "serverServices.nodePorts",
+        """{"type":"array","items":{"type":"integer","plain":true},"plain":true}""")]
+    public void Input_HasTheKeyOfAStackFile_AndItsType(string component, string path, string expected)
+    {
+        var keys = path.Split('.');
+        var input = keys.Skip(1).Aggregate(
+            Resources[$"redisinfra:index:{component}"]!["inputProperties"]![keys[0]]!,
+            (group, key) => s_schema["types"]![((string)group["$ref"]!)["#/types/".Length..]]!["properties"]![key]!)
+            .DeepClone().AsObject();
+
+        input.Remove("description");
+        Assert.Equal(expected, input.ToJsonString());
+    }
+}
