@@ -1,0 +1,5 @@
+name: python
+description: A single Redis server from Python
+runtime:
+  name: python
+  options: { virtualenv: venv }

@@ -1,0 +1,3 @@
+name: typescript
+description: A Redis Cluster from TypeScript, and a Secret for an application that waits for it
+runtime: nodejs

@@ -1,0 +1,60 @@
+using System.Text.Json.Nodes;
+using Kubernetes.Tests.EndToEnd;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Common.Tools;
+
+namespace Kubernetes.Tests.Languages;
+
+/// <summary>examples/typescript with its packages and a stack, in the folder of a project.</summary>
+internal sealed class NodeProject(CliProject project)
+{
+    private static readonly Tool s_node = new("node", new(22, 22, 3))
+    {
+        Programs = ["node"],
+        Packages = ["nodejs"],
+        VersionArgument = "--version",
+    };
+
+    private string Folder => Path.Combine(Path.GetDirectoryName(project.StackFile)!, "typescript");
+
+    public static async Task<NodeProject> CreateAsync(CliProject project)
+    {
+        var created = new NodeProject(project);
+        Directory.CreateDirectory(created.Folder);
+        string[] files =
+        [
+            .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "examples", "typescript")),
+            .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "tests/Kubernetes.Tests/Languages"), "*.js"),
+        ];
+        foreach (var file in files)
+            File.Copy(file, Path.Combine(created.Folder, Path.GetFileName(file)));
+        var node = (await ToolInstaller.Create(Console.WriteLine).FindAsync(s_node, CancellationToken.None))[0];
+        project.Environment["PATH"] = $"{Path.GetDirectoryName(node)}:{Environment.GetEnvironmentVariable("PATH")}";
+        project.Environment["CONTEXT"] = LabCluster.Context;
+        (await created.RunAsync($"""
+            npm install --prefer-offline --no-package-lock --ignore-scripts --no-audit --no-fund
+            pulumi stack init trial
+            pulumi config set-all --plaintext kubernetes:namespace={project.Namespace} \
+              --plaintext kubernetes:context={LabCluster.Context}
+            """)).Succeeded();
+        return created;
+    }
+
+    /// <summary>Runs commands in the folder, with node and plain <c>pulumi</c>.</summary>
+    public async Task<CliResult> RunAsync(string script)
+    {
+        await using var run = new CliRun(
+            "sh", ["-ec", $"cd \"$1\"\neval \"$(\"$0\" setup)\"\n{script}", CliRun.Launcher, Folder],
+            project.Environment);
+        return await run.EndAsync(2 * CliProject.Limit);
+    }
+
+    /// <summary>The resources in the state, by name and the end of their type: "Secret shop".</summary>
+    public async Task<ILookup<string, JsonNode>> StateAsync()
+    {
+        (await RunAsync("pulumi stack export --file state.json")).Succeeded();
+        var state = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(Folder, "state.json")))!;
+        return state["deployment"]!["resources"]!.AsArray().Select(resource => resource!).ToLookup(
+            resource => $"{$"{resource["type"]}".Split(':')[^1]} {$"{resource["urn"]}".Split("::")[^1]}");
+    }
+}

@@ -1,0 +1,43 @@
+using Kubernetes.Tests.EndToEnd;
+
+namespace Kubernetes.Tests.Languages;
+
+/// <summary>Components in a program for Node.js, through the provider's Construct.</summary>
+[Collection(LightLabCollection.Name)]
+public sealed class TypeScriptTests(LabCluster lab)
+{
+    [LabFact]
+    public async Task Example_WithASecretInputAndADependentResource_DeploysACluster()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        var node = await NodeProject.CreateAsync(project);
+
+        (await node.RunAsync("npx tsc && node automation.js ./bin/index.js preview")).Succeeded().Says(" to create");
+        var up = (await node.RunAsync("node automation.js ./bin/index.js up")).Succeeded().Says("\"ok\"", "[secret]");
+
+        var password = await project.SecretAsync("orders-auth", "password");
+        Assert.Contains($"password={password}", await project.SecretAsync("shop", "redis"));
+        Assert.Contains("cluster_state:ok", await project.RedisAsync("orders-0-0", "cluster info"));
+        var state = await node.StateAsync();
+        Assert.DoesNotContain(password, up.Output + string.Concat(state.SelectMany(resources => resources)));
+        Assert.Contains("ClusterTopology::", $"{state["Secret shop"].Single()["dependencies"]}");
+        Assert.Contains("RandomPassword::orders\"", $"{state["Secret orders-auth"].Single()["dependencies"]}");
+        (await node.RunAsync("pulumi destroy --yes --skip-preview")).Succeeded();
+    }
+
+    [LabFact]
+    public async Task Options_OfAComponent_ReachItsResources()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        var node = await NodeProject.CreateAsync(project);
+
+        (await node.RunAsync("node automation.js ./options.js up")).Succeeded();
+
+        var state = await node.StateAsync();
+        var component = state["RedisStandalone cache"].Single();
+        Assert.EndsWith("test:index:First::first", $"{component["parent"]}");
+        Assert.Contains("ConfigMap::before", $"{component["dependencies"]}");
+        Assert.True((bool?)component["protect"]);
+        Assert.Contains("pulumi:providers:kubernetes::own::", $"{state["ConfigMap cache-mark"].Single()["provider"]}");
+    }
+}
