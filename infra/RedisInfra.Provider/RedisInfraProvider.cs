@@ -1,3 +1,4 @@
+using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Agents;
@@ -19,7 +20,6 @@ using RedisInfra.Provider.Tls;
 using RedisInfra.Provider.Twemproxy;
 using RedisInfra.Provider.Users;
 using RedisInfra.Provider.Zookeeper;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider;
 
@@ -29,12 +29,6 @@ namespace RedisInfra.Provider;
 /// </summary>
 internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 {
-    /// <summary>The configuration that the engine passes; there is none of our own.</summary>
-    private static readonly ObjectSchema s_configuration = new("")
-    {
-        Optional = [("version", Text("The provider's version.")), ("pluginDownloadURL", Text("Where it is from."))],
-    };
-
     private readonly Dictionary<string, IResource> _resources;
     private readonly DriftCheck _drift;
     private readonly IdentityGuard _guard;
@@ -95,7 +89,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken)
     {
         var failures = new List<CheckFailure>();
-        _ = new InputReader(s_configuration, request.NewInputs, failures);
+        _ = new InputReader(ObjectSchema.Of<Configuration>(), request.NewInputs, failures);
         return Task.FromResult(new CheckResponse { Inputs = request.NewInputs, Failures = failures });
     }
 
@@ -154,4 +148,14 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
     private IResource Of(string type) => _resources.TryGetValue(type, out var resource) ? resource
         : throw new NotSupportedException($"the provider redisinfra has no resource {type}");
+
+    /// <summary>The configuration that the engine passes; there is none of our own.</summary>
+    private sealed class Configuration
+    {
+        [Input("version")]
+        public string? Version { get; }
+
+        [Input("pluginDownloadURL")]
+        public string? DownloadUrl { get; }
+    }
 }

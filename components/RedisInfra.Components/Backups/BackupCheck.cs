@@ -4,11 +4,10 @@ using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Comes before all restarts and moves. It tries a new target, and takes a backup before a risky change. The
-/// provider <c>pulumi-resource-redisinfra</c> implements it.
+/// Comes before all restarts and moves. It tries a new target, and takes a backup before a risky change.
 /// </summary>
 internal sealed class BackupCheck(string name, BackupCheck.Args args, CustomResourceOptions options)
-    : CustomResource("redisinfra:index:BackupCheck", name, args, options)
+    : RedisInfraResource<BackupCheck, BackupCheck.Args>(name, args, options)
 {
     internal sealed class Args : ResourceArgs
     {

@@ -3,12 +3,13 @@ using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
 
 namespace RedisInfra.Components;
 
-/// <summary>
-/// A step of a restore: RestoreCheck before the servers, or Restore after them. The provider
-/// <c>pulumi-resource-redisinfra</c> implements both.
-/// </summary>
-internal sealed class Restore(string type, string name, Restore.Args args, CustomResourceOptions options)
-    : CustomResource($"redisinfra:index:{type}", name, args, options)
+/// <summary>The step of a restore before the servers exist.</summary>
+internal sealed class RestoreCheck(string name, Restore.Args args, CustomResourceOptions options)
+    : RedisInfraResource<RestoreCheck, Restore.Args>(name, args, options);
+
+/// <summary>The step of a restore after the servers accept keys.</summary>
+internal sealed class Restore(string name, Restore.Args args, CustomResourceOptions options)
+    : RedisInfraResource<Restore, Restore.Args>(name, args, options)
 {
     internal sealed class Args : ResourceArgs
     {

@@ -42,7 +42,7 @@ internal sealed class RestoreJob
             });
         var check = ArgsOf(BackupLayout.PlanCommand, alias: null);
         (check.Pods, check.Needs) = (source.Pods, _pod.Needs.ToArray());
-        _check = new Restore("RestoreCheck", $"{_pod.Name}-check", check, scope.Child([.. scope.Children]));
+        _check = new RestoreCheck($"{_pod.Name}-check", check, scope.Child([.. scope.Children]));
     }
 
     /// <summary>The last part of the names of its objects.</summary>
@@ -58,7 +58,7 @@ internal sealed class RestoreJob
     {
         var args = ArgsOf(BackupLayout.RestoreCommand, alias);
         (args.ServerImage, args.ServerMemory) = (_args.ServerImage, Inputs.Text(_args.ServerMemory));
-        return new Restore(nameof(Restore), _pod.Name, args, _scope.Child(_check, servers));
+        return new Restore(_pod.Name, args, _scope.Child(_check, servers));
     }
 
     private static int DatabasesOf(BackupTopology topology, ImmutableDictionary<string, string> config)

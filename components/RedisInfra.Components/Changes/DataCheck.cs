@@ -4,20 +4,11 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Comes before the workloads of servers. It compares what they hold with the configuration that they would restart
-/// with, and refuses a change after which they would lose data or wouldn't start. The provider
-/// <c>pulumi-resource-redisinfra</c> implements it.
+/// with, and refuses a change after which they would lose data or wouldn't start.
 /// </summary>
-internal sealed class DataCheck : CustomResource
+internal sealed class DataCheck(string name, DataCheckArgs args, CustomResourceOptions? options = null)
+    : RedisInfraResource<DataCheck, DataCheckArgs>(name, args, options)
 {
-    /// <summary>The token of the resource.</summary>
-    public const string Token = "redisinfra:index:DataCheck";
-
-    /// <summary>Declares the resource <paramref name="name"/>.</summary>
-    public DataCheck(string name, DataCheckArgs args, CustomResourceOptions? options = null)
-        : base(Token, name, args, options)
-    {
-    }
-
     /// <param name="role">The role of the resource among the component's children.</param>
     /// <param name="sets">The workloads of servers that share the keys. They have the same settings.</param>
     /// <param name="args">What the servers are declared with. The rest is added.</param>

@@ -65,4 +65,12 @@ internal sealed class DataCheckArgs : ResourceArgs
     /// <value>None unless set.</value>
     [Input("allowDataLoss")]
     public Input<string>? AllowDataLoss { get; set; }
+
+    /// <summary>Set by the provider: the id of the last change of the workloads.</summary>
+    [Input("change")]
+    public Input<string>? Change { get; }
+
+    /// <summary>Set by the provider: whether pods may have to restart.</summary>
+    [Input("restarts")]
+    public Input<bool>? Restarts { get; }
 }

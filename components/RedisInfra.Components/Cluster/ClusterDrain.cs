@@ -6,21 +6,11 @@ namespace RedisInfra.Components;
 /// <summary>
 /// Removes members from a Redis Cluster before their pods are deleted. Members that are no longer declared hand over
 /// their slots and roles, are forgotten by the others, and are emptied. Use <see cref="SafeMembers"/> for the size of
-/// each workload, so that no pod is deleted too early. The provider <c>pulumi-resource-redisinfra</c> implements it.
+/// each workload, so that no pod is deleted too early.
 /// </summary>
-internal sealed class ClusterDrain : CustomResource
+internal sealed class ClusterDrain(string name, ClusterDrainArgs args, CustomResourceOptions? options = null)
+    : RedisInfraResource<ClusterDrain, ClusterDrainArgs>(name, args, options)
 {
-    /// <summary>The token of the resource.</summary>
-    public const string Token = "redisinfra:index:ClusterDrain";
-
-    /// <summary>Declares the drain <paramref name="name"/>.</summary>
-    public ClusterDrain(string name, ClusterDrainArgs args, CustomResourceOptions? options = null)
-        : base(Token, name, args, CustomResourceOptions.Merge(
-            new CustomResourceOptions { AdditionalSecretOutputs = { "password" } },
-            options ?? new CustomResourceOptions()))
-    {
-    }
-
     /// <summary>
     /// The names of the members whose pods must stay. All others have handed over their slots and roles.
     /// </summary>

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 internal sealed class ClusterDrainArgs : ResourceArgs
 {
     /// <summary>The name of the Redis Cluster, for messages and the id of the resource.</summary>
-    [Input("clusterName", required: true)]
+    [Input("clusterName", required: true), Identity]
     public Input<string> ClusterName { get; set; } = null!;
 
     /// <summary>All declared members. Members of the last deployment that aren't in this list are removed.</summary>
@@ -24,7 +24,7 @@ internal sealed class ClusterDrainArgs : ResourceArgs
 
     /// <summary>The password.</summary>
     /// <value>A secret; none unless set.</value>
-    [Input("password")]
+    [Input("password"), Secret]
     public Input<string>? Password { get; set; }
 
     /// <summary>The ACL user.</summary>

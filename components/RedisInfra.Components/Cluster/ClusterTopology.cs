@@ -5,22 +5,11 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Keeps a running Redis Cluster as declared: it forms a new cluster, or adopts an existing one, and verifies the
-/// result. <see cref="RedisCluster"/> contains one; use it directly for servers that RedisInfra doesn't deploy. The
-/// provider <c>pulumi-resource-redisinfra</c> implements it.
+/// result. <see cref="RedisCluster"/> contains one; use it directly for servers that RedisInfra doesn't deploy.
 /// </summary>
-internal sealed class ClusterTopology : CustomResource
+internal sealed class ClusterTopology(string name, ClusterTopologyArgs args, CustomResourceOptions? options = null)
+    : RedisInfraResource<ClusterTopology, ClusterTopologyArgs>(name, args, options)
 {
-    /// <summary>The token of the resource.</summary>
-    public const string Token = "redisinfra:index:ClusterTopology";
-
-    /// <summary>Declares the topology <paramref name="name"/>.</summary>
-    public ClusterTopology(string name, ClusterTopologyArgs args, CustomResourceOptions? options = null)
-        : base(Token, name, args, CustomResourceOptions.Merge(
-            new CustomResourceOptions { AdditionalSecretOutputs = { "password" } },
-            options ?? new CustomResourceOptions()))
-    {
-    }
-
     /// <summary>The name of the Redis Cluster.</summary>
     [Output("clusterName")]
     public Output<string> ClusterName { get; private set; } = null!;

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 internal sealed class ClusterTopologyArgs : ResourceArgs
 {
     /// <summary>The name of the Redis Cluster, for messages and the id of the resource.</summary>
-    [Input("clusterName", required: true)]
+    [Input("clusterName", required: true), Identity]
     public Input<string> ClusterName { get; set; } = null!;
 
     /// <summary>All members.</summary>
@@ -15,7 +15,7 @@ internal sealed class ClusterTopologyArgs : ResourceArgs
 
     /// <summary>The password.</summary>
     /// <value>A secret; none unless set.</value>
-    [Input("password")]
+    [Input("password"), Secret]
     public Input<string>? Password { get; set; }
 
     /// <summary>The ACL user.</summary>

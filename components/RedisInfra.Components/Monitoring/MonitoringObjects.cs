@@ -5,20 +5,11 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Objects of kinds that not every Kubernetes cluster supports, such as those of the Prometheus operator. They are
-/// created if the kind is supported; otherwise the preview says so. The provider <c>pulumi-resource-redisinfra</c>
-/// implements it.
+/// created if the kind is supported; otherwise the preview says so.
 /// </summary>
-internal sealed class MonitoringObjects : CustomResource
+internal sealed class MonitoringObjects(string name, MonitoringObjectsArgs args, CustomResourceOptions? options = null)
+    : RedisInfraResource<MonitoringObjects, MonitoringObjectsArgs>(name, args, options)
 {
-    /// <summary>The token of the resource.</summary>
-    public const string Token = "redisinfra:index:MonitoringObjects";
-
-    /// <summary>Declares the objects <paramref name="name"/>.</summary>
-    public MonitoringObjects(string name, MonitoringObjectsArgs args, CustomResourceOptions? options = null)
-        : base(Token, name, args, options)
-    {
-    }
-
     /// <summary>
     /// The kinds that the Kubernetes cluster supports, as "apiVersion/kind". Objects of these kinds were created.
     /// </summary>

@@ -21,4 +21,8 @@ internal sealed class MonitoringObjectsArgs : ResourceArgs, IDeclaresObjects
     /// <value>false unless set.</value>
     [Input("required")]
     public Input<bool>? Required { get; set; }
+
+    /// <summary>Set by the provider: the kinds that the Kubernetes cluster serves.</summary>
+    [Input("served")]
+    public InputList<string>? Served { get; }
 }

@@ -93,4 +93,8 @@ internal sealed class PreflightArgs : ResourceArgs
     /// <value>None unless set.</value>
     [Input("rules")]
     public InputList<PreflightRuleArgs> Rules { get; set; } = new();
+
+    /// <summary>Set by the provider: the pods that aren't ready.</summary>
+    [Input("unready")]
+    public InputList<string>? Unready { get; }
 }

@@ -4,20 +4,11 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Restarts the pods of StatefulSets when their template has changed: one after another, replicas before their master,
-/// and only while all others are ready. The StatefulSets have the update strategy OnDelete. The provider
-/// <c>pulumi-resource-redisinfra</c> implements it.
+/// and only while all others are ready. The StatefulSets have the update strategy OnDelete.
 /// </summary>
-internal sealed class Rollout : CustomResource
+internal sealed class Rollout(string name, RolloutArgs args, CustomResourceOptions? options = null)
+    : RedisInfraResource<Rollout, RolloutArgs>(name, args, options)
 {
-    /// <summary>The token of the resource.</summary>
-    public const string Token = "redisinfra:index:Rollout";
-
-    /// <summary>Declares the resource <paramref name="name"/>.</summary>
-    public Rollout(string name, RolloutArgs args, CustomResourceOptions? options = null)
-        : base(Token, name, args, options)
-    {
-    }
-
     /// <param name="scope">The component's scope.</param>
     /// <param name="role">The role of the resource among the component's children.</param>
     /// <param name="sets">The StatefulSets, in the order in which their pods restart.</param>

@@ -5,20 +5,11 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Keeps running servers and their Sentinels as declared: it forms a new deployment, or adopts an existing one, applies
-/// the declared settings, verifies the result, and makes the Sentinels forget removed servers. The provider
-/// <c>pulumi-resource-redisinfra</c> implements it.
+/// the declared settings, verifies the result, and makes the Sentinels forget removed servers.
 /// </summary>
-internal sealed class SentinelTopology : CustomResource
+internal sealed class SentinelTopology(string name, SentinelTopologyArgs args, CustomResourceOptions? options = null)
+    : RedisInfraResource<SentinelTopology, SentinelTopologyArgs>(name, args, options)
 {
-    /// <summary>The token of the resource.</summary>
-    public const string Token = "redisinfra:index:SentinelTopology";
-
-    /// <summary>Declares the topology <paramref name="name"/>.</summary>
-    public SentinelTopology(string name, SentinelTopologyArgs args, CustomResourceOptions? options = null)
-        : base(Token, name, args, WithSecrets(options))
-    {
-    }
-
     /// <summary>"ok" if all servers agree, otherwise "degraded".</summary>
     [Output("state")]
     public Output<string> State { get; private set; } = null!;
@@ -34,9 +25,4 @@ internal sealed class SentinelTopology : CustomResource
     /// <summary>The addresses of the Sentinels: "host:port".</summary>
     [Output("sentinelEndpoints")]
     public Output<ImmutableArray<string>> SentinelEndpoints { get; private set; } = null!;
-
-    /// <summary>The options of the resource, with the passwords marked as secret.</summary>
-    internal static CustomResourceOptions WithSecrets(CustomResourceOptions? options) => CustomResourceOptions.Merge(
-        new CustomResourceOptions { AdditionalSecretOutputs = { "password", "watchPassword", "sentinelPassword" } },
-        options ?? new CustomResourceOptions());
 }

@@ -9,7 +9,7 @@ namespace RedisInfra.Components;
 internal sealed class SentinelTopologyArgs : ResourceArgs
 {
     /// <summary>The name of the master in Sentinel.</summary>
-    [Input("masterName", required: true)]
+    [Input("masterName", required: true), Identity]
     public Input<string> MasterName { get; set; } = null!;
 
     /// <summary>All declared Redis servers, two or more. The first one is the master of a new deployment.</summary>
@@ -52,7 +52,7 @@ internal sealed class SentinelTopologyArgs : ResourceArgs
 
     /// <summary>The password of the servers.</summary>
     /// <value>A secret; none unless set.</value>
-    [Input("password")]
+    [Input("password"), Secret]
     public Input<string>? Password { get; set; }
 
     /// <summary>The ACL user of the provider's connections to the servers.</summary>
@@ -62,7 +62,7 @@ internal sealed class SentinelTopologyArgs : ResourceArgs
 
     /// <summary>The password of the Sentinels' connections to the servers.</summary>
     /// <value>A secret; <see cref="Password"/> unless set.</value>
-    [Input("watchPassword")]
+    [Input("watchPassword"), Secret]
     public Input<string>? WatchPassword { get; set; }
 
     /// <summary>The ACL user of the Sentinels' connections to the servers.</summary>
@@ -72,7 +72,7 @@ internal sealed class SentinelTopologyArgs : ResourceArgs
 
     /// <summary>The password of the Sentinels.</summary>
     /// <value>A secret; none unless set.</value>
-    [Input("sentinelPassword")]
+    [Input("sentinelPassword"), Secret]
     public Input<string>? SentinelPassword { get; set; }
 
     /// <summary>The ACL user of the provider's connections to the Sentinels.</summary>

@@ -5,20 +5,11 @@ using Pulumi.Kubernetes.Core.V1;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Waits until load balancers have given an address to each of these Services, whether or not their pods exist. The
-/// provider <c>pulumi-resource-redisinfra</c> implements it.
+/// Waits until load balancers have given an address to each of these Services, whether or not their pods exist.
 /// </summary>
-internal sealed class ServiceAddresses : CustomResource
+internal sealed class ServiceAddresses(string name, ServiceAddressesArgs args, CustomResourceOptions? options = null)
+    : RedisInfraResource<ServiceAddresses, ServiceAddressesArgs>(name, args, options)
 {
-    /// <summary>The token of the resource.</summary>
-    public const string Token = "redisinfra:index:ServiceAddresses";
-
-    /// <summary>Declares the addresses <paramref name="name"/>.</summary>
-    public ServiceAddresses(string name, ServiceAddressesArgs args, CustomResourceOptions? options = null)
-        : base(Token, name, args, options)
-    {
-    }
-
     /// <summary>
     /// The addresses of all Services. Those of Services that aren't declared any more are included until they are
     /// deleted, because their pods still use them.

@@ -7,4 +7,4 @@ namespace RedisInfra.Components;
 /// provider would refuse a claim that an earlier deployment has kept.
 /// </summary>
 internal sealed class ServerClaim(string name, ServerClaimArgs args, CustomResourceOptions options)
-    : CustomResource("redisinfra:index:ServerClaim", name, args, options);
+    : RedisInfraResource<ServerClaim, ServerClaimArgs>(name, args, options);

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 internal sealed class ServerClaimArgs : ResourceArgs
 {
     /// <summary>The name of the claim.</summary>
-    [Input("name", required: true)]
+    [Input("name", required: true), Identity]
     public Input<string> Name { get; set; } = null!;
 
     /// <summary>The Kubernetes cluster, the namespace, and whether the claim is kept.</summary>

@@ -4,30 +4,24 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// A certificate for servers, and the certificate authority that signed it. Both are in the state. Updates renew them
-/// before they expire. The provider <c>pulumi-resource-redisinfra</c> implements it.
+/// before they expire.
 /// </summary>
-internal sealed class ServerCertificate : CustomResource
+internal sealed class ServerCertificate(string name, ServerCertificateArgs args, CustomResourceOptions? options = null)
+    : RedisInfraResource<ServerCertificate, ServerCertificateArgs>(name, args, options)
 {
-    /// <summary>The token of the resource.</summary>
-    public const string Token = "redisinfra:index:ServerCertificate";
-
-    /// <summary>Declares the certificate <paramref name="name"/>.</summary>
-    public ServerCertificate(string name, ServerCertificateArgs args, CustomResourceOptions? options = null)
-        : base(Token, name, args, CustomResourceOptions.Merge(
-            new CustomResourceOptions { AdditionalSecretOutputs = { "privateKey", "caPrivateKey" } },
-            options ?? new CustomResourceOptions()))
-    {
-    }
-
     /// <summary>The certificate as PEM.</summary>
     [Output("certificate")]
     public Output<string> Certificate { get; private set; } = null!;
 
     /// <summary>The private key of the certificate as PEM. It is a secret.</summary>
-    [Output("privateKey")]
+    [Output("privateKey"), Secret]
     public Output<string> PrivateKey { get; private set; } = null!;
 
     /// <summary>The certificate of the authority as PEM.</summary>
     [Output("caCertificate")]
     public Output<string> CaCertificate { get; private set; } = null!;
+
+    /// <summary>The private key of the authority as PEM.</summary>
+    [Output("caPrivateKey"), Secret]
+    public Output<string> CaPrivateKey { get; private set; } = null!;
 }

@@ -45,7 +45,7 @@ internal sealed class RingArgs : ResourceArgs
 
     /// <summary>The password of all shards.</summary>
     /// <value>A secret; none unless set.</value>
-    [Input("password")]
+    [Input("password"), Secret]
     public Input<string>? Password { get; set; }
 
     /// <summary>The ACL user.</summary>

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 internal sealed class PodSecretArgs : ResourceArgs
 {
     /// <summary>The name of the Secret.</summary>
-    [Input("name", required: true)]
+    [Input("name", required: true), Identity]
     public Input<string> Name { get; set; } = null!;
 
     /// <summary>The Kubernetes cluster, and the namespace of the pods.</summary>
@@ -26,11 +26,11 @@ internal sealed class PodSecretArgs : ResourceArgs
     /// Files with the ACL users of servers, as lines of redis.conf: "user NAME reset on #DIGEST RULES". They are
     /// secret.
     /// </summary>
-    [Input("users", required: true)]
+    [Input("users", required: true), Secret]
     public InputMap<string> Users { get; set; } = new();
 
     /// <summary>The other files by name: passwords with which pods log in. They are secret.</summary>
     /// <value>None unless set.</value>
-    [Input("files")]
+    [Input("files"), Secret]
     public InputMap<string> Files { get; set; } = new();
 }

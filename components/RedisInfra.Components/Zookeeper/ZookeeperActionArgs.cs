@@ -17,7 +17,7 @@ internal sealed class ZookeeperActionArgs : ResourceArgs
     public InputList<string> Servers { get; set; } = new();
 
     /// <summary>The password of the user super. It is a secret.</summary>
-    [Input("password", required: true)]
+    [Input("password", required: true), Secret]
     public Input<string> Password { get; set; } = null!;
 
     /// <summary>The Kubernetes cluster and namespace of the pods.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Agents;
 
@@ -14,23 +13,6 @@ internal sealed record AgentFilesInputs(
     string Name, KubernetesSettings Kubernetes, string Pods, ImmutableDictionary<string, string> Labels)
     : IInputs<AgentFilesInputs>
 {
-    public static readonly ObjectSchema Schema = new(
-        "AgentFiles", "The agent's program, as a ConfigMap. Running agents replace themselves when it changes.")
-    {
-        Identity = "name",
-        Required =
-        [
-            ("name", Text("The ConfigMap's name.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("pods", Text("The label selector of the pods that may mount it.")),
-        ],
-        Optional =
-        [
-            ("labels", TextMap("The ConfigMap's labels.")),
-            ("build", Text("Identifies the program. The provider sets it.")),
-        ],
-    };
-
     public string Id => $"{Kubernetes.Namespace}/{Name}";
 
     public ObjectText Place => new("v1", "ConfigMap", Kubernetes.Namespace, Name, "");

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Agents;
 /// restarts no pod: running agents replace themselves, and the update waits for that.
 /// </summary>
 internal sealed class AgentFilesResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<AgentFilesInputs>(AgentFilesInputs.Schema)
+    : Resource<Components.AgentFiles, AgentFilesInputs>
 {
     private const string Progress = "running agents are replaced: no server restarts";
     private const int MostNamed = 6;

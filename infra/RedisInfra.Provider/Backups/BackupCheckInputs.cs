@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Backups;
 
@@ -17,24 +16,6 @@ internal sealed record BackupCheckInputs(
     KubernetesSettings Kubernetes, string Pods, BackupJob Job, ImmutableArray<string> Needs, bool BeforeChanges)
     : IInputs<BackupCheckInputs>
 {
-    public static readonly ObjectSchema Schema = new(
-        "BackupCheck", "Tries a new target of backups, and takes a backup before a risky change. It creates nothing.")
-    {
-        Required =
-        [
-            ("name", Text("The name of the CronJob that takes the backups.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("pods", Text("The label selector of the servers' pods.")),
-            ("job", Any("The spec of the Job that the CronJob will have after this update.")),
-        ],
-        Optional =
-        [
-            ("needs", Texts("What the user must create: \"Secret/name/key\", or \"PersistentVolumeClaim/name\".")),
-            ("identity", Text("Changes with the cloud identity of the Job's ServiceAccount.")),
-            ("beforeChanges", Flag("Whether a backup is taken before a risky change.")),
-        ],
-    };
-
     public string Id => $"{Kubernetes.Namespace}/{Job.Name}";
 
     public string? Identity { get; init; }

@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Backups;
 /// describes the last update that has succeeded. So taking back an update that has failed needs no backup.
 /// </summary>
 internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<BackupCheckInputs>(BackupCheckInputs.Schema)
+    : Resource<Components.BackupCheck, BackupCheckInputs>
 {
     /// <summary>Users and settings of running servers have changed before, because a backup needs some.</summary>
     private const string Untouched = "No pod was restarted, and no key was moved";

@@ -15,7 +15,7 @@ namespace RedisInfra.Provider.Backups;
 /// also in a preview, because only pods can reach the target.
 /// </summary>
 internal sealed class RestoreCheckResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<RestoreInputs>(RestoreInputs.CheckSchema)
+    : Resource<Components.RestoreCheck, RestoreInputs>
 {
     private const string HasKeys = "RI7030";
     private const int MostNamed = 6;

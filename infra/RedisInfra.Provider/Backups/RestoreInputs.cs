@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Backups;
 
@@ -14,30 +13,6 @@ namespace RedisInfra.Provider.Backups;
 internal sealed record RestoreInputs(KubernetesSettings Kubernetes, BackupJob Job) : IInputs<RestoreInputs>
 {
     private const string Entry = "record";
-
-    private static readonly (string, JsonObject)[] s_both =
-    [
-        ("name", Text("The name of the Job that restores, and of the ConfigMap with its record.")),
-        ("kubernetes", KubernetesSettings.Schema.Reference),
-        ("job", Any("The spec of the Job of this step.")),
-    ];
-
-    public static readonly ObjectSchema CheckSchema = new(
-        "RestoreCheck", "Finds out whether a restore can be done, and records which backup is meant.")
-    {
-        Required = [.. s_both, ("pods", Text("The label selector of the servers' pods."))],
-        Optional = [("needs", Texts("What must exist: \"Secret/name/key\", or \"PersistentVolumeClaim/name\"."))],
-    };
-
-    public static readonly ObjectSchema Schema = new("Restore", "Runs the restore that was checked, once.")
-    {
-        Required = [.. s_both],
-        Optional =
-        [
-            ("serverImage", Text("The image of the temporary server, instead of the planned one.")),
-            ("serverMemory", Text("Its memory, instead of the planned one.")),
-        ],
-    };
 
     public string Id => $"{Kubernetes.Namespace}/{Job.Name}";
 

@@ -9,7 +9,7 @@ namespace RedisInfra.Provider.Backups;
 /// waits for it. The RestoreCheck deletes what is left, because a restore that has failed isn't in the state.
 /// </summary>
 internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<RestoreInputs>(RestoreInputs.Schema)
+    : Resource<Components.Restore, RestoreInputs>
 {
     private const long Mebibyte = 1 << 20;
 

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Changes;
 
@@ -19,32 +18,6 @@ internal sealed record DataCheckInputs(
 {
     /// <summary>The inputs that the check sets.</summary>
     public const string ChangeName = "change", RestartsName = "restarts";
-
-    public static readonly ObjectSchema Schema = new(
-        "DataCheck", "Refuses a change after which servers would lose data, or wouldn't start. It creates nothing.")
-    {
-        Required =
-        [
-            ("subject", Text("The servers, for messages.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("pods", Text("The label selector of the servers' pods and workloads.")),
-            ("kind", Text("The kind of the workloads: StatefulSet or Deployment.")),
-            ("workloads", Texts("The workloads, each as \"name@digest of its pod template\".")),
-            ("template", Any("The pod template of the first workload.")),
-        ],
-        Optional =
-        [
-            ("persists", Flag("Whether the servers write their data to files.")),
-            ("onNfs", Flag("Whether their volumes are folders of an NFS server.")),
-            ("hasReplicas", Flag("Whether each master has replicas.")),
-            ("masters", Whole("The number of masters that share the keys.")),
-            ("settings", TextMap("The directives maxmemory, maxmemory-policy, repl-backlog-size and databases.")),
-            ("modules", Texts("The paths of the declared modules.")),
-            ("allowDataLoss", Text("The changes that may lose data: their codes or \"always\", separated by commas.")),
-            (ChangeName, Text("Set by the check: the id of the last change of the workloads.")),
-            (RestartsName, Flag("Set by the check: whether pods may have to restart.")),
-        ],
-    };
 
     public string Id => Subject;
 

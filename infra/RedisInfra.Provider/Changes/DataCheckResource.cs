@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Changes;
 /// data or wouldn't start (ADR 0024). The engine calls its check in a preview, and again in the update.
 /// </summary>
 internal sealed class DataCheckResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<DataCheckInputs>(DataCheckInputs.Schema)
+    : Resource<Components.DataCheck, DataCheckInputs>
 {
     /// <summary>Pods that must restart always make an update, also after an interrupted one. Their absence makes none.
     /// </summary>

@@ -22,7 +22,7 @@ namespace RedisInfra.Provider.Cluster;
 /// output names the members that remain; the workloads take their sizes from it.
 /// </summary>
 internal sealed class ClusterDrainResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<TopologyInputs>(TopologyInputs.Drain)
+    : Resource<Components.ClusterDrain, TopologyInputs>
 {
     private const string Moving = "the slots and keys that move";
 
@@ -124,7 +124,8 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
 
     /// <summary>Replaces what the preview of the topology has seen, after slots have moved here.</summary>
     private void ExpectInTopology(Urn urn, TopologyInputs before, ObservedCluster after) => environment.Plans.Replace(
-        PlanMemory.KindOf(TopologyInputs.Topology, urn), before.Id, ClusterFingerprint.OfShards(after));
+        PlanMemory.KindOf(ObjectSchema.Of<Components.ClusterTopology>(), urn), before.Id,
+        ClusterFingerprint.OfShards(after));
 
     private string PlanKey(Urn urn) => PlanMemory.KindOf(Schema, urn);
 

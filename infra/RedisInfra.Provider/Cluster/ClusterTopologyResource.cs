@@ -21,7 +21,7 @@ namespace RedisInfra.Provider.Cluster;
 /// redisinfra:index:ClusterTopology: forms the declared cluster, or brings the existing one in line with it.
 /// </summary>
 internal sealed class ClusterTopologyResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<TopologyInputs>(TopologyInputs.Topology)
+    : Resource<Components.ClusterTopology, TopologyInputs>
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);

@@ -1,41 +1,28 @@
+using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Cluster;
 
 /// <summary>The input <c>members</c>.</summary>
 internal static class MemberInputs
 {
-    public static readonly ObjectSchema Schema = new("ClusterMember")
-    {
-        Required =
-        [
-            ("name", Text("The name of its pod, or another stable name.")),
-            ("shard", Whole("The shard it belongs to, from 0.")),
-            ("index", Whole("Its place in the shard; 0 is the first master.")),
-            ("host", Text("A stable DNS name or an address.")),
-            ("port", Whole("The port clients use.")),
-        ],
-    };
-
-    private static readonly ObjectSchema s_alone = new("") { Required = [("members", Schema.Reference)] };
-
     /// <summary>The members in a bag; null when they are missing or invalid.</summary>
     public static List<Member>? Find(PropertyBag bag)
     {
         if (bag.Find("members") is not { } value)
             return null;
         var failures = new List<CheckFailure>();
-        var members = Read(new InputReader(s_alone, PropertyBag.Empty.Add("members", value), failures));
+        var alone = PropertyBag.Empty.Add("clusterName", PropertyValue.Computed).Add("members", value);
+        var members = Read(new InputReader(ObjectSchema.Of<Components.ClusterDrain>(), alone, failures));
         return failures.Count == 0 ? members : null;
     }
 
     /// <summary>The members; null when some are invalid or not known yet.</summary>
     public static List<Member>? Read(InputReader reader)
     {
-        if (reader.Maps("members", Schema) is not { } items)
+        if (reader.Maps("members") is not { } items)
             return null;
         var members = new List<Member>();
         foreach (var item in items)

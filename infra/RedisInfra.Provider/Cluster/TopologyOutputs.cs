@@ -3,25 +3,12 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Cluster;
 
 /// <summary>The outputs of a ClusterTopology beside its inputs.</summary>
 internal static class TopologyOutputs
 {
-    /// <summary>A member in the output <c>nodes</c>.</summary>
-    public static readonly ObjectSchema Node = new("ClusterNode")
-    {
-        Required =
-        [
-            ("name", Text("The member's name.")),
-            ("id", Text("Its node id.")),
-            ("shard", Whole("Its declared shard.")),
-            ("role", Text("\"master\" or \"replica\".")),
-        ],
-    };
-
     /// <summary>The outputs of every successful create or update, which are known in advance.</summary>
     public static IEnumerable<(string Name, PropertyValue Value)> Expect(DesiredCluster? desired)
     {

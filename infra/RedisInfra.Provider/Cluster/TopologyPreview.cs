@@ -80,7 +80,8 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         ImmutableArray<Member> leaving, ObservedCluster observed, CancellationToken cancellationToken)
     {
         environment.Plans.Keep(
-            PlanMemory.KindOf(TopologyInputs.Topology, urn), inputs.Id, ClusterFingerprint.OfShards(observed));
+            PlanMemory.KindOf(ObjectSchema.Of<Components.ClusterTopology>(), urn), inputs.Id,
+            ClusterFingerprint.OfShards(observed));
         var owners = leaving.Select(member => member.Shard).ToHashSet();
         if (owners.Any(shard => shard >= inputs.Desired.Shards.Length))
         {

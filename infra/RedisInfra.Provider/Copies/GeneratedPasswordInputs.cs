@@ -1,5 +1,4 @@
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Copies;
 
@@ -11,19 +10,6 @@ internal sealed record GeneratedPasswordInputs(string Key, string Initial, Kuber
     : IInputs<GeneratedPasswordInputs>
 {
     public const string ResultName = "result";
-
-    public static readonly ObjectSchema Schema = new(
-        "GeneratedPassword", "A random password that never changes. A Secret of its deployment has a copy.")
-    {
-        Identity = "key",
-        Required =
-        [
-            ("key", Text("The key of the copy in that Secret.")),
-            ("initial", Secret("The password if there is no copy. A later change has no effect.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-        ],
-        Outputs = [(ResultName, Secret("The password."))],
-    };
 
     public string Id => $"{Kubernetes.Namespace}/{Kubernetes.Deployment}/{Key}";
 

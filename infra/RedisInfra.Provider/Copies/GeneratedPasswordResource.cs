@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Copies;
 /// then on the state decides, and an update restores the copy.
 /// </summary>
 internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLog log)
-    : Resource<GeneratedPasswordInputs>(GeneratedPasswordInputs.Schema)
+    : Resource<Components.GeneratedPassword, GeneratedPasswordInputs>
 {
     public override async IAsyncEnumerable<Drift> WatchAsync(
         DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)

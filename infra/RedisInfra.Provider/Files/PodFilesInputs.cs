@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Files;
 
@@ -17,19 +16,6 @@ internal sealed record PodFilesInputs(
 {
     /// <summary>The label that marks the ConfigMaps of a workload.</summary>
     public const string Label = "redisinfra.io/files-of";
-
-    public static readonly ObjectSchema Schema = new(
-        "PodFiles", "Files that pods mount: a ConfigMap for each content, which is kept while something mounts it.")
-    {
-        Required =
-        [
-            ("workload", Text("The name of the workload that runs the pods.")),
-            ("name", Text("The ConfigMap's name, which changes with its content.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("files", TextMap("The files by name.")),
-        ],
-        Optional = [("labels", TextMap("The ConfigMap's labels."))],
-    };
 
     /// <summary>The files in messages.</summary>
     public string Where => $"files of \"{Workload}\"";

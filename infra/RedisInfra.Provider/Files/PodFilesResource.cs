@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Files;
 /// again after a failed change. A ConfigMap is deleted when no pod and no revision of a workload mounts it.
 /// </summary>
 internal sealed class PodFilesResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<PodFilesInputs>(PodFilesInputs.Schema)
+    : Resource<Components.PodFiles, PodFilesInputs>
 {
     private static readonly (string ApiVersion, string Kind)[] s_users =
         [("v1", "Pod"), ("apps/v1", "ControllerRevision"), ("apps/v1", "ReplicaSet")];

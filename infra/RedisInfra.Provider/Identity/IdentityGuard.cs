@@ -15,7 +15,8 @@ namespace RedisInfra.Provider.Identity;
 internal sealed class IdentityGuard(
     ProviderEnvironment environment, EngineLog log, ClusterPins pins, ReadFacts readFacts)
 {
-    private const string Output = ObjectSchema.ClusterIdentityName;
+    /// <summary>The output with the identity of the cluster, which all resources that are in one have.</summary>
+    private const string Output = "clusterIdentity";
 
     /// <summary>The time in which Kubernetes gives a new namespace its ServiceAccount.</summary>
     private static readonly TimeSpan s_filledWithin = TimeSpan.FromMinutes(1);
@@ -43,14 +44,15 @@ internal sealed class IdentityGuard(
             return await diff();
         }
 
-        var (expected, isPreflight) = (ClusterFate.Successor(recorded), request.Type == PreflightInputs.Schema.Token);
+        var expected = ClusterFate.Successor(recorded);
+        var isPreflight = request.Type == ObjectSchema.Of<Components.Preflight>().Token;
         var settings = declared with { Namespace = old.Namespace };
         var look = await LookAsync(settings, expected, Timeouts.Read, cancellationToken);
         if (look.Found is { } found && found.Uid != expected)
         {
             var isCorrected = isPreflight && settings.Target != old.Target && await FailedCreation.IsProvedAsync(
                 environment, readFacts, old with { Identity = recorded },
-                PreflightInputs.Read(new InputReader(PreflightInputs.Schema, request.OldOutputs, [])),
+                PreflightInputs.Read(new InputReader(ObjectSchema.Of<Components.Preflight>(), request.OldOutputs, [])),
                 cancellationToken);
             if (!isCorrected && !ClusterFate.IsGone(recorded))
                 found.Require(expected);

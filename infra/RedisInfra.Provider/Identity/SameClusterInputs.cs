@@ -1,5 +1,4 @@
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Identity;
 
@@ -11,21 +10,6 @@ namespace RedisInfra.Provider.Identity;
 internal sealed record SameClusterInputs(string Subject, KubernetesSettings Kubernetes, string? Mark, string? MarkUid)
     : IInputs<SameClusterInputs>
 {
-    public static readonly ObjectSchema Schema = new(
-        "SameCluster", "Checks that a component stays in one cluster. It creates nothing.")
-    {
-        Required =
-        [
-            ("subject", Text("The component, for messages: RedisCluster \"cache\".")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-        ],
-        Optional =
-        [
-            ("mark", Text("A ConfigMap of the Kubernetes provider that must be in this cluster.")),
-            ("markUid", Text("The uid of that ConfigMap.")),
-        ],
-    };
-
     public string Id => Subject;
 
     public static SameClusterInputs? Read(InputReader reader)

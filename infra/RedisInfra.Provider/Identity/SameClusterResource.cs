@@ -8,7 +8,7 @@ namespace RedisInfra.Provider.Identity;
 /// however each was configured. Without one, it only gives <see cref="IdentityGuard"/> a place in the order of deletes.
 /// </summary>
 internal sealed class SameClusterResource(ProviderEnvironment environment)
-    : Resource<SameClusterInputs>(SameClusterInputs.Schema)
+    : Resource<Components.SameCluster, SameClusterInputs>
 {
     protected override async Task RunAsync(Change<SameClusterInputs> change, CancellationToken cancellationToken)
     {

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Monitoring;
 
@@ -15,22 +14,6 @@ internal sealed record MonitoringInputs(
     ImmutableArray<string>? Served) : IInputs<MonitoringInputs>
 {
     public const string ServedName = "served";
-
-    public static readonly ObjectSchema Schema = new(
-        "MonitoringObjects", "Objects of kinds that not every cluster serves: they are created where it does.")
-    {
-        Required =
-        [
-            ("component", Text("The component that the objects belong to, for messages.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("objects", Texts("The objects, as JSON.")),
-        ],
-        Optional =
-        [
-            ("required", Flag("Whether a cluster that doesn't serve all of their kinds is refused.")),
-            (ServedName, Texts("Set by the check: the kinds that the cluster serves. Objects of these are created.")),
-        ],
-    };
 
     /// <summary>The component in messages.</summary>
     public string Where => $"monitoring of \"{Component}\"";

@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Monitoring;
 /// change.
 /// </summary>
 internal sealed class MonitoringObjectsResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<MonitoringInputs>(MonitoringInputs.Schema)
+    : Resource<Components.MonitoringObjects, MonitoringInputs>
 {
     private static readonly TimeSpan s_askTimeout = TimeSpan.FromSeconds(15);
 

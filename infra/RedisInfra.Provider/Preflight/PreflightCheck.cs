@@ -98,5 +98,5 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         Severity.Info).ToString());
 
     private static PreflightInputs Read(PropertyBag bag) =>
-        PreflightInputs.Read(new InputReader(PreflightInputs.Schema, bag, []));
+        PreflightInputs.Read(new InputReader(ObjectSchema.Of<Components.Preflight>(), bag, []));
 }

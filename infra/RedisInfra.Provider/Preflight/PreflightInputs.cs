@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Preflight;
 
@@ -9,36 +8,6 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
 {
     /// <summary>The input in which the check lists the pods that weren't ready before the update.</summary>
     public const string UnreadyName = "unready";
-
-    public static readonly ObjectSchema Schema = new(
-        "Preflight",
-        "Checks that the cluster has what objects need, before they are created. Replaces pods that can't start when "
-        + "their StatefulSet changes.")
-    {
-        Required =
-        [
-            ("subject", Text("The component, for messages: RedisCluster \"cache\".")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-        ],
-        Optional =
-        [
-            ("service", Text("The client Service: the component exists when it does.")),
-            ("namespaceDeclared", Flag("Whether the same program creates the namespace.")),
-            ("createNamespace", Flag("Whether a missing namespace is created. It is never deleted.")),
-            ("images", List(ImageNeed.Schema, "The images.")),
-            ("immutable", TextMap("Values that can't change while the component exists, by argument.")),
-            ("sizes", TextMap("The number of pods of each StatefulSet, by its name.")),
-            ("clusterDomain", Text("The DNS domain in the declared names of pods.")),
-            ("claims", List(ClaimNeed.Schema, "The storage classes of the claims.")),
-            ("places", List(PlacesNeed.Schema, "Places that pods need among the nodes.")),
-            ("nodePorts", List(NodePortNeed.Schema, "The node ports of Services.")),
-            ("certificates", List(CertificateNeed.Schema, "Existing Secrets with certificates for servers.")),
-            ("rules", List(AccessRule.Schema, "The rights that are needed.")),
-            ("pods", Text("The label selector of the component's pods.")),
-            ("monitoringNamespace", Text("The namespace of the objects for monitoring, if it is another one.")),
-            (UnreadyName, Texts("Set by the check: the pods that aren't ready.")),
-        ],
-    };
 
     /// <summary>The component in messages: <c>RedisCluster "cache"</c>.</summary>
     public string Subject { get; init; } = "";
@@ -108,15 +77,15 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
         Unready = reader.Texts(UnreadyName),
         IsNamespaceDeclared = reader.Flag("namespaceDeclared") ?? false,
         CreatesNamespace = reader.Flag("createNamespace") ?? false,
-        Images = reader.Items("images", ImageNeed.Schema, ImageNeed.Read),
+        Images = reader.Items("images", ImageNeed.Read),
         Immutable = reader.TextMap("immutable"),
         Sizes = reader.TextMap("sizes"),
         ClusterDomain = reader.Text("clusterDomain"),
-        Claims = reader.Items("claims", ClaimNeed.Schema, ClaimNeed.Read),
-        Places = reader.Items("places", PlacesNeed.Schema, PlacesNeed.Read),
-        NodePorts = reader.Items("nodePorts", NodePortNeed.Schema, NodePortNeed.Read),
-        Certificates = reader.Items("certificates", CertificateNeed.Schema, CertificateNeed.Read),
-        Rules = reader.Items("rules", AccessRule.Schema, AccessRule.Read),
+        Claims = reader.Items("claims", ClaimNeed.Read),
+        Places = reader.Items("places", PlacesNeed.Read),
+        NodePorts = reader.Items("nodePorts", NodePortNeed.Read),
+        Certificates = reader.Items("certificates", CertificateNeed.Read),
+        Rules = reader.Items("rules", AccessRule.Read),
     };
 
     /// <summary>The needs that are new since <paramref name="old"/>. What exists already isn't checked again.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Preflight;
 
@@ -9,15 +8,6 @@ namespace RedisInfra.Provider.Preflight;
 /// <param name="Name">Its name.</param>
 internal sealed record ImageNeed(string Argument, string Name)
 {
-    public static readonly ObjectSchema Schema = new("PreflightImage")
-    {
-        Required =
-        [
-            ("argument", Text("The component's argument that has it, for messages.")),
-            ("name", Text("Its name.")),
-        ],
-    };
-
     /// <summary>Null when it isn't known yet.</summary>
     public static ImageNeed? Read(InputReader reader)
     {
@@ -31,12 +21,6 @@ internal sealed record ImageNeed(string Argument, string Name)
 /// <param name="StorageClass">The class; null: the default one; "": volumes without a class.</param>
 internal sealed record ClaimNeed(string Argument, string? StorageClass)
 {
-    public static readonly ObjectSchema Schema = new("PreflightClaim")
-    {
-        Required = [("argument", Text("The component's argument for the storage class, for messages."))],
-        Optional = [("storageClass", Text("The class; the default one when absent, none when empty."))],
-    };
-
     /// <summary>Null when the class isn't known yet: that isn't the default one.</summary>
     public static ClaimNeed? Read(InputReader reader)
     {
@@ -52,16 +36,6 @@ internal sealed record ClaimNeed(string Argument, string? StorageClass)
 /// <param name="Service">The Service, which may have the port already.</param>
 internal sealed record NodePortNeed(string Argument, int Port, string Service)
 {
-    public static readonly ObjectSchema Schema = new("PreflightNodePort")
-    {
-        Required =
-        [
-            ("argument", Text("The component's argument that has it, for messages.")),
-            ("port", Whole("The port.")),
-            ("service", Text("The Service, which may have the port already.")),
-        ],
-    };
-
     /// <summary>Null when it isn't known yet.</summary>
     public static NodePortNeed? Read(InputReader reader)
     {
@@ -78,16 +52,6 @@ internal sealed record NodePortNeed(string Argument, int Port, string Service)
 /// <param name="Hosts">The names that the certificate must match.</param>
 internal sealed record CertificateNeed(string Argument, string Secret, ImmutableArray<string> Hosts)
 {
-    public static readonly ObjectSchema Schema = new("PreflightCertificate")
-    {
-        Required =
-        [
-            ("argument", Text("The component's argument that has it, for messages.")),
-            ("secret", Text("The name of the Secret.")),
-            ("hosts", Texts("The names that the certificate must match.")),
-        ],
-    };
-
     /// <summary>Null when it isn't known yet.</summary>
     public static CertificateNeed? Read(InputReader reader)
     {
@@ -101,12 +65,6 @@ internal sealed record CertificateNeed(string Argument, string Secret, Immutable
 /// <summary>A taint that the pods tolerate; null means any.</summary>
 internal sealed record PodToleration(string Key, string? Value, string? Effect)
 {
-    public static readonly ObjectSchema Schema = new("PreflightToleration")
-    {
-        Required = [("key", Text("The taint's key."))],
-        Optional = [("value", Text("Its value; any when absent.")), ("effect", Text("Its effect; any when absent."))],
-    };
-
     public static PodToleration Read(InputReader reader) =>
         new(reader.Text("key") ?? "", reader.Text("value"), reader.Text("effect"));
 }
@@ -117,22 +75,6 @@ internal sealed record PodToleration(string Key, string? Value, string? Effect)
 /// <param name="Key">The node label whose values count as places.</param>
 internal sealed record PlacesNeed(string Pods, int Count, string Key)
 {
-    public static readonly ObjectSchema Schema = new("PreflightPlaces")
-    {
-        Required =
-        [
-            ("pods", Text("The pods that are placed, for messages.")),
-            ("count", Whole("The number of pods.")),
-            ("topologyKey", Text("The node label whose values count as places.")),
-        ],
-        Optional =
-        [
-            ("even", Flag("Whether places may be shared, but none may have two pods more than another.")),
-            ("nodeSelector", TextMap("Labels that a node must have.")),
-            ("tolerations", List(PodToleration.Schema, "Taints that don't keep the pods away.")),
-        ],
-    };
-
     private const int MaxPods = 10_000;
 
     /// <summary>
@@ -152,7 +94,7 @@ internal sealed record PlacesNeed(string Pods, int Count, string Key)
         var key = reader.Text("topologyKey");
         var isEven = reader.Flag("even") ?? false;
         var selector = reader.TextMap("nodeSelector");
-        var tolerations = reader.Items("tolerations", PodToleration.Schema, PodToleration.Read);
+        var tolerations = reader.Items("tolerations", PodToleration.Read);
         if (pods is null || count is null || key is null || reader.IsUnknown("nodeSelector"))
             return null;
         return new PlacesNeed(pods, count.Value, key)
@@ -174,19 +116,6 @@ internal sealed record PlacesNeed(string Pods, int Count, string Key)
 internal sealed record AccessRule(
     string Group, ImmutableArray<string> Resources, ImmutableArray<string> Verbs, bool IsClusterWide)
 {
-    public static readonly ObjectSchema Schema = new("PreflightRule")
-    {
-        Required =
-        [
-            ("resources", Texts("Plural names, with /subresource.")), ("verbs", Texts("get, create, patch, …")),
-        ],
-        Optional =
-        [
-            ("group", Text("The API group; the core group when absent.")),
-            ("clusterWide", Flag("Whether they have no namespace.")),
-        ],
-    };
-
     public static AccessRule Read(InputReader reader)
     {
         return new AccessRule(

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Preflight;
 /// update: see <see cref="UnreadyPods"/>. It is deleted last, together with all <see cref="Leftovers"/>.
 /// </summary>
 internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
-    : Resource<PreflightInputs>(PreflightInputs.Schema)
+    : Resource<Components.Preflight, PreflightInputs>
 {
     private readonly UnreadyPods _unready = new(environment, log);
     private readonly PreflightCheck _check = new(environment, log, readFacts);

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -13,18 +12,6 @@ internal sealed record RolloutInputs(
     string Deployment, KubernetesSettings Kubernetes, string Pods, ImmutableArray<string> Digests)
     : IInputs<RolloutInputs>
 {
-    public static readonly ObjectSchema Schema = new(
-        "Rollout", "Restarts the pods of StatefulSets one after another when their template has changed.")
-    {
-        Required =
-        [
-            ("deployment", Text("The name of the deployment that has the workloads.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("pods", Text("The label selector of the workloads and their pods.")),
-            ("workloads", Texts("The StatefulSets in their order, each as \"name@digest of its pod template\".")),
-        ],
-    };
-
     public string Id => $"{Kubernetes.Namespace}/{Deployment}";
 
     /// <summary>The names of the StatefulSets, in their order.</summary>

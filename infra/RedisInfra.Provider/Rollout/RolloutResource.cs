@@ -10,7 +10,7 @@ namespace RedisInfra.Provider.Rollout;
 /// doesn't know which pod is a master, and updates all StatefulSets at the same time.
 /// </summary>
 internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<RolloutInputs>(RolloutInputs.Schema)
+    : Resource<Components.Rollout, RolloutInputs>
 {
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         RolloutInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)

@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Sentinel;
 /// for the workloads.
 /// </summary>
 internal sealed class SentinelDrainResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<SentinelInputs>(SentinelInputs.Drain)
+    : Resource<Components.SentinelDrain, SentinelInputs>
 {
     private readonly SentinelWork _work = new(environment, log);
 

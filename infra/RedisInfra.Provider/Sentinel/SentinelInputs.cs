@@ -4,7 +4,6 @@ using RedisInfra.Admin.Nodes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Sentinel;
 
@@ -23,68 +22,6 @@ internal sealed record SentinelInputs(
     private const int MostMembers = 64;
     private const int MostMilliseconds = 3_600_000;
 
-    /// <summary>A server or a Sentinel.</summary>
-    public static readonly ObjectSchema Member = new("SentinelMember")
-    {
-        Required =
-        [
-            ("name", Text("The name of its pod, or another stable name.")),
-            ("host", Text("The stable DNS name that it announces, or an address.")),
-            ("port", Whole("Its port.")),
-        ],
-    };
-
-    /// <summary>The properties of a SentinelTopology.</summary>
-    public static readonly ObjectSchema Topology = new(
-        "SentinelTopology",
-        "Forms the declared set of servers and Sentinels, or adopts the one that runs, and verifies it.")
-    {
-        Identity = "masterName",
-        Required =
-        [
-            ("masterName", Text("The master's name at the Sentinels.")),
-            ("members", List(Member, "All servers: two or more; the first is the master of an empty set.")),
-            ("sentinels", List(Member, "All Sentinels: an odd number of three or more.")),
-            ("quorum", Whole("The number of Sentinels that must agree that the master is down: 2 to all but one.")),
-        ],
-        Optional =
-        [
-            ("downAfterMs", Whole("The time without an answer after which a server is down, in milliseconds.")),
-            ("failoverTimeoutMs", Whole("The time limit of a failover, in milliseconds.")),
-            ("parallelSyncs", Whole("The number of replicas that copy from a new master at once.")),
-            ("minReplicas", Whole("The number of replicas without which a master takes no writes.")),
-            ("minReplicasMaxLagSeconds", Whole("The lag up to which a replica counts, in seconds.")),
-            ("password", Secret("The password of the servers.")),
-            ("username", Text("The ACL user at servers; the default user when absent.")),
-            ("watchPassword", Secret("The password of Sentinels at servers; that in password when absent.")),
-            ("watchUsername", Text("The ACL user of Sentinels at servers; that in username when absent.")),
-            ("sentinelPassword", Secret("The password of the Sentinels themselves.")),
-            ("sentinelUsername", Text("The ACL user at Sentinels; the default user when absent.")),
-            ("tls", TlsInputs.Schema.Reference),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("workloads", Texts("Digests of the workloads: when one changes the set is verified again.")),
-        ],
-        Outputs =
-        [
-            ("state", Text("\"ok\" when all agreed, else \"degraded\".")),
-            ("master", Text("The name of the master as it was last seen.")),
-            ("replicas", Whole("The number of replicas.")),
-            ("sentinelEndpoints", Texts("The Sentinels' addresses for clients: \"host:port\".")),
-        ],
-    };
-
-    /// <summary>The properties of a SentinelDrain.</summary>
-    public static readonly ObjectSchema Drain = Topology with
-    {
-        Name = "SentinelDrain",
-        Description = "Has leaving masters hand over and leaving Sentinels forgotten, before their pods are removed.",
-        Outputs =
-        [
-            ("memberCount", Whole("The number of servers for the workload.")),
-            ("sentinelCount", Whole("The number of Sentinels for the workload.")),
-        ],
-    };
-
     public string Id => Kubernetes is null ? Set.MasterName : $"{Kubernetes.Namespace}/{Set.MasterName}";
 
     /// <summary>The servers' names, which are those of their pods.</summary>
@@ -95,7 +32,6 @@ internal sealed record SentinelInputs(
         var name = reader.Text("masterName");
         var (members, sentinels) = (Members(reader, "members"), Members(reader, "sentinels"));
         var quorum = reader.Number("quorum", 0, MostMembers);
-        reader.Texts("workloads");
         var set = new DeclaredSet(name ?? "", members ?? [], sentinels ?? [], quorum ?? 0)
         {
             DownAfterMs = reader.Number("downAfterMs", 100, MostMilliseconds),
@@ -151,7 +87,7 @@ internal sealed record SentinelInputs(
     /// <summary>Null when some are invalid or not known yet.</summary>
     private static ImmutableArray<DeclaredMember>? Members(InputReader reader, string property)
     {
-        if (reader.Maps(property, Member) is not { } items)
+        if (reader.Maps(property) is not { } items)
             return null;
         if (items.Count > MostMembers)
             reader.Fail(property, "RI3103", $"must have at most {MostMembers}");

@@ -17,7 +17,7 @@ namespace RedisInfra.Provider.Sentinel;
 /// continues where an interrupted one stopped.
 /// </summary>
 internal sealed class SentinelTopologyResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<SentinelInputs>(SentinelInputs.Topology)
+    : Resource<Components.SentinelTopology, SentinelInputs>
 {
     private readonly SentinelWork _work = new(environment, log);
 

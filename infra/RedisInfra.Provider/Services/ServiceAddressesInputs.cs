@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Services;
 
@@ -10,22 +9,6 @@ namespace RedisInfra.Provider.Services;
 internal sealed record ServiceAddressesInputs(KubernetesSettings Kubernetes, ImmutableArray<string> Services)
     : IInputs<ServiceAddressesInputs>
 {
-    public static readonly ObjectSchema Address = new("ServiceAddress")
-    {
-        Required = [("service", Text("The name of the Service.")), ("host", Text("An IP address or a DNS name."))],
-    };
-
-    public static readonly ObjectSchema Schema = new(
-        "ServiceAddresses", "The addresses that load balancers have given to Services, also before their pods exist.")
-    {
-        Required =
-        [
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("services", TextMap("The names of the Services with their unique ids.")),
-        ],
-        Outputs = [("addresses", List(Address, "The addresses, also those of Services that are about to be deleted."))],
-    };
-
     public string Id => $"{Kubernetes.Namespace}/{Services.FirstOrDefault()}";
 
     /// <summary>A Service in messages.</summary>

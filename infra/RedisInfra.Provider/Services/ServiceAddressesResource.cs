@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Services;
 /// do it here: they also wait for a pod, and these pods must know the address before they start.
 /// </summary>
 internal sealed class ServiceAddressesResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<ServiceAddressesInputs>(ServiceAddressesInputs.Schema)
+    : Resource<Components.ServiceAddresses, ServiceAddressesInputs>
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);

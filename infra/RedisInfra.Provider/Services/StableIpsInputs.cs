@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Services;
 
@@ -18,19 +17,6 @@ internal sealed record StableIpsInputs(
     ImmutableDictionary<string, string> Labels) : IInputs<StableIpsInputs>
 {
     private const string Label = "redisinfra.io/listed-in";
-
-    public static readonly ObjectSchema Schema = new(
-        "StableIps", "An IP for each pod of StatefulSets that never changes: that of a Service.")
-    {
-        Required =
-        [
-            ("name", Text("The name of the ConfigMap that has the IP of each pod.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("pods", Texts("The names of the pods.")),
-            ("ports", Text("The ports of each Service, as JSON.")),
-        ],
-        Optional = [("labels", TextMap("The labels of the Services and the ConfigMap."))],
-    };
 
     public string Id => $"{Kubernetes.Namespace}/{Name}";
 

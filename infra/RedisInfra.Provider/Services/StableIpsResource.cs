@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Services;
 /// manages, they keep their IP when a pod is removed and declared again, and when somebody has deleted them.
 /// </summary>
 internal sealed class StableIpsResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<StableIpsInputs>(StableIpsInputs.Schema)
+    : Resource<Components.StableIps, StableIpsInputs>
 {
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         StableIpsInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)

@@ -10,6 +10,7 @@ namespace RedisInfra.Provider.Shared;
 /// <summary>Reads one map of inputs and collects errors with their property paths. Unknown values pass.</summary>
 internal sealed class InputReader
 {
+    private readonly ObjectSchema _schema;
     private readonly PropertyBag _bag;
     private readonly string _path;
     private readonly List<CheckFailure> _failures;
@@ -24,8 +25,8 @@ internal sealed class InputReader
     public InputReader(
         ObjectSchema schema, PropertyBag bag, List<CheckFailure> failures, string path = "", PropertyBag? other = null)
     {
-        (_bag, _path, _failures, _other) = (bag, path, failures, other ?? PropertyBag.Empty);
-        var known = schema.Inputs.Select(input => input.Name).ToList();
+        (_schema, _bag, _path, _failures, _other) = (schema, bag, path, failures, other ?? PropertyBag.Empty);
+        var known = schema.Inputs.ToList();
         // The engine adds properties of its own to inputs, such as __defaults.
         foreach (var name in bag.Keys.Except(known).Order(StringComparer.Ordinal))
         {
@@ -33,7 +34,7 @@ internal sealed class InputReader
                 Fail(name, "RI3102", $"there is no such property; known are {string.Join(", ", known)}");
         }
 
-        foreach (var (name, _) in schema.Required)
+        foreach (var name in schema.Required)
         {
             if (bag.Find(name) is null)
                 Fail(name, "RI3103", "is required");
@@ -95,18 +96,18 @@ internal sealed class InputReader
         return null;
     }
 
-    public InputReader? Map(string name, ObjectSchema schema)
+    public InputReader? Map(string name)
     {
         if (Find(name) is not { } value)
             return null;
         if (value.TryGetMap(out var map))
-            return new InputReader(schema, map, _failures, PathOf(name));
+            return new InputReader(_schema.Inner(name), map, _failures, PathOf(name));
         Fail(name, "RI3103", "must be an object");
         return null;
     }
 
     /// <summary>A list of maps, or null when it is absent, wrong, or not known yet.</summary>
-    public List<InputReader>? Maps(string name, ObjectSchema schema)
+    public List<InputReader>? Maps(string name)
     {
         if (Find(name) is not { } value)
             return null;
@@ -119,7 +120,7 @@ internal sealed class InputReader
         for (var i = 0; i < items.Length; i++)
         {
             if (items[i].TryGetMap(out var map))
-                readers.Add(new InputReader(schema, map, _failures, $"{PathOf(name)}[{i}]"));
+                readers.Add(new InputReader(_schema.Inner(name), map, _failures, $"{PathOf(name)}[{i}]"));
             else if (!items[i].IsComputed)
                 Fail($"{name}[{i}]", "RI3103", "must be an object");
         }
@@ -127,8 +128,8 @@ internal sealed class InputReader
     }
 
     /// <summary>The known items of a list of maps, each as <paramref name="read"/> reads it.</summary>
-    public ImmutableArray<T> Items<T>(string name, ObjectSchema schema, Func<InputReader, T?> read) where T : class =>
-        [.. (Maps(name, schema) ?? []).Select(read).OfType<T>()];
+    public ImmutableArray<T> Items<T>(string name, Func<InputReader, T?> read) where T : class =>
+        [.. (Maps(name) ?? []).Select(read).OfType<T>()];
 
     public bool Has(string name) => _bag.Find(name) is not null;
 

@@ -1,5 +1,4 @@
 using RedisInfra.Kubernetes;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -28,21 +27,6 @@ internal sealed record KubernetesSettings(
     /// <summary>The cluster and the namespace.</summary>
     public KubeTarget Target => new(Kubeconfig, Context, Namespace) { Identity = Identity };
 
-    public static readonly ObjectSchema Schema = new("ClusterKubernetes")
-    {
-        Required = [("namespace", Text("The members' namespace."))],
-        Optional =
-        [
-            ("deployment", Text("The name of the deployment. Objects that the provider creates get it as a label.")),
-            ("context", Text("The context of the kubeconfig.")),
-            ("kubeconfig", Text("The kubeconfig's path or text.")),
-            ("caSecret", Text("The Secret with the members' CA, in the key ca.crt: connections then use TLS.")),
-            ("claimSelector", Text("The label selector of the members' claims.")),
-            ("claimPolicy", Text("Whether the cluster's claims outlive it: \"retain\" (default) or \"delete\".")),
-            ("filesAt", Text("The folder of an NFS server that has the members' folders: \"server:/path\".")),
-        ],
-    };
-
     /// <summary>The place of the deployment's object with this role, which is the last part of its name.</summary>
     public ObjectText Own(string kind, string role) => new("v1", kind, Namespace, $"{Deployment}-{role}", "");
 
@@ -51,13 +35,13 @@ internal sealed record KubernetesSettings(
     public static KubernetesSettings? In(PropertyBag bag) =>
         bag.Find("kubernetes") is { } value && value.TryGetMap(out var map)
         && ((string[])["namespace", "context", "kubeconfig"]).All(name => map.Find(name) is not { IsComputed: true })
-            ? Read(new InputReader(new ObjectSchema(""), bag, []))
+            ? Read(new InputReader(ObjectSchema.Of<Components.SameCluster>(), bag, []))
             : null;
 
     /// <summary>Reads the settings; values that aren't known yet are null or empty.</summary>
     public static KubernetesSettings? Read(InputReader outer)
     {
-        if (outer.Map("kubernetes", Schema) is not { } reader)
+        if (outer.Map("kubernetes") is not { } reader)
             return null;
         var policy = reader.Text("claimPolicy");
         if (policy is not (null or "retain" or "delete"))

@@ -8,9 +8,12 @@ namespace RedisInfra.Provider.Shared;
 /// The lifecycle of a resource. Subclasses add the preview, the work, and the work when it is deleted. Each of these
 /// first observes the current state, so it continues where an interrupted run stopped.
 /// </summary>
-internal abstract class Resource<TInputs>(ObjectSchema schema) : IResource where TInputs : class, IInputs<TInputs>
+/// <typeparam name="TDeclaration">Its class among the components, which declares its inputs and outputs.</typeparam>
+/// <typeparam name="TInputs">Its inputs, checked.</typeparam>
+internal abstract class Resource<TDeclaration, TInputs> : IResource
+    where TDeclaration : CustomResource where TInputs : class, IInputs<TInputs>
 {
-    public ObjectSchema Schema => schema;
+    public ObjectSchema Schema { get; } = ObjectSchema.Of<TDeclaration>();
 
     /// <summary>Reports what would be done. A preview doesn't fail because nothing exists yet.</summary>
     protected virtual Task PreviewAsync(Change<TInputs> change, CancellationToken cancellationToken) =>
@@ -56,7 +59,7 @@ internal abstract class Resource<TInputs>(ObjectSchema schema) : IResource where
 
     /// <summary>Every changed input is an update; another namespace is a replacement.</summary>
     public virtual DiffResponse Diff(DiffRequest request) =>
-        PropertyValues.Difference(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs, schema.Identity);
+        PropertyValues.Difference(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs, Schema.Identity);
 
     public virtual async Task<CreateResponse> CreateAsync(CreateRequest request, CancellationToken cancellationToken)
     {
@@ -93,7 +96,7 @@ internal abstract class Resource<TInputs>(ObjectSchema schema) : IResource where
 
     /// <summary>Null when something is wrong or not known yet.</summary>
     protected TInputs? Read(PropertyBag bag, List<CheckFailure>? failures = null, PropertyBag? other = null) =>
-        TInputs.Read(new InputReader(schema, bag, failures ?? [], other: other));
+        TInputs.Read(new InputReader(Schema, bag, failures ?? [], other: other));
 
     /// <summary>Inputs that were checked before.</summary>
     /// <exception cref="InvalidOperationException">They aren't complete.</exception>
@@ -109,13 +112,13 @@ internal abstract class Resource<TInputs>(ObjectSchema schema) : IResource where
     protected Dictionary<string, PropertyValue> OutputsOf(PropertyBag bag, TInputs? inputs)
     {
         var outputs = new Dictionary<string, PropertyValue>(bag, StringComparer.Ordinal);
-        foreach (var (name, property) in schema.Inputs)
+        foreach (var name in Schema.Secrets)
         {
-            if (property["secret"] is not null && bag.Find(name) is { } secret)
+            if (bag.Find(name) is { } secret)
                 outputs[name] = secret.WithSecret(true);
         }
 
-        foreach (var (name, _) in schema.Outputs)
+        foreach (var name in Schema.Outputs)
             outputs[name] = PropertyValue.Computed;
         foreach (var (name, value) in Expect(bag, inputs))
             outputs[name] = value;
@@ -126,7 +129,7 @@ internal abstract class Resource<TInputs>(ObjectSchema schema) : IResource where
     protected PropertyBag OldOf(PropertyBag inputs, PropertyBag outputs) => inputs.IsEmpty ? InputsIn(outputs) : inputs;
 
     protected PropertyBag InputsIn(PropertyBag outputs) =>
-        outputs.RemoveRange(outputs.Keys.Except(schema.Inputs.Select(input => input.Name)));
+        outputs.RemoveRange(outputs.Keys.Except(Schema.Inputs));
 
     private async Task<(string Id, Dictionary<string, PropertyValue> Outputs)> ApplyAsync(
         Urn urn, PropertyBag bag, PropertyBag oldBag, PropertyBag oldOutputs, TimeSpan timeout, bool preview,

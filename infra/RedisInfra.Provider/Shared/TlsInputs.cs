@@ -1,25 +1,14 @@
 using RedisInfra.Admin.Resp;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>The input <c>tls</c>.</summary>
 internal static class TlsInputs
 {
-    public static readonly ObjectSchema Schema = new("ClusterTls")
-    {
-        Required = [("enabled", Flag("Whether the members speak TLS."))],
-        Optional =
-        [
-            ("caCertificate", Text("PEM of the CA to trust; the system's when absent.")),
-            ("skipNameCheck", Flag("Accept a certificate whose names don't match the host.")),
-        ],
-    };
-
     /// <summary>Null for none.</summary>
     public static TlsSettings? Read(InputReader outer)
     {
-        if (outer.Map("tls", Schema) is not { } reader)
+        if (outer.Map("tls") is not { } reader)
             return null;
         var enabled = reader.Flag("enabled") ?? false;
         var ca = reader.Text("caCertificate");

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Storage;
 
@@ -14,19 +13,6 @@ internal sealed record ServerClaimInputs(
     DeclaredClaim Claim, KubernetesSettings Kubernetes, ImmutableDictionary<string, string> Labels)
     : IInputs<ServerClaimInputs>
 {
-    public static readonly ObjectSchema Schema = new(
-        "ServerClaim", "The claim of a single server. One that an earlier deployment has kept is used again.")
-    {
-        Identity = "name",
-        Required =
-        [
-            .. DeclaredClaim.Schema.Required,
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("labels", TextMap("The labels of the claim. An existing one must have them.")),
-        ],
-        Optional = DeclaredClaim.Schema.Optional,
-    };
-
     public string Id => $"{Kubernetes.Namespace}/{Claim.Name}";
 
     /// <summary>The claim in messages.</summary>

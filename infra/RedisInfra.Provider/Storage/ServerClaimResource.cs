@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Storage;
 /// the claim unless it exists, and never changes it: VolumeExpansion makes it grow.
 /// </summary>
 internal sealed class ServerClaimResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<ServerClaimInputs>(ServerClaimInputs.Schema)
+    : Resource<Components.ServerClaim, ServerClaimInputs>
 {
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         ServerClaimInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Storage;
 
@@ -10,16 +9,6 @@ namespace RedisInfra.Provider.Storage;
 /// <param name="StorageClass">Its class; null for the default one.</param>
 internal sealed record DeclaredClaim(string Name, string Size, string? StorageClass)
 {
-    public static readonly ObjectSchema Schema = new("VolumeExpansionClaim")
-    {
-        Required =
-        [
-            ("name", Text("The name of the claim template, or of the claim.")),
-            ("size", Text("The declared size: 10Gi.")),
-        ],
-        Optional = [("storageClass", Text("The declared class; the default one when absent."))],
-    };
-
     public static DeclaredClaim Read(InputReader reader)
     {
         var size = reader.Text("size") ?? "";
@@ -38,18 +27,6 @@ internal sealed record VolumeExpansionInputs(
     string Workload, KubernetesSettings Kubernetes, ImmutableArray<string> Pods, ImmutableArray<DeclaredClaim> Claims)
     : IInputs<VolumeExpansionInputs>
 {
-    public static readonly ObjectSchema Schema = new(
-        "VolumeExpansion", "Grows claims in place, and replaces a StatefulSet whose template then differs.")
-    {
-        Required =
-        [
-            ("workload", Text("The name of the StatefulSet, or of another workload that uses the claims.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("claims", List(DeclaredClaim.Schema, "The claim templates, or the claims.")),
-        ],
-        Optional = [("pods", Texts("The StatefulSet's pods; none for claims that are objects of their own."))],
-    };
-
     /// <summary>The claims in messages.</summary>
     public string Where => $"volumes of \"{Workload}\"";
 
@@ -74,7 +51,7 @@ internal sealed record VolumeExpansionInputs(
         var workload = reader.Text("workload");
         var kubernetes = KubernetesSettings.Read(reader);
         var pods = reader.Texts("pods");
-        var claims = reader.Items("claims", DeclaredClaim.Schema, DeclaredClaim.Read);
+        var claims = reader.Items("claims", DeclaredClaim.Read);
         return reader.IsComplete ? new VolumeExpansionInputs(workload!, kubernetes!, pods, claims) : null;
     }
 }

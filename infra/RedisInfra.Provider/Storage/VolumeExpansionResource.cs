@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Storage;
 /// </summary>
 internal sealed class VolumeExpansionResource(
     ProviderEnvironment environment, EngineLog log, OpenVolumes openVolumes)
-    : Resource<VolumeExpansionInputs>(VolumeExpansionInputs.Schema)
+    : Resource<Components.VolumeExpansion, VolumeExpansionInputs>
 {
     private readonly VolumeGrowth _growth = new(environment, log);
 

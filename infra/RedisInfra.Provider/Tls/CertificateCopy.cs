@@ -13,7 +13,7 @@ internal static class CertificateCopy
     private const string Declared = "declared";
 
     private static readonly string[] s_outputs =
-        ["revision", .. ServerCertificateInputs.Schema.Outputs.Select(output => output.Name)];
+        ["revision", .. ObjectSchema.Of<Components.ServerCertificate>().Outputs];
 
     public static string Of(ServerCertificateInputs inputs, PropertyBag outputs) => JsonSerializer.Serialize(
         s_outputs.Where(name => outputs.Text(name) is not null).ToDictionary(name => name, name => outputs.Text(name))

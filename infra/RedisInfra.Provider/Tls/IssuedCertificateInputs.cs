@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Tls;
 
@@ -12,18 +11,6 @@ internal sealed record IssuedCertificateInputs(
     KubernetesSettings Kubernetes, ObjectText Certificate, ImmutableArray<string> Names)
     : IInputs<IssuedCertificateInputs>
 {
-    public static readonly ObjectSchema Schema = new(
-        "IssuedCertificate", "A Certificate of cert-manager, and its Secret, which it waits for.")
-    {
-        Required =
-        [
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("certificate", Text("The Certificate, as JSON. Its Secret has the same name.")),
-            ("names", Texts("The DNS names and addresses of the servers.")),
-        ],
-        Outputs = [("caCertificate", Text("The certificate of the authority as PEM."))],
-    };
-
     public string Id => $"{Certificate.Namespace}/{Certificate.Name}";
 
     /// <summary>The Certificate in messages.</summary>

@@ -15,7 +15,7 @@ namespace RedisInfra.Provider.Tls;
 /// until the Secret has a certificate that servers can use.
 /// </summary>
 internal sealed class IssuedCertificateResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<IssuedCertificateInputs>(IssuedCertificateInputs.Schema)
+    : Resource<Components.IssuedCertificate, IssuedCertificateInputs>
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);

@@ -16,7 +16,7 @@ namespace RedisInfra.Provider.Tls;
 /// Applications trust the authority, so only another revision replaces it.
 /// </summary>
 internal sealed class ServerCertificateResource(ProviderEnvironment environment, EngineLog log, GeneratedValues copies)
-    : Resource<ServerCertificateInputs>(ServerCertificateInputs.Schema)
+    : Resource<Components.ServerCertificate, ServerCertificateInputs>
 {
     private const int PartLeft = 3;
     private const string Replace = "set tls.revision to a new text, run up, and give applications the new authority";

@@ -15,9 +15,9 @@ namespace RedisInfra.Provider.Twemproxy;
 /// number of shards for the workload.
 /// </summary>
 internal sealed class RingDrainResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<RingInputs>(RingInputs.Drain)
+    : Resource<Components.RingDrain, RingInputs>
 {
-    private readonly RingWork _work = new(environment, log, RingInputs.Drain);
+    private readonly RingWork _work = new(environment, log, ObjectSchema.Of<Components.RingDrain>());
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, RingInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)

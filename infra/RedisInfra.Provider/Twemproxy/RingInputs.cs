@@ -4,7 +4,6 @@ using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Twemproxy;
 
@@ -20,39 +19,6 @@ internal sealed record RingInputs(
     string Pool, RingPool Ring, string OnChange, ClusterAccess Access, KubernetesSettings Kubernetes, string Proxies,
     ImmutableDictionary<string, ImmutableArray<Member>> Members) : IInputs<RingInputs>
 {
-    /// <summary>The properties of a RingTopology.</summary>
-    public static readonly ObjectSchema Topology = new(
-        "RingTopology",
-        "Moves the keys of a twemproxy ring to new shards, and notes on all shards which ring is served.")
-    {
-        Required =
-        [
-            ("pool", Text("The pool's name, for messages; the part after the last slash is its name in the proxies.")),
-            ("hash", Text("The hash, as nutcracker calls it.")),
-            ("distribution", Text("The distribution, as nutcracker calls it.")),
-            ("servers", Texts("The servers as nutcracker.yml has them: \"host:port:weight name\".")),
-            ("onChange", Text("\"move\", \"remap\" or \"refuse\".")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("proxies", Text("The label selector of the proxies' pods.")),
-        ],
-        Optional =
-        [
-            ("hashTag", Text("The two characters around the hashed part of a key; none when absent.")),
-            ("password", Secret("The password of all shards.")),
-            ("username", Text("The ACL user; the default user when absent.")),
-            ("members", TextMap("The servers of shards that have several: shard to \"host:port,host:port\".")),
-            ("workloads", Texts("Digests of the workloads: when one changes the ring is verified again.")),
-        ],
-    };
-
-    /// <summary>The properties of a RingDrain.</summary>
-    public static readonly ObjectSchema Drain = Topology with
-    {
-        Name = "RingDrain",
-        Description = "Moves the keys of a twemproxy ring before its workload changes, when all shards exist.",
-        Outputs = [("shards", Whole("The number of shards for the workload."))],
-    };
-
     public string Id => Pool;
 
     /// <summary>The pool in messages.</summary>
@@ -70,7 +36,6 @@ internal sealed record RingInputs(
             reader.Fail("onChange", "RI3103", "must be \"move\", \"remap\" or \"refuse\"");
         var ring = ReadRing(reader, pool);
         var members = ReadMembers(reader);
-        reader.Texts("workloads");
         var access = new ClusterAccess
         {
             User = reader.Text("username"),

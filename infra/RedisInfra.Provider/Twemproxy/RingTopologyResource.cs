@@ -11,9 +11,9 @@ namespace RedisInfra.Provider.Twemproxy;
 /// the moves that need new shards, and notes on all shards which ring is served.
 /// </summary>
 internal sealed class RingTopologyResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<RingInputs>(RingInputs.Topology)
+    : Resource<Components.RingTopology, RingInputs>
 {
-    private readonly RingWork _work = new(environment, log, RingInputs.Topology);
+    private readonly RingWork _work = new(environment, log, ObjectSchema.Of<Components.RingTopology>());
 
     /// <summary>
     /// Reports work when another ring is served than the declared one. A shard that lost its disk needs nothing: its

@@ -76,7 +76,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
                     await log.WarnAsync(urn, EffectKind.Data, refused.Message);
                 }
 
-                if (view?.CanBegin == (resource == RingInputs.Drain))
+                if (view?.CanBegin == (resource == ObjectSchema.Of<Components.RingDrain>()))
                     await TellAsync(change, session, view, token);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("its shards", why)),

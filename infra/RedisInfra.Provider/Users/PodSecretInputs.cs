@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Users;
 
@@ -15,24 +14,6 @@ internal sealed record PodSecretInputs(
     string Name, KubernetesSettings Kubernetes, string Pods, ImmutableDictionary<string, string> Labels,
     PodSecretContent Content) : IInputs<PodSecretInputs>
 {
-    public static readonly ObjectSchema Schema = new(
-        "PodSecret", "A Secret that pods mount and whose changes reach them while they run.")
-    {
-        Identity = "name",
-        Required =
-        [
-            ("name", Text("The name of the Secret.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-            ("pods", Text("The label selector of the pods that mount the Secret.")),
-            ("users", SecretMap("Files with the ACL users of servers, as lines of redis.conf.")),
-        ],
-        Optional =
-        [
-            ("labels", TextMap("The labels of the Secret.")),
-            ("files", SecretMap("The other files by name: passwords with which pods log in.")),
-        ],
-    };
-
     /// <summary>The Secret in messages.</summary>
     public string Where => $"Secret \"{Kubernetes.Namespace}/{Name}\"";
 

@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Users;
 /// several contents, one after the other, and each only when all running pods use the one before.
 /// </summary>
 internal sealed class PodSecretResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<PodSecretInputs>(PodSecretInputs.Schema)
+    : Resource<Components.PodSecret, PodSecretInputs>
 {
     private const int MostNamed = 6;
     private const string Progress = "running pods get the new users, certificates and settings";

@@ -9,7 +9,7 @@ namespace RedisInfra.Provider.Zookeeper;
 /// output is the number of pods for the workload.
 /// </summary>
 internal sealed class ZookeeperDrainResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<ZookeeperInputs>(ZookeeperInputs.Drain)
+    : Resource<Components.ZookeeperDrain, ZookeeperInputs>
 {
     private readonly ZookeeperWork _work = new(environment, log);
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider.Zookeeper;
 
@@ -14,31 +13,6 @@ internal sealed record ZookeeperInputs(
     string Ensemble, ImmutableArray<ZookeeperServer> Servers, string Password, KubernetesSettings Kubernetes)
     : IInputs<ZookeeperInputs>
 {
-    /// <summary>The properties of a ZookeeperTopology.</summary>
-    public static readonly ObjectSchema Topology = new(
-        "ZookeeperTopology", "Gives the declared servers of a ZooKeeper ensemble their votes, one at a time.")
-    {
-        Required =
-        [
-            ("ensemble", Text("The ensemble's name, for messages and the id.")),
-            ("servers", Texts("The servers' stable names, server 1 first: an odd number.")),
-            ("password", Secret("The password of the user super.")),
-            ("kubernetes", KubernetesSettings.Schema.Reference),
-        ],
-        Optional =
-        [
-            ("workloads", Texts("Digests of the workloads: when one changes the ensemble is verified again.")),
-        ],
-    };
-
-    /// <summary>The properties of a ZookeeperDrain.</summary>
-    public static readonly ObjectSchema Drain = Topology with
-    {
-        Name = "ZookeeperDrain",
-        Description = "Takes the votes away from ZooKeeper servers that leave, before their pods are removed.",
-        Outputs = [("size", Whole("The number of pods for the workload."))],
-    };
-
     public string Id => Ensemble;
 
     /// <summary>The ensemble in messages.</summary>
@@ -52,7 +26,6 @@ internal sealed record ZookeeperInputs(
         var (ensemble, password) = (reader.Text("ensemble"), reader.Text("password"));
         var kubernetes = KubernetesSettings.Read(reader);
         var hosts = reader.Texts("servers");
-        reader.Texts("workloads");
         if (!reader.IsUnknown("servers") && hosts.Length % 2 == 0)
             reader.Fail("servers", "RI3601", "must be an odd number of host names, server 1 first");
         return !reader.IsComplete ? null : new ZookeeperInputs(

@@ -7,7 +7,7 @@ namespace RedisInfra.Provider.Zookeeper;
 /// changed. A new ensemble begins with the vote of server 1 alone.
 /// </summary>
 internal sealed class ZookeeperTopologyResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<ZookeeperInputs>(ZookeeperInputs.Topology)
+    : Resource<Components.ZookeeperTopology, ZookeeperInputs>
 {
     private readonly ZookeeperWork _work = new(environment, log);
 

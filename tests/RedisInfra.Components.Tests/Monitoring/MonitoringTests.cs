@@ -28,7 +28,7 @@ public sealed class MonitoringTests
     {
         var run = await ClusterRun.OfAsync(() => Declare(what, null));
 
-        Assert.DoesNotContain(run.Mocks.Requests, request => request.Type == MonitoringObjects.Token);
+        Assert.DoesNotContain(run.Mocks.Requests, request => request.Type == "redisinfra:index:MonitoringObjects");
         Assert.DoesNotContain(run.Mocks.Requests, request => request.Name!.Contains("exporter"));
     }
 

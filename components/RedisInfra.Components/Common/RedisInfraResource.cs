@@ -1,0 +1,34 @@
+using System.Reflection;
+using System.Text.Json;
+using Pulumi;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// A resource that the provider <c>pulumi-resource-redisinfra</c> implements. This is its only declaration: the
+/// provider takes the type from the name of the class, and inputs and outputs from the attributes.
+/// </summary>
+internal abstract class RedisInfraResource<TSelf, TArgs>(string name, TArgs args, CustomResourceOptions? options)
+    : CustomResource($"redisinfra:index:{typeof(TSelf).Name}", name, args, WithSecrets(options))
+    where TArgs : ResourceArgs
+{
+    private static CustomResourceOptions WithSecrets(CustomResourceOptions? options) => CustomResourceOptions.Merge(
+        new CustomResourceOptions
+        {
+            AdditionalSecretOutputs =
+            [
+                .. from property in typeof(TArgs).GetProperties().Concat(typeof(TSelf).GetProperties())
+                where property.IsDefined(typeof(SecretAttribute))
+                select JsonNamingPolicy.CamelCase.ConvertName(property.Name),
+            ],
+        },
+        options ?? new CustomResourceOptions());
+}
+
+/// <summary>An input or output that is stored as a secret, also if it wasn't given as one.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class SecretAttribute : Attribute;
+
+/// <summary>The input whose change replaces the resource, as a change of its namespace does.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class IdentityAttribute : Attribute;
