@@ -1,9 +1,11 @@
+using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Agents;
 using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Changes;
 using RedisInfra.Provider.Cluster;
+using RedisInfra.Provider.Construction;
 using RedisInfra.Provider.Copies;
 using RedisInfra.Provider.Files;
 using RedisInfra.Provider.Identity;
@@ -18,7 +20,6 @@ using RedisInfra.Provider.Tls;
 using RedisInfra.Provider.Twemproxy;
 using RedisInfra.Provider.Users;
 using RedisInfra.Provider.Zookeeper;
-using static RedisInfra.Provider.Shared.SchemaBuilder;
 
 namespace RedisInfra.Provider;
 
@@ -28,12 +29,6 @@ namespace RedisInfra.Provider;
 /// </summary>
 internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 {
-    /// <summary>The configuration that the engine passes; there is none of our own.</summary>
-    private static readonly ObjectSchema s_configuration = new("")
-    {
-        Optional = [("version", Text("The provider's version.")), ("pluginDownloadURL", Text("Where it is from."))],
-    };
-
     private readonly Dictionary<string, IResource> _resources;
     private readonly DriftCheck _drift;
     private readonly IdentityGuard _guard;
@@ -86,23 +81,24 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     }
 
     public override Task<GetSchemaResponse> GetSchema(GetSchemaRequest request, CancellationToken cancellationToken) =>
-        Task.FromResult(new GetSchemaResponse
-        {
-            Schema = ProviderSchema.Of(_resources.Values.Select(resource => resource.Schema)),
-        });
+        Task.FromResult(new GetSchemaResponse { Schema = PackageSchema.Write() });
+
+    public override Task<ConstructResponse> Construct(ConstructRequest request, CancellationToken cancellationToken) =>
+        ComponentFactory.ConstructAsync(request);
 
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken)
     {
         var failures = new List<CheckFailure>();
-        _ = new InputReader(s_configuration, request.NewInputs, failures);
+        _ = new InputReader(ObjectSchema.Of<Configuration>(), request.NewInputs, failures);
         return Task.FromResult(new CheckResponse { Inputs = request.NewInputs, Failures = failures });
     }
 
     public override Task<DiffResponse> DiffConfig(DiffRequest request, CancellationToken cancellationToken) =>
         Task.FromResult(new DiffResponse { Changes = false });
 
+    /// <summary>The engine sends outputs, with their dependencies, only in the inputs of components.</summary>
     public override Task<ConfigureResponse> Configure(ConfigureRequest request, CancellationToken cancellationToken) =>
-        Task.FromResult(new ConfigureResponse { AcceptSecrets = true, AcceptOutputs = false, SupportsPreview = true });
+        Task.FromResult(new ConfigureResponse { AcceptSecrets = true, AcceptOutputs = true, SupportsPreview = true });
 
     public override Task<CheckResponse> Check(CheckRequest request, CancellationToken cancellationToken) =>
         Of(request.Type).CheckAsync(request, cancellationToken);
@@ -152,4 +148,14 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
     private IResource Of(string type) => _resources.TryGetValue(type, out var resource) ? resource
         : throw new NotSupportedException($"the provider redisinfra has no resource {type}");
+
+    /// <summary>The configuration that the engine passes; there is none of our own.</summary>
+    private sealed class Configuration
+    {
+        [Input("version")]
+        public string? Version { get; }
+
+        [Input("pluginDownloadURL")]
+        public string? DownloadUrl { get; }
+    }
 }
