@@ -23,7 +23,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     private const string Hasnt = "it hasn't: ";
 
-    /// <summary>The annotation of a lasting Job with a digest of its spec.</summary>
+    /// <summary>The annotation of a kept Job with a digest of its spec.</summary>
     private const string SpecDigest = "redisinfra.io/spec";
 
     private static readonly TimeSpan s_readAgain = TimeSpan.FromSeconds(1);
@@ -84,7 +84,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <param name="client">The cluster.</param>
     /// <param name="command">Its words.</param>
     /// <param name="progress">Gets what the pod waits for, and then what the agent does.</param>
-    /// <param name="cancellationToken">Ends the Job, unless it is lasting.</param>
+    /// <param name="cancellationToken">Ends the Job, unless it is kept.</param>
     /// <returns>The agent's last words.</returns>
     /// <exception cref="DiagnosticException">It has failed.</exception>
     public async Task<string> RunAsync(
@@ -191,7 +191,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         }
     }
 
-    /// <summary>The lasting Job of an earlier run; null if there is none, or it had to be deleted.</summary>
+    /// <summary>The kept Job of an earlier run; null if there is none, or it had to be deleted.</summary>
     private async Task<JsonObject?> EarlierAsync(KubeClient client, JsonObject manifest, CancellationToken token)
     {
         while (await client.GetAsync(ApiVersion, "Job", Namespace, Name, token) is { } found)

@@ -160,7 +160,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     }
 
     /// <summary>
-    /// Plans the departure and its moves of slots, so that all refusals are known before anything is changed.
+    /// Plans the removal and its moves of slots, so that all refusals are known before anything is changed.
     /// </summary>
     private async Task<DrainPlan> PlanAsync(ObservedCluster observed, CancellationToken cancellationToken)
     {

@@ -8,7 +8,7 @@ using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Admin.Cluster.Removal;
 
-/// <summary>Carries out single steps of a departure. Each may be repeated.</summary>
+/// <summary>Carries out single steps of a removal. Each may be repeated.</summary>
 internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, DrainOptions options)
 {
     public Task RunAsync(RemovalStep step, CancellationToken cancellationToken) => step switch

@@ -32,7 +32,7 @@ internal sealed record RebalanceDraft(
         };
     }
 
-    /// <summary>Number of slots that a party has above its quota; negative if it needs more.</summary>
+    /// <summary>Number of slots that a master has above its quota; negative if it needs more.</summary>
     public int Spare(int master) => Situation.PlannedMasters[master].Owned.Count - Quotas.Of[master]
         - (Quotas.Undecided.Contains(master) ? 1 : 0);
 

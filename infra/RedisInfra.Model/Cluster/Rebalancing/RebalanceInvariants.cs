@@ -18,7 +18,7 @@ internal static class RebalanceInvariants
 
     /// <summary>
     /// Checks the plan's predicted result: every move gives slots that its source owns, and in the end every slot has
-    /// an owner and every party its quota.
+    /// an owner and every master its quota.
     /// </summary>
     public static void CheckExit(ImmutableArray<PlannedMaster> planned, SlotQuotas quotas, IEnumerable<SlotMove> moves)
     {

@@ -28,7 +28,7 @@ internal sealed class SlotChoice
 
     /// <summary>The slots that leave.</summary>
     /// <param name="map">The current owners.</param>
-    /// <param name="takes">Whether each party will get slots.</param>
+    /// <param name="takes">Whether each master will get slots.</param>
     /// <param name="owned">The source's slots.</param>
     /// <param name="bytes">The cost of moving each of the 16384 slots.</param>
     /// <param name="count">Number of slots that leave.</param>

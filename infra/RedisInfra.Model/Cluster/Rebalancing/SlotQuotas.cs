@@ -4,18 +4,18 @@ using RedisInfra.Model.Cluster.Slots;
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>
-/// The number of slots that each party will own: its exact share rounded down or up, so that few slots move.
+/// The number of slots that each master will own: its exact share rounded down or up, so that few slots move.
 /// </summary>
-/// <param name="Of">A quota for each party.</param>
+/// <param name="Of">A quota for each master.</param>
 /// <param name="Undecided">Parties with an equal claim to one more slot; <paramref name="Extras"/> of them get
 /// it.</param>
-/// <param name="Extras">Number of undecided parties that get one more slot.</param>
+/// <param name="Extras">Number of undecided masters that get one more slot.</param>
 internal sealed record SlotQuotas(ImmutableArray<int> Of, ImmutableArray<int> Undecided, int Extras)
 {
     private const int Wanting = 2;
 
     /// <summary>
-    /// Distributes by largest remainder, but parties that own more than their rounded-down share come first, because
+    /// Distributes by largest remainder, but masters that own more than their rounded-down share come first, because
     /// each of them saves a move. Parties with equal remainders are decided later, when slots are assigned, so that no
     /// range must be split for one slot.
     /// </summary>

@@ -5,7 +5,7 @@ using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Removal;
 
-/// <summary>The result of planning a departure: one of the four below, never null.</summary>
+/// <summary>The result of planning a removal: one of the four below, never null.</summary>
 public abstract record RemovalResult
 {
     private RemovalResult()

@@ -3,7 +3,7 @@ using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Model.Cluster.Removal;
 
-/// <summary>One bounded, repeatable step of a departure.</summary>
+/// <summary>One bounded, repeatable step of a removal.</summary>
 /// <param name="Phase">The phase it belongs to.</param>
 /// <param name="Reason">The reason, as a clause.</param>
 public abstract record RemovalStep(RemovalPhase Phase, string Reason)
