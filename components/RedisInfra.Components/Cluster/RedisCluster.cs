@@ -83,7 +83,12 @@ public sealed class RedisCluster : RedisComponent
     private static PodCredentials CredentialsOf(ClusterScope scope, ServerUsers users, ClusterExternal external) =>
         PodCredentials.Of(
         scope, Labels.Text(Labels.Selector(scope.Name)),
-        [SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, .. scope.OptionalUsers], users.Lines,
+        [
+            SystemUser.Admin, SystemUser.Provider,
+            scope.Args.Engine == RedisEngine.Valkey ? SystemUser.ValkeyClusterReplica : SystemUser.Replica,
+            .. scope.OptionalUsers,
+        ],
+        users.Lines,
         [(LiveSettings.File, LiveSettings.Of(scope, scope.Args))], scope.Args.SystemUsersRevision,
         tls: ServerTls.Of(
             scope, scope.Args.Tls, scope.Args.ClusterDomain,

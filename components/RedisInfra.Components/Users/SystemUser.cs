@@ -29,6 +29,15 @@ internal sealed record SystemUser(string Task, string? Rules, string? SentinelRu
     /// <summary>The user with which replicas copy from their master (redis.io, "ACL").</summary>
     public static SystemUser Replica { get; } = new("replica", "resetchannels +psync +replconf +ping", null);
 
+    /// <summary>
+    /// The same in a cluster of Valkey, whose masters also use it to write the keys of slots that move. The rule for
+    /// only CLUSTER SYNCSLOTS would be refused by older servers, which get it first in a change of the engine.
+    /// </summary>
+    public static SystemUser ValkeyClusterReplica { get; } = Replica with
+    {
+        Rules = $"{Replica.Rules} ~* +@write -flushall -flushdb +pfcount +select +multi +exec +cluster",
+    };
+
     /// <summary>The user with which Sentinels connect to servers (redis.io, "ACL") and to one another.</summary>
     public static SystemUser Sentinel { get; } = new(
         "sentinel",
