@@ -42,7 +42,7 @@ public sealed class AgentTests(LabCluster lab)
     }
 
     [LabTheory]
-    [InlineData("topology: sentinel\nmembers: 2\nSMALL", 6379)]
+    [InlineData("topology: sentinel\nreplicasPerShard: 1\nSMALL", 6379)]
     [InlineData("topology: twemproxy\npools:\n  main:\n    shards: 2\n    storage: { ephemeral: {} }", 22121)]
     public async Task Deployment_WithOnlyBusyBox_KeepsItsKeysWithNewOwnPasswords(string lines, int port)
     {

@@ -39,7 +39,7 @@ internal static class TopologyTrial
         var then = topology switch
         {
             "cluster" => $"{first}\nshards: 4",
-            "sentinel" => $"{first}\nmembers: 4",
+            "sentinel" => $"{first}\nreplicasPerShard: 3",
             "twemproxy" => first.Replace("shards: 2", "shards: 3"),
             _ => first.Replace("128Mi", "160Mi"),
         };

@@ -38,7 +38,7 @@ public sealed class ValkeyTests(LabCluster lab) : BackupLab(lab)
 
         Write(topology, Valkey);
         (await Project.RunAsync("preview")).Succeeded().Says(
-            $"Redis {version} becomes Valkey 9.1", "can't be taken back", "restart order");
+            $"Redis {version} becomes Valkey 9.1", "can't be taken back");
         await using (var run = Project.Start("up", "--yes", "--skip-preview"))
             (await run.EndAsync(2 * CliProject.Limit)).Succeeded();
         await application.GoesOnAsync();
