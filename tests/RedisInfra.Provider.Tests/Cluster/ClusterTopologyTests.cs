@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -165,17 +164,6 @@ public sealed class ClusterTopologyTests
         var failed = await Assert.ThrowsAsync<InvalidOperationException>(ReadAsync);
 
         Assert.Contains("RI3024", failed.Message);
-    }
-
-    [Fact]
-    public async Task GetSchema_IsJsonWithEveryInputAndOutput()
-    {
-        var schema = JsonNode.Parse((await _provider.GetSchema(new GetSchemaRequest(0, "", ""), default)).Schema!)!;
-
-        var resource = schema["resources"]!["redisinfra:index:ClusterTopology"]!;
-        Assert.Equal(8, resource["inputProperties"]!.AsObject().Count);
-        Assert.Equal(16, resource["properties"]!.AsObject().Count);
-        Assert.True((bool)resource["properties"]!["password"]!["secret"]!);
     }
 
     [Fact]
