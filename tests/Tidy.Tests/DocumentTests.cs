@@ -30,6 +30,42 @@ public class DocumentTests
             select $"{named.Document}: {named.Name}");
     }
 
+    [Fact]
+    public void Link_InAPage_LeadsToAFileAndItsHeading() => Findings.None(
+        from file in SourceTree.Files.Where(f => f.Path.EndsWith(".md", StringComparison.Ordinal))
+        from Match link in Regex.Matches(file.Text, @"\]\((?<path>[^):#\s]*)(#(?<anchor>[^)]+))?\)")
+        let page = Path.Combine(SourceTree.Root, file.Path)
+        let target = link.Groups["path"].Length == 0
+            ? page
+            : Path.Combine(Path.GetDirectoryName(page)!, link.Groups["path"].Value)
+        where !Path.Exists(target)
+            || (link.Groups["anchor"].Success && !Anchors(target).Contains(link.Groups["anchor"].Value))
+        select $"{file.Path}: {link.Value[1..]}");
+
+    /// <summary>Messages send users there.</summary>
+    [Fact]
+    public void Page_NamedInASource_Exists() => Findings.None(
+        from file in SourceTree.CSharp
+        from Match name in Regex.Matches(file.Text, @"\bdocs/[\w/-]+\.md")
+        where Documents.All(document => document.Path != name.Value)
+        select $"{file.Path}: {name.Value}");
+
+    [Fact]
+    public void Page_Always_IsInTheIndex()
+    {
+        var index = Documents.Single(f => f.Path == "docs/README.md");
+        Findings.None(
+            from page in Documents.Except([index]).Except(Documents.In("docs/adr"))
+            where !index.Text.Contains($"]({page.Path["docs/".Length..]})", StringComparison.Ordinal)
+            select page.Path);
+    }
+
+    /// <summary>As GitHub makes them of headings.</summary>
+    private static IEnumerable<string> Anchors(string page) =>
+        from line in File.ReadLines(page)
+        where line.StartsWith('#')
+        select Regex.Replace(line.TrimStart('#', ' ').ToLowerInvariant(), @"[^\w -]", "").Replace(' ', '-');
+
     private static IEnumerable<(string Document, string Name)> Named(string pattern) =>
         from file in Documents
         from Match match in Regex.Matches(file.Text, pattern)
