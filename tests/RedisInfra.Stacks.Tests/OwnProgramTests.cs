@@ -146,8 +146,13 @@ public sealed class OwnProgramTests
             "zookeeper" => new ZookeeperEnsemble("cache", new() { Kubernetes = access }, options),
             _ => new TwemproxyPool(
                 "cache",
-                new() { Kubernetes = access, Proxy = { Image = "proxy:1" }, Pools =
-                    [new() { Shards = 2, ReplicasPerShard = 1 }] },
+                new()
+                {
+                    Kubernetes = access,
+                    Proxy = { Image = "proxy:1" },
+                    Pools =
+                    [new() { Shards = 2, ReplicasPerShard = 1 }]
+                },
                 options),
         };
     }

@@ -18,7 +18,7 @@ internal sealed class ChoicesAttribute(params string[] words) : Attribute
         if (value is not null && !words.Contains(value))
         {
             found.Add(
-                "RI2070", $"{place} = {value}", "Kubernetes doesn't know this value",
+                "RI2076", $"{place} = {value}", "Kubernetes doesn't know this value",
                 $"Set it to one of {string.Join(", ", words)}");
         }
     }

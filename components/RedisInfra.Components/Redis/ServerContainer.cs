@@ -12,15 +12,15 @@ internal static class ServerContainer
     public static ContainerArgs Of(
         RedisComponentArgs server, Input<string> pullPolicy, RedisResourcesArgs resources, VolumeMountArgs data) =>
             new()
-        {
-            Name = Name,
-            Image = server.Image,
-            ImagePullPolicy = pullPolicy,
-            Command = { server.Engine.Program(), PodLayout.Config },
-            Ports = { ContainerBuilder.Port("redis", ServerDefaults.Port) },
-            Env = { ContainerBuilder.FromField("POD_NAME", "metadata.name") },
-            Resources = ContainerBuilder.Resources(resources),
-            VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount(), data),
-            SecurityContext = ContainerBuilder.Restricted(),
-        };
+            {
+                Name = Name,
+                Image = server.Image,
+                ImagePullPolicy = pullPolicy,
+                Command = { server.Engine.Program(), PodLayout.Config },
+                Ports = { ContainerBuilder.Port("redis", ServerDefaults.Port) },
+                Env = { ContainerBuilder.FromField("POD_NAME", "metadata.name") },
+                Resources = ContainerBuilder.Resources(resources),
+                VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount(), data),
+                SecurityContext = ContainerBuilder.Restricted(),
+            };
 }

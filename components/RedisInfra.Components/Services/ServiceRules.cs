@@ -33,7 +33,7 @@ internal static class ServiceRules
         if (external.Type == RedisServiceType.ClusterIP)
         {
             found.Add(
-                "RI2071", "External.Type = ClusterIP", "clients outside of the Kubernetes cluster can't reach it",
+                "RI2077", "External.Type = ClusterIP", "clients outside of the Kubernetes cluster can't reach it",
                 "Set it to LoadBalancer or NodePort");
         }
 

@@ -76,7 +76,11 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     {
         var server = Named(spec, "initContainers", BackupLayout.Server);
         if (image is not null && image != server["image"].Text())
-            (server["image"], server["command"]![0]) = (image, ServerProgram.Of(image) ?? ServerProgram.Redis);
+        {
+            server["image"] = image;
+            server["command"] = new JsonArray(ServerProgram.Of(image) ?? ServerProgram.Redis);
+        }
+
         (server.At("resources", "requests")!["memory"], server.At("resources", "limits")!["memory"]) = (memory, memory);
     });
 

@@ -26,9 +26,9 @@ public static class ReservedNames
     /// <summary>The folder that a mount at this path would cover, or be part of; null if there is none.</summary>
     public static string? FolderAt(string path)
     {
-        var names = new List<string>();
+        string[] names = [];
         foreach (var name in path.Split('/').Where(name => name is not ("" or ".")))
-            names = name == ".." ? [.. names.SkipLast(1)] : [.. names, name];
+            names = (name == ".." ? names.SkipLast(1) : names.Append(name)).ToArray();
         // In the usual images, /var/run is a link to /run.
         var parts = names is ["var", "run", ..] ? names[1..] : names;
         return Folders.FirstOrDefault(folder => folder[1..].Split('/').Zip(parts).All(two => two.First == two.Second));
