@@ -43,7 +43,7 @@ public sealed partial class RandomChangeTests(LabCluster lab)
     /// <param name="size">The key of its size, with its values.</param>
     [LabTheory(Timeout = 45 * 60 * 1000)]
     [InlineData("standalone", 20, "")]
-    [InlineData("sentinel", 9, "members 2 3")]
+    [InlineData("sentinel", 9, "replicasPerShard 1 2")]
     [InlineData("cluster", 10, "shards 3 4")]
     [InlineData("twemproxy", 11, "shards 2 1 3")]
     public async Task Up_RandomChanges_DoWhatThePreviewSaid(string topology, int changes, string size)

@@ -84,7 +84,7 @@ public sealed class PodRulesTests
     {
         var declared = Declared("4Gi", """
             "initContainers": [ { "name": "fetch" }, { "name": "tunnel", "restartPolicy": "Always" },
-              { "name": "agent", "restartPolicy": "Always" } ],
+              { "name": "agent", "restartPolicy": "Always", "command": [ "redisinfra-agent.dll" ] } ],
             """);
         declared.Spec["containers"]!.AsArray().Add(Json("""{ "name": "logs" }"""));
         declared.Spec["volumes"]!.AsArray().Add(Json("""{ "name": "more", "secret": {} }"""));

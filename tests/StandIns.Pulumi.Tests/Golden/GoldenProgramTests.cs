@@ -62,7 +62,7 @@ public sealed class GoldenProgramTests
 
         var team = monitor.Outputs(TeamUrn);
         Assert.Equal(s_token, team["Token"]);
-        Assert.Equal(new PropertyValue(3), team["ReplicasPerShard"]);
+        Assert.Equal(new PropertyValue(3), team["Members"]);
         var stack = monitor.Outputs(TestRun.StackUrn);
         Assert.Equal(["members", "shards", "token"], stack.Keys.Order(StringComparer.Ordinal));
         Assert.Equal(s_token, stack["token"]);
