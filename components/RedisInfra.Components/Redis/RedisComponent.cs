@@ -93,7 +93,7 @@ public abstract class RedisComponent : ComponentResource
         Port = Namespace.Apply(_ => first.Port);
         Endpoint = Host.Apply(host => $"{host}:{first.Port}");
         User = Namespace.Apply(_ => first.User);
-        Password = first.Password.After(Namespace).Apply(text => text.Length == 0 ? null : text);
+        Password = first.Password.After(Namespace).Apply(text => text is "" ? null : text);
         Uri = first.UriIn(Namespace, tls is not null);
         ConnectionString = scope.Credentials.ConnectionString(auth, Endpoint.Apply(endpoint => endpoint + options));
         CaCertificate = ServerTls.AuthorityOf(tls, Namespace);

@@ -43,7 +43,7 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     /// <param name="options">More options, each after a comma.</param>
     public Output<string> ConnectionString(Output<string> endpoint, string options) => Output.Tuple(endpoint, Password)
         .Apply(pair => $"{pair.Item1}{options}{(User is null ? "" : $",user={User}")}"
-            + (pair.Item2.Length == 0 ? "" : $",password={pair.Item2}"));
+            + (pair.Item2 is "" ? "" : $",password={pair.Item2}"));
 
     /// <summary>Generates a password, which never changes afterwards.</summary>
     public static Output<string> Generated(ComponentScope scope, string role)

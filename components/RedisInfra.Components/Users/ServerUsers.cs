@@ -53,6 +53,6 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<
     public static Output<string> LinesOf(
         Output<string> password, Input<string>? previous, RedisUsers? declared, bool ofSentinels = false) =>
         Output.Tuple(password, Inputs.Text(previous), declared?.Lines ?? Output.Create("")).Apply(parts =>
-            (parts.Item1.Length == 0 ? UserLines.Open(Default, ofSentinels ? OpenSentinelRules : OpenRules)
+            (parts.Item1 is "" ? UserLines.Open(Default, ofSentinels ? OpenSentinelRules : OpenRules)
                 : UserLines.Of(Default, "~* &* +@all", parts.Item1, parts.Item2)) + parts.Item3);
 }

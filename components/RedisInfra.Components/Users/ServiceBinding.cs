@@ -41,7 +41,7 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
     public Output<string> UriIn(Output<string> ns, bool hasTls) => Output.Tuple(HostIn(ns), Password).Apply(parts =>
     {
         var scheme = (hasTls ? "rediss" : "redis") + (MasterName is null ? "" : "+sentinel");
-        var login = parts.Item2.Length == 0 ? "" : $"{User}:{Uri.EscapeDataString(parts.Item2)}@";
+        var login = string.IsNullOrEmpty(parts.Item2) ? "" : $"{User}:{Uri.EscapeDataString(parts.Item2)}@";
         return $"{scheme}://{login}{parts.Item1}:{Port}{(MasterName is null ? "" : $"/{MasterName}")}";
     });
 
