@@ -1,23 +1,25 @@
 using System.Collections;
-using System.Numerics;
 
 namespace RedisInfra.Model.Cluster.Slots;
 
 /// <summary>An immutable set of hash slots with set algebra. Its text form lists ranges: <c>0-5460,10923</c>.</summary>
 public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
 {
-    private const int WordCount = SlotRange.SlotCount / 64;
-    private readonly ulong[] _words;
+    /// <summary>
+    /// The first slot of each range and the one after its last, in order. A bitmap would take 2 KiB for each line of
+    /// each member's CLUSTER NODES.
+    /// </summary>
+    private readonly int[] _edges;
 
-    private SlotSet(ulong[] words)
+    private SlotSet(int[] edges)
     {
-        _words = words;
-        foreach (var word in words)
-            Count += BitOperations.PopCount(word);
+        _edges = edges;
+        for (var i = 0; i < edges.Length; i += 2)
+            Count += edges[i + 1] - edges[i];
     }
 
     /// <summary>No slot.</summary>
-    public static SlotSet Empty { get; } = new(new ulong[WordCount]);
+    public static SlotSet Empty { get; } = new([]);
 
     /// <summary>All 16384 slots.</summary>
     public static SlotSet All { get; } = Of(new SlotRange(0, SlotRange.SlotCount - 1));
@@ -33,12 +35,8 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
     {
         get
         {
-            for (var first = Next(0, held: true); first < SlotRange.SlotCount;)
-            {
-                var end = Next(first, held: false);
-                yield return new SlotRange(first, end - 1);
-                first = Next(end, held: true);
-            }
+            for (var i = 0; i < _edges.Length; i += 2)
+                yield return new SlotRange(_edges[i], _edges[i + 1] - 1);
         }
     }
 
@@ -46,15 +44,14 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
     /// <exception cref="ArgumentOutOfRangeException">A range isn't valid.</exception>
     public static SlotSet Of(params IEnumerable<SlotRange> ranges)
     {
-        var words = new ulong[WordCount];
+        var edges = new List<int>();
         foreach (var range in ranges)
         {
             if (!range.IsValid)
                 throw new ArgumentOutOfRangeException(nameof(ranges), $"{range} is not a range of slots");
-            for (var slot = range.First; slot <= range.Last; slot++)
-                words[slot >> 6] |= 1UL << (slot & 63);
+            Add(edges, range.First, range.Last + 1);
         }
-        return new SlotSet(words);
+        return new SlotSet([.. edges]);
     }
 
     /// <summary>The given slots.</summary>
@@ -66,23 +63,23 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
         Of(text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries).Select(SlotRange.Parse));
 
     /// <summary>Whether the set contains <paramref name="slot"/>.</summary>
-    public bool Contains(int slot) => (_words[slot >> 6] & (1UL << (slot & 63))) != 0;
+    public bool Contains(int slot) => int.IsOddInteger(EdgesUpTo(Array.BinarySearch(_edges, slot)));
 
     /// <summary>Slots in either set.</summary>
-    public SlotSet Union(SlotSet other) => Combine(other, (a, b) => a | b);
+    public SlotSet Union(SlotSet other) => Combine(other, (a, b) => a || b);
 
     /// <summary>Slots in both sets.</summary>
-    public SlotSet Intersect(SlotSet other) => Combine(other, (a, b) => a & b);
+    public SlotSet Intersect(SlotSet other) => Combine(other, (a, b) => a && b);
 
     /// <summary>Slots of this set that aren't in the other.</summary>
-    public SlotSet Except(SlotSet other) => Combine(other, (a, b) => a & ~b);
+    public SlotSet Except(SlotSet other) => Combine(other, (a, b) => a && !b);
 
     /// <summary>Whether the sets share a slot.</summary>
     public bool Overlaps(SlotSet other) => !Intersect(other).IsEmpty;
 
     /// <inheritdoc/>
     public bool Equals(SlotSet? other) => ReferenceEquals(this, other)
-        || (other is not null && Count == other.Count && _words.AsSpan().SequenceEqual(other._words));
+        || (other is not null && Count == other.Count && _edges.AsSpan().SequenceEqual(other._edges));
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as SlotSet);
@@ -91,8 +88,8 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
     public override int GetHashCode()
     {
         var hash = new HashCode();
-        foreach (var word in _words)
-            hash.Add(word);
+        foreach (var edge in _edges)
+            hash.Add(edge);
         return hash.ToHashCode();
     }
 
@@ -111,25 +108,33 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    /// <summary>
-    /// The first slot from <paramref name="slot"/> on that is in the set, or isn't; 16384 if there is none.
-    /// </summary>
-    private int Next(int slot, bool held)
+    /// <summary>The number of edges up to a slot, from a binary search for it. It is odd inside of a range.</summary>
+    private static int EdgesUpTo(int found) => found >= 0 ? found + 1 : ~found;
+
+    /// <summary>A range replaces the edges that it touches. Its own only count outside of other ranges.</summary>
+    private static void Add(List<int> edges, int first, int end)
     {
-        for (var word = slot >> 6; word < WordCount; word++, slot = word << 6)
-        {
-            var bits = (held ? _words[word] : ~_words[word]) >> (slot & 63);
-            if (bits != 0)
-                return slot + BitOperations.TrailingZeroCount(bits);
-        }
-        return SlotRange.SlotCount;
+        var from = EdgesUpTo(edges.BinarySearch(first - 1));
+        var to = EdgesUpTo(edges.BinarySearch(end));
+        edges.RemoveRange(from, to - from);
+        if (int.IsEvenInteger(to))
+            edges.Insert(from, end);
+        if (int.IsEvenInteger(from))
+            edges.Insert(from, first);
     }
 
-    private SlotSet Combine(SlotSet other, Func<ulong, ulong, ulong> operation)
+    private SlotSet Combine(SlotSet other, Func<bool, bool, bool> holds)
     {
-        var words = new ulong[WordCount];
-        for (var i = 0; i < WordCount; i++)
-            words[i] = operation(_words[i], other._words[i]);
-        return new SlotSet(words);
+        var edges = new List<int>();
+        for (int i = 0, j = 0; i < _edges.Length || j < other._edges.Length;)
+        {
+            var own = i < _edges.Length ? _edges[i] : int.MaxValue;
+            var theirs = j < other._edges.Length ? other._edges[j] : int.MaxValue;
+            i += own <= theirs ? 1 : 0;
+            j += theirs <= own ? 1 : 0;
+            if (holds(int.IsOddInteger(i), int.IsOddInteger(j)) != int.IsOddInteger(edges.Count))
+                edges.Add(Math.Min(own, theirs));
+        }
+        return new SlotSet([.. edges]);
     }
 }

@@ -8,7 +8,7 @@ namespace RedisInfra.Model.Tests.Cluster.Slots;
 public sealed class SlotTests
 {
     private static readonly Arbitrary<int[]> s_slots =
-        Gen.Choose(0, SlotRange.SlotCount - 1).ArrayOf().ToArbitrary();
+        Gen.OneOf(Gen.Choose(0, SlotRange.SlotCount - 1), Gen.Choose(0, 30)).ArrayOf().ToArbitrary();
 
     [Theory]
     [InlineData("0-5460", 0, 5460)]
@@ -38,6 +38,16 @@ public sealed class SlotTests
             && x.Except(y).SequenceEqual(a.Except(b).Order())
             && x.Overlaps(y) == a.Intersect(b).Any()
             && x.Count == a.Distinct().Count();
+    }).QuickCheckThrowOnFailure();
+
+    [Fact]
+    public void SlotSet_OfRangesThatOverlapOrTouch_HasTheirSlots() => Prop.ForAll(s_slots, numbers =>
+    {
+        var ranges = numbers.Select(number => new SlotRange(number % 200, (number % 200) + (number % 7))).ToList();
+        var slots = ranges.SelectMany(range => Enumerable.Range(range.First, range.Count)).ToHashSet();
+        var set = SlotSet.Of(ranges);
+        return set.Equals(SlotSet.OfSlots(slots)) && SlotSet.All.Except(set).Union(set).Equals(SlotSet.All)
+            && Enumerable.Range(0, 210).All(slot => set.Contains(slot) == slots.Contains(slot));
     }).QuickCheckThrowOnFailure();
 
     [Fact]
