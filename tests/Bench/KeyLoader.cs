@@ -11,6 +11,7 @@ internal sealed class KeyLoader(INodes nodes, int keys, int valueBytes)
 {
     private const int AtOnce = 2000;
     private const int Samples = 10_000;
+    private readonly int[] _slots = [.. Enumerable.Range(0, keys).Select(number => KeySlot.Of(Key(number)))];
 
     /// <summary>Whether values are random text, which a snapshot can't compress.</summary>
     public bool IsRandom { get; init; }
@@ -45,7 +46,7 @@ internal sealed class KeyLoader(INodes nodes, int keys, int valueBytes)
         var numbers = new List<int>(AtOnce);
         for (var i = 0; i < keys; i += step)
         {
-            if (owner.Slots.Contains(KeySlot.Of(Key(i))))
+            if (owner.Slots.Contains(_slots[i]))
                 numbers.Add(i);
             if (numbers.Count < AtOnce && i + step < keys)
                 continue;

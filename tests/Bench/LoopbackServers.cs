@@ -26,13 +26,6 @@ internal sealed class LoopbackServers : IAsyncDisposable
     /// <summary>"host:port" of each, masters first: as redis-cli takes them.</summary>
     public IEnumerable<string> Endpoints => _members.Select(member => member.Endpoint);
 
-    /// <summary>The processor time that they have used.</summary>
-    public TimeSpan ProcessorTime => _processes.Aggregate(TimeSpan.Zero, (sum, process) =>
-    {
-        process.Refresh();
-        return sum + process.TotalProcessorTime;
-    });
-
     /// <summary>Half of them masters, the others a replica each.</summary>
     public static Task<LoopbackServers> StartAsync(int nodes, CancellationToken cancellationToken) =>
         StartAsync(ServerBuild.System, nodes / 2, replicas: 1, cancellationToken);

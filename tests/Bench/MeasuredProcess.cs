@@ -9,7 +9,7 @@ namespace RedisInfra.Bench;
 /// <param name="PeakBytes">The most memory that it held at once, as last seen before its end.</param>
 internal sealed record MeasuredProcess(int ExitCode, string Output, TimeSpan Elapsed, long PeakBytes)
 {
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Runs it; when the token fires it is killed.</summary>
     public static async Task<MeasuredProcess> RunAsync(ProcessStartInfo start, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using RedisInfra.Cli.Common;
 
 namespace RedisInfra.Bench;
 
@@ -9,6 +10,10 @@ public sealed record ServerBuild(string Name, string? Script)
 {
     /// <summary>What is on the PATH.</summary>
     public static ServerBuild System { get; } = new("system", null);
+
+    /// <summary>The build with this name.</summary>
+    public static ServerBuild Named(string name) =>
+        name == System.Name ? System : new(name, Path.Combine(Repository.Root, "infra", "lab", "servers.sh"));
 
     /// <summary>How one of its programs is started.</summary>
     /// <param name="program">redis-server or redis-cli.</param>

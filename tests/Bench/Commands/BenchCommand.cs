@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
 
-/// <summary><c>redisinfra bench create | rebalance | ring | backup | idle | plan</c>.</summary>
+/// <summary><c>redisinfra bench create | rebalance | size | ring | backup | idle | plan</c>.</summary>
 internal static class BenchCommand
 {
     private const int DefaultRounds = 3;
@@ -14,7 +14,8 @@ internal static class BenchCommand
     {
         var bench = new Command("bench", "Measurements.");
         bench.Add(Formation(console));
-        bench.Add(RebalanceBenchCommand.Create(console));
+        bench.Add(new SlotBenchCommands(console).Rebalance());
+        bench.Add(new SlotBenchCommands(console).Size());
         bench.Add(RingBenchCommand.Create(console));
         bench.Add(BackupBenchCommand.Create(console));
         bench.Add(IdleBenchCommand.Create(console));

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using RedisInfra.Cli.Common;
 
 namespace RedisInfra.Bench.Commands;
 
@@ -31,8 +30,7 @@ internal sealed class ServerBenchOptions
 
     public Option<bool> Json { get; } = new("--json", "-j") { Description = "One JSON document." };
 
-    public ServerBuild Build(ParseResult parsed) => parsed.GetValue(Server) is { } build && build != s_builds[0]
-        ? new ServerBuild(build, Path.Combine(Repository.Root, "infra", "lab", "servers.sh")) : ServerBuild.System;
+    public ServerBuild Build(ParseResult parsed) => ServerBuild.Named(parsed.GetRequiredValue(Server));
 
     public bool WithLoad(ParseResult parsed) => parsed.GetValue(Load) != "off";
 
