@@ -102,7 +102,7 @@ public sealed partial class KubeClient : IAsyncDisposable
     /// <summary>Closes the connections.</summary>
     public ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref _disposed, 1) == 0)
+        if (_sharedSince is null && Interlocked.Exchange(ref _disposed, 1) == 0)
             _http.Dispose();
 
         return ValueTask.CompletedTask;

@@ -17,7 +17,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
     public static async Task<PreflightFacts> ReadAsync(
         KubernetesSettings settings, PreflightInputs needs, CancellationToken cancellationToken)
     {
-        await using var client = await KubeClient.ConnectAsync(settings.Target, null, cancellationToken);
+        await using var client = await KubeClient.ShareAsync(settings.Target, cancellationToken);
         return await new PreflightReader(client, settings.Namespace).ReadAsync(needs, cancellationToken);
     }
 

@@ -16,7 +16,7 @@ internal sealed class KubernetesObjects : IKubernetesObjects
 
     public static async Task<IKubernetesObjects> OpenAsync(
         KubernetesSettings settings, CancellationToken cancellationToken) => new KubernetesObjects(
-        await KubeClient.ConnectAsync(settings.Target, null, cancellationToken), settings);
+        await KubeClient.ShareAsync(settings.Target, cancellationToken), settings);
 
     public async Task<bool> IsServedAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         await _client.FindResourceAsync(apiVersion, kind, cancellationToken) is not null;

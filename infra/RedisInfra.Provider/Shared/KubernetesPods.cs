@@ -17,7 +17,7 @@ internal sealed class KubernetesPods : IKubernetesPods
     public static async Task<IKubernetesPods> OpenAsync(
         KubernetesSettings settings, CancellationToken cancellationToken) =>
         new KubernetesPods(
-            await KubeClient.ConnectAsync(settings.Target, cancellationToken: cancellationToken), settings.Namespace);
+            await KubeClient.ShareAsync(settings.Target, cancellationToken), settings.Namespace);
 
     public static bool IsError(Exception exception) => exception is KubeException;
 

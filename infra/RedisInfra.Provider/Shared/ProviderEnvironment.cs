@@ -83,7 +83,7 @@ internal sealed record ProviderEnvironment(
                 ? folder : null,
             ReadIdentity = async (target, token) =>
             {
-                await using var client = await KubeClient.ConnectAsync(target, null, token);
+                await using var client = await KubeClient.ShareAsync(target, token);
                 return await client.IdentityAsync(token);
             },
         };

@@ -15,7 +15,7 @@ internal sealed class VolumeClaims : IVolumeClaims
 
     public static async Task<IVolumeClaims> OpenAsync(
         KubernetesSettings settings, CancellationToken cancellationToken) => new VolumeClaims(
-        await KubeClient.ConnectAsync(settings.Target, null, cancellationToken));
+        await KubeClient.ShareAsync(settings.Target, cancellationToken));
 
     public async Task<IReadOnlyList<VolumeClaim>> FindAsync(
         IReadOnlyCollection<string> names, CancellationToken cancellationToken)
