@@ -15,7 +15,7 @@ namespace RedisInfra.Admin.Cluster.Formation;
 /// <summary>Carries out single steps. Each may be repeated.</summary>
 internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, FormerOptions options)
 {
-    private readonly ConcurrentDictionary<string, string[]> _addresses = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Task<string[]>> _addresses = new(StringComparer.Ordinal);
 
     /// <summary>Runs the steps of one phase: members in parallel, the steps of each member in order.</summary>
     public async Task RunPhaseAsync(
@@ -87,7 +87,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     private async Task MeetAsync(ObservedCluster observed, FormationStep.Meet meet, CancellationToken cancellationToken)
     {
         var addresses = await Task.WhenAll(meet.Others
-            .Select(other => AddressAsync(observed, other, cancellationToken)));
+            .Select(other => _addresses.GetOrAdd(other.Name, _ => AddressAsync(observed, other, cancellationToken))));
         var commands = addresses.Select(address => RespCommand.Of(["CLUSTER", "MEET", .. address])).ToList();
         await nodes.ExecuteAsync(meet.Member, commands, cancellationToken);
     }
@@ -98,8 +98,6 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     private async Task<string[]> AddressAsync(
         ObservedCluster observed, Member member, CancellationToken cancellationToken)
     {
-        if (_addresses.TryGetValue(member.Name, out var known))
-            return known;
         var self = observed.Of(member)?.Self ?? throw new InvalidOperationException("bug in RedisInfra: no view");
         var ip = member.GossipIp;
         if (ip is null)
@@ -115,7 +113,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
         }
         if (ip.Length == 0)
             throw new IOException($"the IP of {member.Name}, which CLUSTER MEET needs, isn't known");
-        return _addresses[member.Name] = [ip, $"{self.Port}", $"{self.BusPort}"];
+        return [ip, $"{self.Port}", $"{self.BusPort}"];
     }
 
     private static async Task<string?> ResolveAsync(string host, CancellationToken cancellationToken)
@@ -138,6 +136,8 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     private async Task SettleAsync(Func<ObservedCluster, string?> unsettled, CancellationToken cancellationToken)
     {
         var start = nodes.Time.GetTimestamp();
+        // Each member lists all others. Asking a large cluster as often would keep it from settling.
+        var pause = options.SettlePoll * Math.Clamp(Math.Pow(desired.Members.Count() / 12.0, 2), 1, 100);
         while (true)
         {
             var reason = unsettled(await nodes.ObserveAsync(desired, cancellationToken));
@@ -145,7 +145,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
                 return;
             if (nodes.Time.GetElapsedTime(start) > options.SettleTimeout)
                 throw new TimeoutException(reason);
-            await Task.Delay(options.SettlePoll, nodes.Time, cancellationToken);
+            await Task.Delay(pause, nodes.Time, cancellationToken);
         }
     }
 

@@ -14,7 +14,7 @@ public sealed record FormerOptions
     /// <summary>The time limit for one wait for gossip, before a new plan is made. 20 s by default.</summary>
     public TimeSpan SettleTimeout { get; init; } = TimeSpan.FromSeconds(20);
 
-    /// <summary>The interval of observations while gossip settles. 10 ms by default.</summary>
+    /// <summary>The interval of observations while gossip settles, for up to 12 members. 10 ms by default.</summary>
     public TimeSpan SettlePoll { get; init; } = TimeSpan.FromMilliseconds(10);
 
     /// <summary>

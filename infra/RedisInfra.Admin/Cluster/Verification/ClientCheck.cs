@@ -29,14 +29,10 @@ internal sealed class ClientCheck(
         {
             var database = client.GetDatabase();
             var prefix = $"redisinfra:verify:{Guid.NewGuid():N}:";
-            var shards = 0;
-            foreach (var owner in observed.Live.Where(view => !view.Self.Slots.IsEmpty))
-            {
-                var key = KeyIn(prefix, owner.Self.Slots);
-                await UntilAsync(owner.Member.Name, start, () => UseKeyAsync(database, key), cancellationToken);
-                shards++;
-            }
-            return shards;
+            var owners = observed.Live.Where(view => !view.Self.Slots.IsEmpty).ToList();
+            await Task.WhenAll(owners.Select(owner => UntilAsync(owner.Member.Name, start,
+                () => UseKeyAsync(database, KeyIn(prefix, owner.Self.Slots)), cancellationToken)));
+            return owners.Count;
         }
         finally
         {

@@ -7,6 +7,9 @@ internal static class FormationSettings
 {
     private const int FormingTimeout = FormationDefaults.FormingNodeTimeoutMs;
 
+    /// <summary>With the short timeout, all ping all four times a second. More members would do nothing else.</summary>
+    private const int MostMembersForShortTimeout = 32;
+
     /// <summary>
     /// Sets the fast values. An existing cluster keeps its timeout: with data under load, 500 ms could cause failovers.
     /// Of its masters, only those of new shards, which hold nothing, send to new replicas without delay.
@@ -15,7 +18,7 @@ internal static class FormationSettings
     {
         foreach (var view in situation.Observed.Live)
         {
-            if (!situation.IsStanding && view.NodeTimeoutMs != FormingTimeout)
+            if (GetsShortTimeout(situation) && view.NodeTimeoutMs != FormingTimeout)
                 yield return Set(view, FormationDefaults.NodeTimeout, FormingTimeout, "gossip settles sooner");
             if (NeedsNoDelay(situation, view) && view.SyncDelaySec != 0)
                 yield return Set(view, FormationDefaults.SyncDelay, 0, "new replicas needn't wait for each other");
@@ -39,7 +42,7 @@ internal static class FormationSettings
         {
             var own = view.NodeTimeoutMs == FormingTimeout ? known : view.NodeTimeoutMs;
             var wanted = situation.Desired.NodeTimeoutMs ?? own;
-            if ((lowered && !situation.IsStanding) || view.NodeTimeoutMs != wanted)
+            if ((lowered && GetsShortTimeout(situation)) || view.NodeTimeoutMs != wanted)
                 yield return Set(view, FormationDefaults.NodeTimeout, wanted, Reason, FormationPhase.Restore);
             if (!CanHaveReplicas(situation, view) || delay == 0)
                 continue;
@@ -47,6 +50,9 @@ internal static class FormationSettings
                 yield return Set(view, FormationDefaults.SyncDelay, delay, Reason, FormationPhase.Restore);
         }
     }
+
+    private static bool GetsShortTimeout(FormationSituation situation) =>
+        !situation.IsStanding && situation.Observed.Views.Length <= MostMembersForShortTimeout;
 
     private static bool NeedsNoDelay(FormationSituation situation, NodeView.Live view) =>
         CanHaveReplicas(situation, view) && (!situation.IsStanding || situation.IsNewMaster(view));
