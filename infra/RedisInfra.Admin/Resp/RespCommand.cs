@@ -16,16 +16,7 @@ public sealed class RespCommand
 
     /// <summary>Its word, or two for commands that have subcommands: <c>CLUSTER NODES</c>.</summary>
     /// <remarks>It is read from the bytes, because few of the commands that copy keys are ever named.</remarks>
-    public string Name
-    {
-        get
-        {
-            var lines = Encoding.UTF8.GetString(Encoded, 0, Math.Min(Encoded.Length, NameBytes)).ToUpperInvariant()
-                .Split("\r\n");
-            return lines is [_, _, var first, _, var second, ..] && s_containers.Contains(first)
-                ? $"{first} {second}" : lines[2];
-        }
-    }
+    public string Name => field ??= ReadName();
 
     /// <summary>The bytes as they are sent.</summary>
     internal byte[] Encoded { get; }
@@ -64,6 +55,14 @@ public sealed class RespCommand
         for (var i = 0; i < words.Length; i++)
             arguments[i] = words[i].Bytes;
         return Encode(arguments);
+    }
+
+    private string ReadName()
+    {
+        var lines = Encoding.UTF8.GetString(Encoded, 0, Math.Min(Encoded.Length, NameBytes)).ToUpperInvariant()
+            .Split("\r\n");
+        return lines is [_, _, var first, _, var second, ..] && s_containers.Contains(first)
+            ? $"{first} {second}" : lines[2];
     }
 
     private static RespCommand Encode(ReadOnlyMemory<byte>[] arguments)

@@ -105,11 +105,11 @@ public sealed class RespConnection : IAsyncDisposable
         var limit = timeout ?? _options.CommandTimeout;
         using var late = new CancellationTokenSource(limit, _options.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        var what = commands.Count == 1 ? commands[0].Name : $"{commands[0].Name} and {commands.Count - 1} more";
+        string What() => commands.Count == 1 ? commands[0].Name : $"{commands[0].Name} and {commands.Count - 1} more";
         var failure = () => cancellationToken.IsCancellationRequested
-            ? new RedisConnectionException(ConnectionFailure.Closed, $"{Name}: {what} was cancelled")
+            ? new RedisConnectionException(ConnectionFailure.Closed, $"{Name}: {What()} was cancelled")
             : new RedisConnectionException(ConnectionFailure.TimedOut,
-                $"{Name} didn't answer {what} within {limit.TotalSeconds:0.#} s");
+                $"{Name} didn't answer {What()} within {limit.TotalSeconds:0.#} s");
         await using var poison = either.Token.UnsafeRegister(_ => Close(failure()), null);
         try
         {

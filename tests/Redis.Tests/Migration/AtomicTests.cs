@@ -67,7 +67,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
         var tasks = 0;
         nodes.Before = async batch =>
         {
-            if (batch.Any(IsStart) && ++tasks == 2)
+            if (batch.Any(IsStart) && Interlocked.Increment(ref tasks) == 2)
                 await cancel.CancelAsync();
         };
         await Assert.ThrowsAsync<MoveStoppedException>(
@@ -148,14 +148,14 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await Assert.ThrowsAsync<MoveStoppedException>(
             () => new Rebalancer(nodes, cluster.Some).RunAsync(cancel.Token));
 
-        var source = Assert.Single(nodes.Sent, sent => sent.Is("EVAL")).Member;
-        var states = States(await cluster.SendAsync(source, "CLUSTER", "GETSLOTMIGRATIONS"));
-        Assert.Equal("cancelled", Assert.Single(states));
+        Assert.Contains(nodes.Sent, IsStart);
+        foreach (var start in nodes.Sent.Where(IsStart))
+            Assert.Equal(["cancelled"], States(await cluster.SendAsync(start.Member, "CLUSTER", "GETSLOTMIGRATIONS")));
         await cluster.AssertAtRestAsync();
         await cluster.Keys.AssertAllAsync();
     }
 
-    /// <summary>Each end is a part of one task at a time, whatever the plan.</summary>
+    /// <summary>No server gets more tasks at a time than it accepts, whatever the plan.</summary>
     [NewerServersTheory]
     [InlineData("8.6")]
     [InlineData("valkey")]

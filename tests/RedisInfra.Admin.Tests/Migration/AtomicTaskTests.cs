@@ -72,7 +72,7 @@ public sealed class AtomicTaskTests
         var window = new SlotWindow(s_source, Id(s_source), s_destination, Id(s_destination), [1], 100);
         var context = new MoveContext(nodes, new MoveOptions { SettlePoll = TimeSpan.FromMilliseconds(1) },
             new MoveTally(nodes.Time), abort, abort);
-        await new AtomicTask(context, new ClusterMasters(observed), window,
+        await new AtomicTask(context, new ClusterMasters(context, observed), window,
             SlotTaskDialect.Of(MigrationMethod.ValkeyMigrateSlots)).RunAsync();
     }
 

@@ -5,19 +5,27 @@ using RedisInfra.Model.Cluster.Rebalancing;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Moves slots with atomic migrations, which the servers carry out themselves. A node takes part in one at a time, as
-/// source or destination: a server then has one task, and its clients wait for one handover instead of several.
+/// Moves slots with atomic migrations, which the servers carry out themselves. A source takes part in one at a time:
+/// it has one child process, and its epoch must not change meanwhile (hazard 8).
 /// </summary>
 internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed, ClusterLoad load)
 {
     private const int GentleParts = 8;
-    private readonly ClusterMasters _masters = new(observed);
+
+    /// <summary>Each forks, and more would take the processors of their host from the clients.</summary>
+    private const int SourcesOnAHost = 4;
+    private readonly ClusterMasters _masters = new(context, observed);
 
     /// <summary>Carries moves out in order, each as soon as both nodes are free.</summary>
     public Task RunAsync(ImmutableArray<SlotMove> moves, MigrationMethod method)
     {
         var dialect = SlotTaskDialect.Of(method);
-        return SideBySide.RunAsync(moves, move => [move.From.Name, move.To.Name], int.MaxValue,
+        var imports = context.Options is { Gentle: false, LatencyLimit: null } ? dialect.MaxImports : 1;
+        return SideBySide.RunAsync(
+            moves,
+            (move, running) => running.Count(other => other.To == move.To) < imports
+                && running.Count(other => other.From.Host == move.From.Host) < SourcesOnAHost
+                && !running.Any(other => other.From == move.From || other.To == move.From || other.From == move.To),
             move => MoveAsync(move, dialect), context.Stop);
     }
 
@@ -35,7 +43,7 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
             if (context.IsStopping)
                 return;
             var start = context.Nodes.Time.GetTimestamp();
-            var some = Take(slots, share.Value);
+            var some = Take(slots, share.Value / (context.Options.Gentle ? GentleParts : 1), dialect);
             await new AtomicTask(context, _masters, window with { Slots = [.. some] }, dialect).RunAsync();
             await context.Latency.YieldAsync(window, share, TimeSpan.Zero, context.Abort);
             if (context.Options.Gentle && slots.Count > 0)
@@ -47,14 +55,15 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
     /// Takes slots up to a limit of bytes: the source buffers clients' writes until the end, and cancelling a migration
     /// discards its work.
     /// </summary>
-    private List<int> Take(Queue<int> slots, double share)
+    private List<int> Take(Queue<int> slots, double share, SlotTaskDialect dialect)
     {
-        var room = (long)(context.Options.MaxTaskBytes * share) / (context.Options.Gentle ? GentleParts : 1);
+        var (bytes, keys) = (context.Options.MaxTaskBytes * share, dialect.MaxKeys * share);
         var taken = new List<int>();
         while (slots.TryPeek(out var next))
         {
-            room -= load.Slots[next].Bytes;
-            if (taken.Count > 0 && room < 0)
+            bytes -= load.Slots[next].Bytes;
+            keys -= load.Slots[next].Keys;
+            if (taken.Count > 0 && (bytes < 0 || keys < 0))
                 break;
             taken.Add(slots.Dequeue());
         }

@@ -32,7 +32,7 @@ internal sealed class AtomicTask(
         try
         {
             await FollowAsync(id, keys);
-            await MastersAgreement.WaitAsync(context, masters, window);
+            await masters.AgreeAsync(window);
         }
         catch
         {
@@ -111,17 +111,12 @@ internal sealed class AtomicTask(
 
     private async Task<string?> UnawareAsync()
     {
-        var asked = masters.All.Select(view => view.Member).Append(window.From).DistinctBy(member => member.Name);
-        var answers = await MastersAgreement.AskAsync(asked, async member =>
-            (member, Records: WindowRoles.Read(member, (await context.ExecuteAsync(member, [SlotCommands.Nodes]))[0])));
-        var own = answers.SelectMany(answer => answer.Records)
-            .FirstOrDefault(record => record.IsMyself && record.Id == window.FromId);
-        if (own is null)
+        var replies = await context.ExecuteAsync(window.From, [SlotCommands.Nodes]);
+        var own = new MasterView(window.From, replies[0].Text).Self;
+        if (own.Id != window.FromId)
             throw new MoveTroubleException($"{window.From.Name} is a different node now");
-        var unaware = answers.FirstOrDefault(answer => answer.Records.All(
-            record => record.Id != window.FromId || record.ConfigEpoch < own.ConfigEpoch));
-        return unaware.member is null ? null
-            : $"{unaware.member.Name} hasn't heard of {window.From.Name}'s config epoch {own.ConfigEpoch}";
+        return await masters.UnawareOfEpochAsync(own) is { } unaware
+            ? $"{unaware.Name} hasn't heard of {window.From.Name}'s config epoch {own.ConfigEpoch}" : null;
     }
 
     /// <summary>Starts the migration and finds its id in the server's list.</summary>

@@ -4,21 +4,64 @@ using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
-/// <summary>The masters for which a plan was made.</summary>
-internal sealed class ClusterMasters
+/// <summary>The masters for which a plan was made, and what they know of one another while it is carried out.</summary>
+internal sealed class ClusterMasters(MoveContext context, ObservedCluster observed)
 {
-    private readonly ImmutableDictionary<string, NodeView.Live> _byName;
+    private readonly ImmutableArray<NodeView.Live> _all = [.. observed.Live.Where(view => view.Self.IsMaster)];
+    private readonly CommitGate _asking = new();
+    private (int Round, MasterViews? Views) _last;
+    private int _rounds;
 
-    public ClusterMasters(ObservedCluster observed)
+    /// <summary>A master's view when the plan was made.</summary>
+    public NodeView.Live Of(Member member) => _all.FirstOrDefault(view => view.Member.Name == member.Name)
+        ?? throw new MoveTroubleException($"{member.Name} isn't a master any more");
+
+    /// <summary>Waits until all masters know the new owner and no two have the same epoch (hazard 8).</summary>
+    /// <param name="window">The slots that have a new owner.</param>
+    /// <param name="tell">Tells a master that has missed the new owner's announcement; null to only wait.</param>
+    /// <exception cref="MoveTroubleException">The slots have another owner now, as after a failover.</exception>
+    public async Task AgreeAsync(SlotWindow window, Func<Member, Task>? tell = null)
     {
-        All = [.. observed.Live.Where(view => view.Self.IsMaster)];
-        _byName = All.ToImmutableDictionary(view => view.Member.Name);
+        for (var round = 0; ; round++)
+        {
+            var views = await AskAsync();
+            if (views.Disagreement(window) is not { } problem)
+                return;
+            context.Tally.Waiting = problem;
+            // The first question often overtakes the announcement, so the second follows at once.
+            if (round == 1 && tell is not null)
+                await Task.WhenAll(views.UnawareOfOwner(window).Select(tell));
+            else if (round > 0)
+                await context.DelayAsync(context.Options.SettlePoll);
+        }
     }
 
-    /// <summary>Their views, in the order of the members.</summary>
-    public ImmutableArray<NodeView.Live> All { get; }
+    /// <summary>
+    /// Finds a master that doesn't know this epoch of a node; null if all do. Nodes save the epochs that they hear of,
+    /// so they are only asked again if their last answers don't have it.
+    /// </summary>
+    public async Task<Member?> UnawareOfEpochAsync(NodeRecord node) =>
+        _last.Views is { } last && last.UnawareOfEpoch(node) is null ? null : (await AskAsync()).UnawareOfEpoch(node);
 
-    /// <summary>A master's view.</summary>
-    public NodeView.Live Of(Member member) => _byName.TryGetValue(member.Name, out var view) ? view
-        : throw new MoveTroubleException($"{member.Name} isn't a master any more");
+    /// <summary>Answers to questions that were sent after this call. Callers that wait together share them.</summary>
+    private async Task<MasterViews> AskAsync()
+    {
+        var begun = Volatile.Read(ref _rounds);
+        await _asking.EnterAsync();
+        try
+        {
+            if (_last.Round <= begun)
+            {
+                var round = Interlocked.Increment(ref _rounds);
+                var replies = await Task.WhenAll(
+                    _all.Select(view => context.ExecuteAsync(view.Member, [SlotCommands.Nodes])));
+                _last = (round, new([.. _all.Select((view, i) => new MasterView(view.Member, replies[i][0].Text))]));
+            }
+            return _last.Views!;
+        }
+        finally
+        {
+            _asking.Leave();
+        }
+    }
 }

@@ -13,13 +13,15 @@ internal readonly record struct KeyGroup(int Slot, IReadOnlyList<RespValue> Keys
 /// </summary>
 internal sealed class KeyListing
 {
-    private const int MaxSlotsAtOnce = 64;
+    private readonly int _slotsAtOnce;
     private readonly Stack<(int Slot, long Left)> _pending = new();
     private readonly List<(int Slot, long Left, int Count)> _asked = [];
 
     /// <param name="slots">Slots that hold keys, with their estimated number, in the order in which they move.</param>
-    public KeyListing(IEnumerable<(int Slot, long Keys)> slots)
+    /// <param name="slotsAtOnce">Most slots in a batch.</param>
+    public KeyListing(IEnumerable<(int Slot, long Keys)> slots, int slotsAtOnce)
     {
+        _slotsAtOnce = slotsAtOnce;
         foreach (var (slot, keys) in slots.Reverse())
             _pending.Push((slot, Math.Max(1, keys)));
     }
@@ -33,7 +35,7 @@ internal sealed class KeyListing
         _asked.Clear();
         var commands = new List<RespCommand>();
         long room = Math.Max(1, keys);
-        while (room > 0 && _asked.Count < MaxSlotsAtOnce && _pending.TryPeek(out var next))
+        while (room > 0 && _asked.Count < _slotsAtOnce && _pending.TryPeek(out var next))
         {
             // A slot that wouldn't fit waits for the next batch, unless it is bigger than a whole batch.
             if (_asked.Count > 0 && next.Left > room)

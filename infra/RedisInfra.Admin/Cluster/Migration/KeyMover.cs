@@ -20,7 +20,7 @@ internal sealed class KeyMover(MoveContext context, SlotWindow window, NodeAddre
     /// <param name="opening">Commands to send before the first list; each must reply OK.</param>
     public async Task MoveAsync(IEnumerable<(int Slot, long Keys)> slots, IReadOnlyList<RespCommand> opening)
     {
-        var listing = new KeyListing(slots);
+        var listing = new KeyListing(slots, source.Limits.Migrates);
         List<RespCommand> first = [.. opening, .. listing.Ask(source.Pace.Keys)];
         if (first.Count == 0)
             return;
@@ -59,10 +59,10 @@ internal sealed class KeyMover(MoveContext context, SlotWindow window, NodeAddre
 
     private async Task<List<KeyGroup>?> MoveBatchAsync(List<KeyGroup> batch, KeyListing listing)
     {
-        var commands = batch.Select(group => Migrate(group, replaces: false)).ToList();
+        var commands = batch.Select(group => Migrate(group, batch.Count, replaces: false)).ToList();
         commands.AddRange(listing.Ask(source.Pace.Keys));
         var start = context.Nodes.Time.GetTimestamp();
-        var replies = await context.SendAsync(window.From, commands, source.ReplyTimeout);
+        var replies = await context.SendAsync(window.From, commands, source.Limits.ReplyTimeout);
         var took = context.Nodes.Time.GetElapsedTime(start);
         var keys = batch.Sum(group => group.Keys.Count);
         source.Pace.Took(keys, took, source.RoundTrip);
@@ -96,10 +96,15 @@ internal sealed class KeyMover(MoveContext context, SlotWindow window, NodeAddre
             // When it answers, it has processed everything that a broken link left in its buffers.
             await context.ExecuteAsync(window.To, [SlotCommands.Ping]);
             source.Pace.Halve();
-            var commands = failed.Select(group => Migrate(group, replaces: true)).ToList();
-            var replies = await context.SendAsync(window.From, commands, source.ReplyTimeout);
+            // One by one, so that each has the longest timeout.
+            var replies = new List<RespValue>();
+            foreach (var group in failed)
+            {
+                replies.AddRange(await context.SendAsync(
+                    window.From, [Migrate(group, inBatch: 1, replaces: true)], source.Limits.ReplyTimeout));
+            }
             var keys = failed.Sum(group => group.Keys.Count);
-            failed = Failed(failed, replies, isRetry: true);
+            failed = Failed(failed, [.. replies], isRetry: true);
             Count(keys - failed.Sum(group => group.Keys.Count));
         }
     }
@@ -125,8 +130,8 @@ internal sealed class KeyMover(MoveContext context, SlotWindow window, NodeAddre
         return failed;
     }
 
-    private RespCommand Migrate(KeyGroup group, bool replaces) => SlotCommands.Migrate(
-        destination.Host, destination.Port, source.MigrateTimeout, replaces, context.Nodes.Access,
+    private RespCommand Migrate(KeyGroup group, int inBatch, bool replaces) => SlotCommands.Migrate(
+        destination.Host, destination.Port, source.Limits.MigrateTimeout(inBatch), replaces, context.Nodes.Access,
         group.Keys.Select(key => key.Bytes));
 
     private void Count(long keys)

@@ -7,15 +7,9 @@ using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
-/// <summary>Measures the data of slots and the memory of masters. Only reads, in small steps.</summary>
+/// <summary>Measures the data of slots and the memory of masters. Only reads.</summary>
 public static class LoadReader
 {
-    /// <summary>Number of masters that are asked at once.</summary>
-    private const int AtOnce = 16;
-
-    /// <summary>Number of slots in one pipeline: it keeps a master busy for about a millisecond.</summary>
-    private const int SlotsAtOnce = 1024;
-
     /// <summary>The load of all members that are masters and answer.</summary>
     /// <exception cref="RedisConnectionException">One of them doesn't answer any more.</exception>
     /// <exception cref="RedisErrorException">One of them refused a command.</exception>
@@ -23,44 +17,34 @@ public static class LoadReader
         INodes nodes, ObservedCluster observed, CancellationToken cancellationToken)
     {
         var slots = new SlotLoad[SlotRange.SlotCount];
-        var memory = ImmutableDictionary.CreateBuilder<string, MemoryUse>();
-        var big = new List<BigKey>();
-        foreach (var some in observed.Live.Where(view => view.Self.IsMaster).Chunk(AtOnce))
-        {
-            var answers = await Task.WhenAll(some.Select(
-                async view => (view, Load: await ReadAsync(nodes, view, slots, cancellationToken))));
-            foreach (var (view, (use, keys)) in answers)
-            {
-                memory[view.Member.Name] = use;
-                big.AddRange(keys);
-            }
-        }
-        return new ClusterLoad([.. slots], memory.ToImmutable(), [.. big.OrderByDescending(key => key.Bytes)]);
+        var masters = await Task.WhenAll(observed.Live.Where(view => view.Self.IsMaster)
+            .Select(view => ReadAsync(nodes, view, slots, cancellationToken)));
+        return new ClusterLoad(
+            [.. slots], masters.ToImmutableDictionary(master => master.Name, master => master.Memory),
+            [.. masters.SelectMany(master => master.Big).OrderByDescending(key => key.Bytes)]);
     }
 
-    private static async Task<(MemoryUse Use, IReadOnlyList<BigKey> Big)> ReadAsync(
+    /// <summary>A long pipeline doesn't block a server: it reads it in parts, and serves others between.</summary>
+    private static async Task<MasterLoad> ReadAsync(
         INodes nodes, NodeView.Live view, SlotLoad[] slots, CancellationToken cancellationToken)
     {
-        var replies = await nodes.ExecuteAsync(view.Member, [RespCommand.Of("INFO")], cancellationToken);
+        int[] owned = view.KeyCount == 0 ? [] : [.. view.Self.Slots];
+        var replies = await nodes.ExecuteAsync(
+            view.Member, [RespCommand.Of("INFO"), .. owned.Select(SlotCommands.CountKeys)], cancellationToken);
         var info = InfoText.Parse(replies[0].Text);
         var use = new MemoryUse(info.CommittedMemory, info.Number("maxmemory"), info.Text("maxmemory_policy"));
-        if (view.KeyCount == 0 || view.Self.Slots.IsEmpty)
-            return (use, []);
+        if (owned.Length == 0)
+            return new(view.Member.Name, use, []);
+
         var bytesPerKey = (double)DataBytes(info) / view.KeyCount;
-        foreach (var some in view.Self.Slots.Chunk(SlotsAtOnce))
-        {
-            var counts = await nodes.ExecuteAsync(
-                view.Member, [.. some.Select(SlotCommands.CountKeys)], cancellationToken);
-            for (var i = 0; i < some.Length; i++)
-            {
-                var keys = counts[i].Integer;
-                slots[some[i]] = new SlotLoad(keys, (long)(keys * bytesPerKey));
-            }
-        }
-        var outsized = await OutsizedKeys.FindAsync(nodes, view.Member, info, view.KeyCount, cancellationToken);
-        var sampled = await BigKeySample.ReadAsync(nodes, view, slots, cancellationToken);
-        return (use, [.. outsized.Select(key => BigKeySample.Of(view.Member, key.Name, key.Bytes)).Concat(sampled)
-            .DistinctBy(key => (key.Slot, key.Name))]);
+        for (var i = 0; i < owned.Length; i++)
+            slots[owned[i]] = new SlotLoad(replies[i + 1].Integer, (long)(replies[i + 1].Integer * bytesPerKey));
+
+        var outsized = OutsizedKeys.FindAsync(nodes, view.Member, info, view.KeyCount, cancellationToken);
+        var sampled = BigKeySample.ReadAsync(nodes, view, slots, cancellationToken);
+        await Task.WhenAll(outsized, sampled);
+        var big = (await outsized).Select(key => BigKeySample.Of(view.Member, key.Name, key.Bytes));
+        return new(view.Member.Name, use, [.. big.Concat(await sampled).DistinctBy(key => (key.Slot, key.Name))]);
     }
 
     /// <summary>
@@ -75,4 +59,6 @@ public static class LoadReader
             - info.Number("mem_aof_buffer");
         return Math.Max(0, used);
     }
+
+    private sealed record MasterLoad(string Name, MemoryUse Memory, BigKey[] Big);
 }

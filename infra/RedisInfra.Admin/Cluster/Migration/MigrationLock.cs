@@ -80,7 +80,7 @@ internal sealed class MigrationLock : INodes
         IsHeld = false;
         _admitted.Clear();
         using var deadline = new CancellationTokenSource(s_leaveWithin, Time);
-        await MastersAgreement.AskAsync(Members, async member =>
+        await Task.WhenAll(Members.Select(async member =>
         {
             try
             {
@@ -91,8 +91,7 @@ internal sealed class MigrationLock : INodes
             {
                 // A connection that doesn't answer is closed, and its name is removed with it.
             }
-            return true;
-        });
+        }));
     }
 
     /// <inheritdoc/>
@@ -148,40 +147,37 @@ internal sealed class MigrationLock : INodes
     private async Task<ImmutableArray<OtherRun>> LookAsync(
         ImmutableArray<Member> members, CancellationToken cancellationToken)
     {
-        var named = await MastersAgreement.AskAsync(members, member => TryAsync(
-            async () => (member, Connection: await _nodes.NameAsync(member, _name, cancellationToken))));
-        var looks = await MastersAgreement.AskAsync(named.Where(one => one.HasValue).Select(one => one!.Value.member),
-            member => TryAsync(() => LookAsync(
-                member, named.First(one => one?.member == member)!.Value.Connection, cancellationToken)));
-        var answers = looks.Where(look => look.HasValue).Select(look => look!.Value).ToList();
+        var named = await OfAnsweringAsync(members.Select(
+            async member => new Look(member, await _nodes.NameAsync(member, _name, cancellationToken), [])));
+        var answers = await OfAnsweringAsync(named.Select(
+            async look => look with { Others = await LookAsync(look.Member, look.Connection, cancellationToken) }));
         ImmutableArray<OtherRun> others = [.. answers.SelectMany(look => look.Others)];
         if (!others.IsEmpty)
             return others;
         foreach (var look in answers)
-            _admitted[look.Connection] = true;
+            _admitted[(look.Member.Name, look.Connection.Number)] = true;
         return others;
     }
 
-    private async Task<((string, long) Connection, ImmutableArray<OtherRun> Others)> LookAsync(
+    private async Task<OtherRun[]> LookAsync(
         Member member, NamedConnection connection, CancellationToken cancellationToken)
     {
-        var key = (member.Name, connection.Number);
         if (connection.Name != _name)
-            return (key, [new OtherRun(member, new("…", "of this process", connection.Name, "0"))]);
+            return [new OtherRun(member, new("…", "of this process", connection.Name, "0"))];
         var over = new SendOptions(Connection: connection.Number);
         var replies = await _nodes.SendAsync(
             member, [RespCommand.Of("CLIENT", "LIST"), RespCommand.Of("CLIENT", "ID")], over, cancellationToken);
         if (replies[0].IsError || connection.Refusal is not null)
             Blind(member, connection.Refusal ?? replies[0].Text);
         if (replies[0].IsError)
-            return (key, []);
+            return [];
         var clients = NamedClient.Read(replies[0].Text, Prefix);
         if (!replies[1].IsError)
         {
             await EndOwnAsync(member, [.. clients.Where(client => client.Name == _name
                 && client.Id != replies[1].Integer.ToString(CultureInfo.InvariantCulture))], over, cancellationToken);
         }
-        return (key, [.. clients.Where(client => client.Name != _name).Select(client => new OtherRun(member, client))]);
+        return [.. clients.Where(client => client.Name != _name).Select(client => new OtherRun(member, client))];
     }
 
     /// <summary>
@@ -212,11 +208,14 @@ internal sealed class MigrationLock : INodes
             + "Allow +client|setname and +client|list for the configured user");
     }
 
-    private static async Task<T?> TryAsync<T>(Func<Task<T>> ask) where T : struct
+    private static async Task<List<Look>> OfAnsweringAsync(IEnumerable<Task<Look>> looks) =>
+        [.. (await Task.WhenAll(looks.Select(TryAsync))).OfType<Look>()];
+
+    private static async Task<Look?> TryAsync(Task<Look> look)
     {
         try
         {
-            return await ask();
+            return await look;
         }
         catch (Exception exception) when (NodeObserver.IsSilence(exception))
         {
@@ -231,6 +230,9 @@ internal sealed class MigrationLock : INodes
         "Wait until the other one has finished, or stop it, and run again. If its process or network died, the server "
             + $"keeps the connection until tcp-keepalive ends it: {others.MaxBy(other => other.Idle)!.Kill} "
             + "closes it at once"));
+
+    /// <summary>Our connection to a member, and those of other runs there.</summary>
+    private sealed record Look(Member Member, NamedConnection Connection, OtherRun[] Others);
 
     /// <summary>A connection of another run.</summary>
     private sealed record OtherRun(Member Member, NamedClient Client)

@@ -40,6 +40,14 @@ internal sealed class MoveContext(
     public Task<RespValue[]> ExecuteAsync(Member member, IReadOnlyList<RespCommand> commands) =>
         Nodes.ExecuteAsync(member, commands, abort);
 
+    /// <summary>Measures a command that does nothing.</summary>
+    public async Task<TimeSpan> PingAsync(Member member)
+    {
+        var start = Nodes.Time.GetTimestamp();
+        await ExecuteAsync(member, [SlotCommands.Ping]);
+        return Nodes.Time.GetElapsedTime(start);
+    }
+
     public Task DelayAsync(TimeSpan time) => Task.Delay(time, Nodes.Time, abort);
 
     /// <summary>Waits while the move is paused, unless it should stop.</summary>

@@ -9,9 +9,10 @@ public sealed record MoveOptions
     internal const int GentleParts = 4;
 
     /// <summary>
-    /// The target duration of one MIGRATE: more keys at once are faster but block clients longer. 1 ms.
+    /// The target duration of one batch of MIGRATEs: more keys at once are faster but block clients longer. Null for
+    /// a quarter of a round trip to the servers, from 1 to 20 ms.
     /// </summary>
-    public TimeSpan Budget { get; init; } = TimeSpan.FromMilliseconds(1);
+    public TimeSpan? Budget { get; init; }
 
     /// <summary>
     /// Whether to disturb clients as little as possible: a quarter of the budget, a pause of three times the duration
@@ -27,11 +28,11 @@ public sealed record MoveOptions
     /// </summary>
     public TimeSpan? LatencyLimit { get; init; }
 
-    /// <summary>Most slots that are open at once between two masters. 128.</summary>
-    public int MaxWindowSlots { get; init; } = 128;
+    /// <summary>Most slots that are open at once between two masters. 256; far from them, up to 4 times that.</summary>
+    public int MaxWindowSlots { get; init; } = 256;
 
-    /// <summary>Most sources that send at once. 2.</summary>
-    public int MaxSources { get; init; } = 2;
+    /// <summary>Most sources that send at once. 3; far from them, up to 4 times that.</summary>
+    public int MaxSources { get; init; } = 3;
 
     /// <summary>
     /// Approximate limit of bytes for one atomic migration. 256 MiB; an eighth of it for a gentle move.

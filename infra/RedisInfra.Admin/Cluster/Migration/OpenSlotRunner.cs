@@ -28,7 +28,7 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
     /// </summary>
     private async Task TellAsync(Member from, Member to, ImmutableArray<int> slots)
     {
-        var source = new ClusterMasters(observed).Of(from).Self;
+        var source = new ClusterMasters(context, observed).Of(from).Self;
         var replies = await context.ExecuteAsync(to, [SlotCommands.Nodes]);
         var known = WindowRoles.Read(to, replies[0]);
         var self = known.First(record => record.IsMyself);
@@ -62,7 +62,7 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
         await context.Commits.EnterAsync();
         try
         {
-            var id = new ClusterMasters(observed).Of(owner).Self.Id;
+            var id = new ClusterMasters(context, observed).Of(owner).Self.Id;
             // In the order of each step's list, in which the old owner comes first.
             for (var turn = 0; turn < steps.Max(step => step.Tell.Length); turn++)
             {

@@ -17,6 +17,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
 {
     private const int MaxRoundsWithoutSlots = 200;
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_measurementLasts = TimeSpan.FromSeconds(1);
     private static readonly string[] s_accessErrors = ["NOAUTH", "WRONGPASS", "NOPERM"];
     private readonly MoveOptions _options = options ?? new MoveOptions();
 
@@ -25,10 +26,14 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     /// </summary>
     private readonly MigrationLock _nodes = nodes as MigrationLock ?? new MigrationLock(nodes,
         $"Redis Cluster \"{request.Desired.Name}\"", request.Members, options, options?.Say);
-    private readonly bool _isOwn = nodes is not MigrationLock;
+    private readonly INodes _given = nodes;
     private MigrationMethod? _method = options?.Method;
     private bool _isSearched;
     private string? _output;
+    private Measurement? _measured;
+
+    /// <summary>The same with other options. Right after a plan, it needn't measure the data again.</summary>
+    public Rebalancer With(MoveOptions others) => new(_given, request, others) { _measured = _measured };
 
     /// <summary>Plans without changing anything.</summary>
     /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
@@ -71,7 +76,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             pulse.End();
             await beating;
             await context.Latency.DisposeAsync();
-            if (_isOwn)
+            if (_nodes != _given)
                 await _nodes.LeaveAsync();
         }
     }
@@ -121,7 +126,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                     }
                     if (isFirst)
                         await CheckFirstAsync(observed, context.Stop);
-                    isFirst = false;
+                    (isFirst, _measured) = (false, null);
                     await ActAsync(context, observed, look.Load, look.Result);
                     continue;
                 }
@@ -150,6 +155,10 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     {
         var counts = await OpenSlotReader.ReadAsync(_nodes, observed, cancellationToken);
         var asked = _method is { } method ? request with { Method = method } : request;
+        var fingerprint = ClusterFingerprint.Of(observed);
+        if (_measured?.Fingerprint == fingerprint && _nodes.Time.GetElapsedTime(_measured.At) < s_measurementLasts)
+            return (RebalancePlanner.Plan(observed, _measured.Load, counts, asked), _measured.Load);
+
         // Measuring asks for every slot, but isn't needed to find out whether there is anything to do.
         var first = RebalancePlanner.Plan(observed, ClusterLoad.Empty, counts, asked);
         if (first is RebalanceResult.NotReady)
@@ -159,6 +168,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         if (first is RebalanceResult.Balanced)
             return (first, ClusterLoad.Empty);
         var load = await LoadReader.ReadAsync(_nodes, observed, cancellationToken);
+        _measured = first is RebalanceResult.Steps ? new(fingerprint, _nodes.Time.GetTimestamp(), load) : null;
         return (RebalancePlanner.Plan(observed, load, counts, asked), load);
     }
 
@@ -245,4 +255,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         RedisErrorException error => !s_accessErrors.Contains(error.Code),
         _ => NodeObserver.IsSilence(exception),
     };
+
+    /// <summary>The data of a cluster without stranded keys, in which slots have to move.</summary>
+    private sealed record Measurement(string Fingerprint, long At, ClusterLoad Load);
 }

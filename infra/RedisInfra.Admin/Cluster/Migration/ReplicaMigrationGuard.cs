@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Observation;
@@ -14,15 +15,12 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
 {
     private static readonly TimeSpan s_restoreWithin = TimeSpan.FromSeconds(5);
     private readonly List<Member> _changed = [];
-    private readonly HashSet<string> _noted = new(StringComparer.Ordinal);
+    private readonly ConcurrentBag<string> _noted = [];
 
     public async Task SetAsync(IEnumerable<Member> members, CancellationToken cancellationToken)
     {
-        foreach (var member in members)
-        {
-            _changed.Add(member);
-            await SetAsync(member, cancellationToken);
-        }
+        _changed.AddRange(members);
+        await Task.WhenAll(_changed.Select(member => SetAsync(member, cancellationToken)));
     }
 
     /// <summary>Restores the setting, even if the move was cancelled.</summary>
@@ -68,7 +66,7 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
     private static async Task RestoreAsync(INodes nodes, IEnumerable<Member> members)
     {
         using var deadline = new CancellationTokenSource(s_restoreWithin, nodes.Time);
-        foreach (var member in members)
+        await Task.WhenAll(members.Select(async member =>
         {
             try
             {
@@ -76,7 +74,7 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
                 await nodes.ExecuteAsync(
                     member, [RespCommand.Of("CONFIG", "SET", SavedSetting.Setting, "yes")], deadline.Token);
                 if (template is null || !SavedSetting.Has(template))
-                    continue;
+                    return;
                 await nodes.ExecuteAsync(member,
                     [RespCommand.Of("CONFIG", "SET", SavedSetting.Holder, SavedSetting.Without(template))],
                     deadline.Token);
@@ -86,7 +84,7 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
             {
                 // A member that is gone has no setting to restore; one that restarts reads its file again.
             }
-        }
+        }));
     }
 
     private static async Task<string?> TemplateAsync(

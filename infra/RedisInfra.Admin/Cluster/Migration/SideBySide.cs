@@ -1,30 +1,30 @@
 namespace RedisInfra.Admin.Cluster.Migration;
 
-/// <summary>Runs work in parallel, with a limit, and only one item per lane at a time.</summary>
+/// <summary>Runs work in parallel, as far as a rule allows it.</summary>
 internal static class SideBySide
 {
     /// <summary>
-    /// Starts items in order as their lanes become free. After a failure no new ones start, and the running ones
-    /// finish.
+    /// Starts items in order when they fit beside the running ones. After a failure no new ones start, and the
+    /// running ones finish.
     /// </summary>
     /// <exception cref="OperationCanceledException">It was stopped before all items had finished.</exception>
     public static async Task RunAsync<T>(
-        IReadOnlyList<T> items, Func<T, string[]> lanesOf, int atOnce, Func<T, Task> run, CancellationToken stop)
+        IReadOnlyList<T> items, Func<T, IReadOnlyCollection<T>, bool> fits, Func<T, Task> run, CancellationToken stop)
     {
         var waiting = items.ToList();
-        var running = new Dictionary<Task, string[]>();
+        var running = new Dictionary<Task, T>();
         Exception? failure = null;
         while (waiting.Count > 0 || running.Count > 0)
         {
-            for (var i = 0; i < waiting.Count && running.Count < Math.Max(1, atOnce); i++)
+            for (var i = 0; i < waiting.Count; i++)
             {
                 if (failure is not null || stop.IsCancellationRequested)
                     break;
-                if (lanesOf(waiting[i]).Any(lane => running.Values.Any(busy => busy.Contains(lane))))
+                if (running.Count > 0 && !fits(waiting[i], running.Values))
                     continue;
                 var item = waiting[i];
                 waiting.RemoveAt(i--);
-                running.Add(run(item), lanesOf(item));
+                running[run(item)] = item;
             }
             if (running.Count == 0)
                 break;

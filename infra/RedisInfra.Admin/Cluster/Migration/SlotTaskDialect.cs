@@ -17,6 +17,12 @@ internal abstract class SlotTaskDialect
         _ => throw new InvalidOperationException($"bug in RedisInfra: {method} isn't carried out by servers"),
     };
 
+    /// <summary>Most migrations to one destination at a time.</summary>
+    public virtual int MaxImports => 1;
+
+    /// <summary>Most keys in one migration, unless a single slot has more.</summary>
+    public virtual long MaxKeys => long.MaxValue;
+
     /// <summary>The member that receives the commands.</summary>
     public abstract Member Asked(SlotWindow window);
 
@@ -100,6 +106,12 @@ internal abstract class SlotTaskDialect
             redis.call('CLUSTER', 'CANCELSLOTMIGRATIONS')
             return 1
             """;
+
+        /// <summary>A destination idles for half of a migration, while its source forks, waits or deletes.</summary>
+        public override int MaxImports => 3;
+
+        /// <summary>The source deletes them all in one step, and answers no client for about 1 µs a key.</summary>
+        public override long MaxKeys => 100_000;
 
         public override RespCommand List { get; } = RespCommand.Of("CLUSTER", "GETSLOTMIGRATIONS");
 

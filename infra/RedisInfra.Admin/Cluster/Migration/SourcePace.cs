@@ -1,28 +1,15 @@
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>The measured speed and distance of one source.</summary>
-internal sealed class SourcePace(MoveOptions options, int nodeTimeoutMs)
+internal sealed class SourcePace(WindowLimits limits)
 {
-    private static readonly TimeSpan s_least = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan s_most = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan s_margin = TimeSpan.FromSeconds(5);
+    public WindowLimits Limits { get; } = limits;
 
     /// <summary>Determines the number of keys in a batch.</summary>
-    public MigratePace Pace { get; } = new(
-        options.Gentle ? options.Budget / MoveOptions.GentleParts : options.Budget);
+    public MigratePace Pace { get; } = new(limits.Budget);
 
     /// <summary>The time of a command that does nothing: the shortest of the last few.</summary>
     public TimeSpan RoundTrip { get; private set; }
-
-    /// <summary>
-    /// The timeout of MIGRATE between the two nodes. It blocks the source up to three times in one MIGRATE (connect,
-    /// write, read), and a node that is blocked for the whole node timeout is failed over.
-    /// </summary>
-    public TimeSpan MigrateTimeout { get; } = TimeSpan.FromMilliseconds(
-        Math.Clamp(nodeTimeoutMs / 4.0, s_least.TotalMilliseconds, s_most.TotalMilliseconds));
-
-    /// <summary>The timeout for the reply to a batch.</summary>
-    public TimeSpan ReplyTimeout => (MigrateTimeout * 4) + s_margin;
 
     /// <summary>The last error of a MIGRATE, for messages.</summary>
     public string LastError { get; set; } = "";

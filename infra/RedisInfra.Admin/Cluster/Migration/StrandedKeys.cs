@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text;
 using RedisInfra.Admin.Nodes;
@@ -18,7 +17,6 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 public static class StrandedKeys
 {
-    private const int AtOnce = 16;
     private const int Shown = 5;
     private const int SlotsAtOnce = 1024;
 
@@ -98,18 +96,9 @@ public static class StrandedKeys
     private static async Task<ImmutableArray<Finding>> LookAsync(
         INodes nodes, List<NodeView.Live> masters, Member[] owners, CancellationToken cancellationToken)
     {
-        var found = new ConcurrentBag<Finding>();
-        foreach (var some in masters.Chunk(AtOnce))
-        {
-            await Task.WhenAll(some.Select(async view =>
-            {
-                if (!await HasMoreAsync(nodes, view, cancellationToken))
-                    return;
-                if (await HeldAsync(nodes, view, owners, cancellationToken) is { } finding)
-                    found.Add(finding);
-            }));
-        }
-        return [.. found.OrderBy(one => one.Holder.Name, StringComparer.Ordinal)];
+        var found = await Task.WhenAll(masters.Select(async view => await HasMoreAsync(nodes, view, cancellationToken)
+            ? await HeldAsync(nodes, view, owners, cancellationToken) : null));
+        return [.. found.OfType<Finding>().OrderBy(one => one.Holder.Name, StringComparer.Ordinal)];
     }
 
     /// <summary>

@@ -1,12 +1,12 @@
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Gives a window's slots to their new owner: first at the destination, then at the source, then at all others (redis
-/// #7116, #9223), and waits until all agree. SETSLOT NODE at the destination would delete keys that the source still
-/// has, so the source is checked for keys right before, every time (hazard 4).
+/// Gives a window's slots to their new owner: first at the destination, then at the source, then at those that haven't
+/// heard the destination's announcement (redis #7116, #9223), and waits until all agree. SETSLOT NODE at the
+/// destination would delete keys that the source still has, so the source is checked for keys right before, every time
+/// (hazard 4).
 /// </summary>
 internal sealed class WindowCommit(MoveContext context, ClusterMasters masters, SlotWindow window)
 {
@@ -26,12 +26,7 @@ internal sealed class WindowCommit(MoveContext context, ClusterMasters masters, 
             await ClaimAsync(owner);
             context.Tally.Step();
             await context.ExecuteAsync(window.From, owner);
-            await MastersAgreement.AskAsync(Others(), async member =>
-            {
-                await context.ExecuteAsync(member, owner);
-                return "";
-            });
-            await MastersAgreement.WaitAsync(context, masters, window);
+            await masters.AgreeAsync(window, tell: member => context.ExecuteAsync(member, owner));
             return [];
         }
         finally
@@ -78,7 +73,4 @@ internal sealed class WindowCommit(MoveContext context, ClusterMasters masters, 
         }
         return left;
     }
-
-    private IEnumerable<Member> Others() => masters.All.Select(view => view.Member)
-        .Where(member => member.Name != window.From.Name && member.Name != window.To.Name);
 }

@@ -15,12 +15,14 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
 {
     public async Task RunAsync(SlotWindow window, SourcePace source)
     {
-        var (destination, counts, untold, leftovers) = await LookAsync(window, source);
+        var (destination, counts, untold, leftovers) = await LookAsync(window);
         context.Tally.Touch();
         List<RespCommand> importing = [.. untold.Select(slot => SlotCommands.Owner(slot, window.FromId)),
             .. window.Slots.Select(slot => SlotCommands.Importing(slot, window.FromId)),
             .. leftovers.SelectMany(key => SlotCommands.Drop(key.Name))];
-        await context.ExecuteAsync(window.To, importing);
+        var ping = context.PingAsync(window.From);
+        await Task.WhenAll(ping, context.ExecuteAsync(window.To, importing));
+        source.Pinged(await ping);
         var keys = new KeyMover(context, window, destination, source);
         IReadOnlyList<RespCommand> opening =
             [.. window.Slots.Select(slot => SlotCommands.Migrating(slot, window.ToId))];
@@ -43,7 +45,7 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
 
     /// <summary>Reads both nodes' views and their keys in these slots; changes nothing.</summary>
     private async Task<(NodeAddress Destination, List<(int Slot, long Keys)> Counts, ImmutableArray<int> Untold,
-        IReadOnlyList<HeldKey> Leftovers)> LookAsync(SlotWindow window, SourcePace source)
+        IReadOnlyList<HeldKey> Leftovers)> LookAsync(SlotWindow window)
     {
         List<RespCommand> questions =
             [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys), SavedSetting.Question];
@@ -72,9 +74,6 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
             if (sourceReplies[i + 1].Integer > 0)
                 counts.Add((window.Slots[i], sourceReplies[i + 1].Integer));
         }
-        var start = context.Nodes.Time.GetTimestamp();
-        await context.ExecuteAsync(window.From, [SlotCommands.Ping]);
-        source.Pinged(context.Nodes.Time.GetElapsedTime(start));
         var record = known.First(node => node.Id == window.ToId);
         return (new NodeAddress(record.Ip, record.Port), counts, WindowRoles.Untold(knownThere, window), leftovers);
     }

@@ -11,7 +11,8 @@ internal sealed class MoveFlags
         [.. Enum.GetNames<MethodChoice>().Select(name => name.ToLowerInvariant())];
 
     private readonly NumberOption _budget = NumberOption.Of(
-        "--budget-ms", "The time that one MIGRATE may block the servers: more is faster. Default: 1.", 0.1, 1000);
+        "--budget-ms", "The time that a batch of keys may block the servers: more is faster. Default: a quarter of a "
+            + "round trip, from 1 to 20.", 0.1, 1000);
 
     private readonly Option<bool> _gentle = new("--gentle")
     {
@@ -55,7 +56,7 @@ internal sealed class MoveFlags
         var standard = new MoveOptions();
         var options = standard with
         {
-            Budget = _budget.Read(parsed, findings) is { } budget ? TimeSpan.FromMilliseconds(budget) : standard.Budget,
+            Budget = _budget.Read(parsed, findings) is { } budget ? TimeSpan.FromMilliseconds(budget) : null,
             Gentle = parsed.GetValue(_gentle),
             LatencyLimit = _latency.Read(parsed, findings) is { } limit ? TimeSpan.FromMilliseconds(limit) : null,
             Timeout = timeout ?? standard.Timeout,

@@ -18,7 +18,8 @@ internal static class MoveSession
         CancellationToken cancellationToken)
     {
         var options = settings.Move with { Method = Method(settings.Method, session) };
-        var plan = await PlanAsync(new Rebalancer(session.Nodes, request, options), output, cancellationToken);
+        var rebalancer = new Rebalancer(session.Nodes, request, options);
+        var plan = await PlanAsync(rebalancer, output, cancellationToken);
         PlanView.Show(output, plan, options.Gentle);
         if (plan is RebalanceResult.Balanced || settings.IsDryRun)
         {
@@ -38,7 +39,7 @@ internal static class MoveSession
             ExpectedFingerprint = options.ExpectedFingerprint ?? (plan as RebalanceResult.Steps)?.Plan.Fingerprint,
         };
         var outcome = await new ProgressDisplay(output, TimeProvider.System).RunAsync(
-            options, shown => new Rebalancer(session.Nodes, request, shown).RunAsync(cancellationToken));
+            options, shown => rebalancer.With(shown).RunAsync(cancellationToken));
         OutcomeView.Show(output, outcome);
         output.Write(new { Plan = PlanView.Document(plan, options.Gentle), Outcome = OutcomeView.Document(outcome) });
         return ExitCodes.Done;

@@ -18,6 +18,21 @@ public static class ClusterNodesText
     public static ImmutableArray<NodeRecord> Parse(string text) =>
         [.. text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(ParseLine)];
 
+    /// <summary>Reads only lines that contain a word, until one matches; null if none does.</summary>
+    /// <exception cref="FormatException">Such a line isn't as documented.</exception>
+    public static NodeRecord? Find(string text, string word, Predicate<NodeRecord> matches)
+    {
+        for (var rest = text.AsSpan(); rest.IndexOf(word) is >= 0 and var at;)
+        {
+            var end = rest[at..].IndexOf('\n') is >= 0 and var length ? at + length : rest.Length;
+            var record = ParseLine(rest[(rest[..at].LastIndexOf('\n') + 1)..end].Trim().ToString());
+            if (matches(record))
+                return record;
+            rest = rest[end..];
+        }
+        return null;
+    }
+
     /// <summary>Reads one line.</summary>
     /// <exception cref="FormatException">The line isn't as documented.</exception>
     public static NodeRecord ParseLine(string line)

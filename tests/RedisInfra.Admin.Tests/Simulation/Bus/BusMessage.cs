@@ -34,13 +34,8 @@ internal sealed class BusMessage
 
     public required long Offset { get; init; }
 
-    /// <summary>Nodes that are mentioned, a bit each, and those of them that the sender takes for failing.</summary>
-    public ulong Mentioned { get; init; }
-
-    public ulong Failing { get; init; }
-
-    /// <summary>Of those mentioned: the masters.</summary>
-    public ulong Masters { get; init; }
+    /// <summary>Nodes that are mentioned, by their numbers, and what the sender takes them for.</summary>
+    public List<(int Index, bool IsFailing, bool IsMaster)>? Mentioned { get; init; }
 
     /// <summary>The node that FAIL and UPDATE are about.</summary>
     public Identity? About { get; init; }

@@ -50,9 +50,7 @@ internal static class BusSender
     public static BusMessage Heartbeat(
         SimulatedNode node, BusKind kind, Identity? to = null, Handshake? handshake = null)
     {
-        ulong mentioned = 0;
-        ulong failing = 0;
-        ulong masters = 0;
+        var mentioned = new List<(int, bool, bool)>();
         var peers = node.View.Peers;
         var wanted = Math.Max(MentionedAtLeast, peers.Count / 10);
         for (var i = 0; i < wanted && peers.Count > 2; i++)
@@ -62,18 +60,13 @@ internal static class BusSender
             if (peer.IsSuspected)
                 Mention(peer);
         }
-        return Make(node, kind, mentioned, failing, masters, handshake: handshake);
+        return Make(node, kind, mentioned, handshake: handshake);
 
         void Mention(Peer peer)
         {
             if (peer == node.View.Myself || peer.Id == to || (!peer.HasLink && peer.SlotCount == 0))
                 return;
-            var bit = 1UL << peer.Id.Index;
-            mentioned |= bit;
-            if (peer.IsFailing)
-                failing |= bit;
-            if (peer.IsMaster)
-                masters |= bit;
+            mentioned.Add((peer.Id.Index, peer.IsFailing, peer.IsMaster));
         }
     }
 
@@ -90,7 +83,7 @@ internal static class BusSender
     }
 
     private static BusMessage Make(
-        SimulatedNode node, BusKind kind, ulong mentioned = 0, ulong failing = 0, ulong masters = 0,
+        SimulatedNode node, BusKind kind, List<(int, bool, bool)>? mentioned = null,
         Identity? about = null, long aboutEpoch = 0, SlotClaim? slots = null, bool isForced = false,
         Handshake? handshake = null)
     {
@@ -106,8 +99,6 @@ internal static class BusSender
             Slots = owner.Claim,
             Offset = node.LogEnd,
             Mentioned = mentioned,
-            Failing = failing,
-            Masters = masters,
             About = about,
             AboutEpoch = aboutEpoch,
             AboutSlots = slots,

@@ -1,4 +1,3 @@
-using System.Numerics;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
 
 namespace RedisInfra.Admin.Tests.Simulation.Bus;
@@ -8,15 +7,13 @@ internal static class Gossip
 {
     public static void Take(SimulatedNode node, Peer sender, BusMessage message)
     {
-        for (var left = message.Mentioned; left != 0; left &= left - 1)
+        foreach (var (index, isFailing, isMaster) in message.Mentioned ?? [])
         {
-            var index = BitOperations.TrailingZeroCount(left);
-            var bit = 1UL << index;
             var peer = node.View.Find(index);
             if (peer is null)
-                Add(node, message.Sender, index, (message.Masters & bit) != 0);
+                Add(node, message.Sender, index, isMaster);
             else if (sender.IsMaster && peer != node.View.Myself)
-                Report(node, sender, peer, (message.Failing & bit) != 0);
+                Report(node, sender, peer, isFailing);
         }
     }
 

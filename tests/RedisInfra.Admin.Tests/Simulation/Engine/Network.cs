@@ -1,28 +1,32 @@
+using System.Runtime.InteropServices;
+
 namespace RedisInfra.Admin.Tests.Simulation.Engine;
 
 /// <summary>Who reaches whom, and how long it takes. Places are the nodes by number, and two more.</summary>
 internal sealed class Network(Agenda agenda, SeededRandom random)
 {
     /// <summary>Where the process that moves slots is.</summary>
-    public const int Us = 60;
+    public const int Us = -1;
 
     /// <summary>Where clients are.</summary>
-    public const int Clients = 61;
+    public const int Clients = -2;
 
-    private const int PlaceCount = 62;
-    private readonly long[,] _lastArrival = new long[PlaceCount, PlaceCount];
-    private readonly bool[,] _cut = new bool[PlaceCount, PlaceCount];
+    private readonly Dictionary<(int, int), long> _lastArrival = [];
+    private readonly HashSet<(int, int)> _cut = [];
 
     /// <summary>The most that a message takes when nothing is wrong.</summary>
     public int SpreadUs { get; set; } = 400;
 
-    public bool Reaches(int from, int to) => !_cut[from, to];
+    /// <summary>What a command of ours, and its reply, each take longer.</summary>
+    public int DistanceUs { get; set; }
 
-    public void Cut(int one, int other) => _cut[one, other] = _cut[other, one] = true;
+    public bool Reaches(int from, int to) => !_cut.Contains((from, to));
 
-    public void Heal(int one, int other) => _cut[one, other] = _cut[other, one] = false;
+    public void Cut(int one, int other) => _cut.UnionWith([(one, other), (other, one)]);
 
-    public void HealAll() => Array.Clear(_cut);
+    public void Heal(int one, int other) => _cut.ExceptWith([(one, other), (other, one)]);
+
+    public void HealAll() => _cut.Clear();
 
     public int LatencyUs() => 100 + random.Below(SpreadUs);
 
@@ -31,8 +35,9 @@ internal sealed class Network(Agenda agenda, SeededRandom random)
     {
         if (!Reaches(from, to))
             return;
-        _lastArrival[from, to] = Math.Max(_lastArrival[from, to] + 1, agenda.NowUs + LatencyUs());
-        agenda.At(_lastArrival[from, to], arrive);
+        ref var last = ref CollectionsMarshal.GetValueRefOrAddDefault(_lastArrival, (from, to), out _);
+        last = Math.Max(last + 1, agenda.NowUs + LatencyUs());
+        agenda.At(last, arrive);
     }
 
     /// <summary>Does something at the other end, unless the way there is cut when it sets out.</summary>

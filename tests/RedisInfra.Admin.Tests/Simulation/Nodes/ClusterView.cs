@@ -5,10 +5,10 @@ namespace RedisInfra.Admin.Tests.Simulation.Nodes;
 /// <summary>What one node believes about the cluster: its nodes.conf.</summary>
 internal sealed class ClusterView
 {
-    public const int MaxPeers = 60;
-    private const byte Nobody = 255;
+    public const int MaxPeers = 512;
+    private const short Nobody = -1;
 
-    private readonly byte[] _owners = new byte[SlotRange.SlotCount];
+    private readonly short[] _owners = new short[SlotRange.SlotCount];
     private readonly Peer?[] _peers = new Peer?[MaxPeers];
     private readonly List<Peer> _list = [];
     private readonly ulong[] _unclaimed = new ulong[SlotClaim.WordCount];
@@ -93,14 +93,14 @@ internal sealed class ClusterView
         }
         else
         {
-            _owners[slot] = (byte)owner.Id.Index;
+            _owners[slot] = (short)owner.Id.Index;
             owner.Add(slot);
         }
         Changed();
     }
 
     /// <summary>At the start of a run: who owns what, by the number of each slot's owner.</summary>
-    public void LoadOwners(byte[] owners, IReadOnlyDictionary<int, (SlotClaim Claim, int Count)> claims)
+    public void LoadOwners(short[] owners, IReadOnlyDictionary<int, (SlotClaim Claim, int Count)> claims)
     {
         owners.CopyTo(_owners, 0);
         foreach (var (index, (claim, count)) in claims)
@@ -119,8 +119,7 @@ internal sealed class ClusterView
     {
         var peer = new Peer(id);
         _peers[id.Index] = peer;
-        _list.Add(peer);
-        _list.Sort((one, other) => one.Id.Index - other.Id.Index);
+        _list.Insert(_list.FindLastIndex(other => other.Id.Index < id.Index) + 1, peer);
         Changed();
         return peer;
     }

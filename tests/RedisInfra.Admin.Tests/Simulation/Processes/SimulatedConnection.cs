@@ -79,6 +79,8 @@ internal sealed class SimulatedConnection(SimulatedProcess process, SimulatedNod
         return batch.Replies.Task;
     }
 
+    private long ArrivalUs() => _world.NowUs + _world.Network.LatencyUs() + _world.Network.DistanceUs;
+
     private void Open()
     {
         _isOpening = true;
@@ -120,7 +122,7 @@ internal sealed class SimulatedConnection(SimulatedProcess process, SimulatedNod
         });
         if (!_world.Network.Reaches(Us, node.Place))
             return;
-        _lastArrivalUs = Math.Max(_lastArrivalUs + 1, _world.NowUs + _world.Network.LatencyUs() + batch.Fate.DelayUs);
+        _lastArrivalUs = Math.Max(_lastArrivalUs + 1, ArrivalUs() + batch.Fate.DelayUs);
         _world.Agenda.At(_lastArrivalUs, () =>
         {
             if (_isCut)
@@ -264,7 +266,7 @@ internal sealed class SimulatedConnection(SimulatedProcess process, SimulatedNod
     {
         if (!_world.Network.Reaches(node.Place, Us))
             return;
-        _lastReplyUs = Math.Max(_lastReplyUs + 1, _world.NowUs + _world.Network.LatencyUs());
+        _lastReplyUs = Math.Max(_lastReplyUs + 1, ArrivalUs());
         _world.Agenda.At(_lastReplyUs, () =>
         {
             if (!process.IsAlive || batch.IsEnded)

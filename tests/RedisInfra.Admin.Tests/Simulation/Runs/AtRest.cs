@@ -64,7 +64,7 @@ internal static class AtRest
         {
             var node = world.Nodes.Single(node => node.Member.Shard == shard && node.Member.Index == index);
             var isToFresh = node.View.Myself.Master is { } master
-                && !scenario.Owners.Contains((byte)master.Node.Member.Shard);
+                && !scenario.Owners.Contains((short)master.Node.Member.Shard);
             if (!node.IsMaster && !isToFresh)
                 world.Oracle.Violations.Add($"{node} was a master and has become a replica");
         }

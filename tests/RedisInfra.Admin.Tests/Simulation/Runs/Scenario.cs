@@ -25,7 +25,7 @@ internal sealed record Scenario
     public required ImmutableDictionary<int, int> Masters { get; init; }
 
     /// <summary>The shard that owns each slot.</summary>
-    public required byte[] Owners { get; init; }
+    public required short[] Owners { get; init; }
 
     /// <summary>What the second of two processes wants.</summary>
     public required RebalanceRequest Other { get; init; }
@@ -49,6 +49,9 @@ internal sealed record Scenario
 
     public required MoveOptions Options { get; init; }
 
+    /// <summary>Half of what a round trip between our process and a node takes longer.</summary>
+    public int DistanceUs { get; init; }
+
     public RebalanceRequest Request => new(Desired) { Leaving = Leaving };
 
     /// <summary>Whether a member is still there when all is over.</summary>
@@ -59,7 +62,7 @@ internal sealed record Scenario
         + $"{Members.Length} members, leaving: {string.Join(' ', Leaving.Select(member => member.Name))}, "
         + $"{(Profile.IsValkey ? "valkey " : "")}{Profile.Version}, {Profile.Persistence}, "
         + $"timeout {Profile.NodeTimeoutMs} ms, lag {Profile.ReplicaLagUs} µs, {FillPercent} % filled, "
-        + $"{Clients} clients, {HalfMovedSlots} half moved, "
+        + $"{Clients} clients, {HalfMovedSlots} half moved, {DistanceUs} µs away, "
         + $"{(Occupied < 0 ? "" : $"{Members[Occupied].Name} has keys, ")}"
         + $"faults: {string.Join(", ", Faults.Select(fault =>
             $"{fault.Kind}@{fault.At}{(fault.CountsMoves ? "" : "*")}"))}";

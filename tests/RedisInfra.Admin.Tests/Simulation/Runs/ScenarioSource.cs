@@ -5,6 +5,7 @@ using RedisInfra.Admin.Tests.Simulation.Faults;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Tests.Simulation.Runs;
@@ -17,8 +18,6 @@ internal sealed class ScenarioSource(SeededRandom random)
 {
     private const int FirstPort = 6379;
     private const int MostMembers = 20;
-
-    /// <summary>Each run of letting members leave gives each of them another id, and a world has 60.</summary>
     private const int MostLeaving = 4;
 
     private static readonly ScenarioKind[] s_kinds =
@@ -31,11 +30,32 @@ internal sealed class ScenarioSource(SeededRandom random)
     {
         var kind = random.Pick(s_kinds);
         var drawn = DrawMoves(kind);
-        return kind switch
+        drawn = kind switch
         {
             ScenarioKind.Drain => Departing(drawn),
             ScenarioKind.Form => Forming(drawn),
             _ => drawn,
+        };
+        return drawn with { DistanceUs = random.OneIn(5) ? 25_000 : 0 };
+    }
+
+    /// <summary>Equal shards without replicas. The last has no slots yet.</summary>
+    public Scenario Large(int shards, string version, bool isValkey)
+    {
+        ImmutableArray<Member> members = [.. Enumerable.Range(0, shards).Select(shard => NewMember(shard, 0, shard))];
+        return DrawMoves(ScenarioKind.Rebalance) with
+        {
+            Profile = new ServerProfile { Version = version, IsValkey = isValkey, NodeTimeoutMs = 15_000 },
+            Members = members,
+            Desired = DesiredCluster.Of("sim", members),
+            Leaving = [],
+            Masters = members.ToImmutableDictionary(member => member.Shard, _ => 0),
+            Owners = [.. SlotSet.All.Select(slot => (short)(slot * (shards - 1) / SlotRange.SlotCount))],
+            FillPercent = 100,
+            Clients = 4,
+            Faults = [new PlannedFault(FaultKind.KillUs, 20, CountsMoves: true)],
+            HalfMovedSlots = 0,
+            Options = new MoveOptions(),
         };
     }
 
@@ -135,7 +155,9 @@ internal sealed class ScenarioSource(SeededRandom random)
     }
 
     private static Member NewMember(int shard, int index, int place) =>
-        new($"s-{shard}-{index}", shard, index, $"10.0.0.{place + 1}", FirstPort) { GossipIp = $"10.0.0.{place + 1}" };
+        new($"s-{shard}-{index}", shard, index, Ip(place), FirstPort) { GossipIp = Ip(place) };
+
+    private static string Ip(int place) => $"10.0.{place / 250}.{(place % 250) + 1}";
 
     private ServerProfile Profile()
     {

@@ -21,11 +21,15 @@ internal sealed class SimulationRun
     private readonly List<Attempt> _attempts = [];
     private readonly Func<SimulatedProcess, INodes>? _broken;
 
-    public SimulationRun(ulong seed, bool isTraced = false, Func<SimulatedProcess, INodes>? broken = null)
+    public SimulationRun(
+        ulong seed, bool isTraced = false, Func<SimulatedProcess, INodes>? broken = null,
+        Func<ScenarioSource, Scenario>? draw = null)
     {
         Seed = seed;
         _world = new World(seed, isTraced);
-        Scenario = new ScenarioSource(_world.Random.Fork()).Draw();
+        var source = new ScenarioSource(_world.Random.Fork());
+        Scenario = draw?.Invoke(source) ?? source.Draw();
+        _world.Network.DistanceUs = Scenario.DistanceUs;
         _broken = broken;
     }
 

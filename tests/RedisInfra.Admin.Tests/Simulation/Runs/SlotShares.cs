@@ -20,26 +20,26 @@ internal sealed class SlotShares(SeededRandom random)
     }
 
     /// <summary>Nearly what each shard is to own, new ones nothing, leaving ones a little.</summary>
-    public byte[] Owners(List<int> weights, int standing, int added, int leaving)
+    public short[] Owners(List<int> weights, int standing, int added, int leaving)
     {
-        var owners = new byte[SlotRange.SlotCount];
+        var owners = new short[SlotRange.SlotCount];
         var total = weights.Sum();
         var slot = 0;
         for (int shard = 0, sum = 0; shard < weights.Count; shard++)
         {
             sum += weights[shard];
             var end = (int)((long)SlotRange.SlotCount * sum / total);
-            var owner = (byte)(shard < standing ? shard : random.Below(standing));
+            var owner = (short)(shard < standing ? shard : random.Below(standing));
             for (; slot < end; slot++)
                 owners[slot] = owner;
         }
         for (var i = 0; i < leaving; i++)
-            Give((byte)(standing + added + i), random.Between(1, 40));
+            Give((short)(standing + added + i), random.Between(1, 40));
         for (var i = random.Below(4); i > 0; i--)
-            Give((byte)random.Below(standing), random.Between(1, 25));
+            Give((short)random.Below(standing), random.Between(1, 25));
         return owners;
 
-        void Give(byte shard, int count)
+        void Give(short shard, int count)
         {
             for (var left = count; left > 0;)
             {

@@ -60,15 +60,15 @@ internal static class WorldBuilder
         }
     }
 
-    private static (byte[] Owners, Dictionary<int, (SlotClaim Claim, int Count)> Claims) Owners(
+    private static (short[] Owners, Dictionary<int, (SlotClaim Claim, int Count)> Claims) Owners(
         Scenario scenario, Dictionary<int, SimulatedNode> masters)
     {
-        var owners = new byte[SlotRange.SlotCount];
+        var owners = new short[SlotRange.SlotCount];
         var bits = masters.Values.ToDictionary(node => node.Id.Index, _ => new ulong[SlotClaim.WordCount]);
         for (var slot = 0; slot < SlotRange.SlotCount; slot++)
         {
             var index = masters[scenario.Owners[slot]].Id.Index;
-            owners[slot] = (byte)index;
+            owners[slot] = (short)index;
             bits[index][slot >> 6] |= 1UL << (slot & 63);
         }
         return (owners, bits.ToDictionary(pair => pair.Key,
@@ -76,7 +76,7 @@ internal static class WorldBuilder
     }
 
     private static void Know(
-        World world, SimulatedNode node, Dictionary<int, SimulatedNode> masters, byte[] owners,
+        World world, SimulatedNode node, Dictionary<int, SimulatedNode> masters, short[] owners,
         Dictionary<int, (SlotClaim Claim, int Count)> claims)
     {
         var view = node.View;

@@ -1,0 +1,62 @@
+using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Model.Cluster.Slots;
+
+namespace Redis.Tests.Migration;
+
+/// <summary>What a move sends, near the servers and far from them.</summary>
+public sealed class DistanceTests
+{
+    private const int Moved = SlotRange.SlotCount / 4;
+
+    [Fact]
+    public async Task RunAsync_FarAway_SendsManySlotsInARoundTrip_AndDoesNotTellEveryMaster()
+    {
+        await using var cluster = await MoveCluster.StartAsync();
+        await cluster.Keys.FillAsync(10_000);
+        var nodes = cluster.Watch();
+        var roundTrips = 0;
+        nodes.Before = _ =>
+        {
+            Interlocked.Increment(ref roundTrips);
+            return Task.Delay(50);
+        };
+
+        await cluster.MoveAsync(cluster.Out, nodes: nodes);
+
+        Assert.InRange(roundTrips, 1, Moved / 4);
+        Assert.InRange(nodes.Sent.Count(sent => sent.IsSetSlot("NODE")), 2 * Moved, 3 * Moved);
+        await cluster.AssertAtRestAsync(Moved, Moved, Moved, Moved);
+        await cluster.Keys.AssertAllAsync();
+    }
+
+    /// <summary>Hazard 17: with few keys in each slot, many MIGRATEs would fit into a batch.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(50)]
+    public async Task RunAsync_TheDestinationHangs_TheSourceWaitsLessThanTheNodeTimeout(int roundTripMs)
+    {
+        await using var cluster = await MoveCluster.StartAsync();
+        await cluster.Keys.FillAsync(10_000);
+        var (nodes, destination) = (cluster.Watch(), cluster.Servers.Of(cluster.Master(3)));
+        var waitedMs = 0;
+        nodes.Before = async batch =>
+        {
+            await Task.Delay(roundTripMs);
+            if (waitedMs == 0 && batch.Count(sent => sent.Is("MIGRATE")) > 1)
+                destination.Suspend();
+        };
+        nodes.After = (batch, replies) =>
+        {
+            var timeouts = batch.Where((_, i) => replies[i].ErrorCode == "IOERR").Sum(sent => int.Parse(sent.Words[5]));
+            waitedMs = Math.Max(waitedMs, timeouts);
+            if (timeouts > 0)
+                destination.Continue();
+            return Task.FromResult(replies);
+        };
+
+        await cluster.MoveAsync(cluster.Some, new MoveOptions { MaxSources = 1 }, nodes);
+
+        Assert.InRange(waitedMs, 1, (await cluster.ViewAsync(cluster.Master(0))).NodeTimeoutMs);
+        await cluster.Keys.AssertAllAsync();
+    }
+}
