@@ -46,8 +46,9 @@ internal sealed class Violations(string where, Severity severity = Severity.Erro
     /// <returns>All findings.</returns>
     public async Task<IReadOnlyList<Diagnostic>> AllAsync()
     {
-        foreach (var rule in _waiting)
-            await rule().ConfigureAwait(false);
+        // A rule may add rules for the inputs inside of its value.
+        for (var i = 0; i < _waiting.Count; i++)
+            await _waiting[i]().ConfigureAwait(false);
         _waiting.Clear();
         return _found;
     }

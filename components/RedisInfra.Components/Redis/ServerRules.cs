@@ -7,10 +7,11 @@ internal static class ServerRules
     public static void Check(RedisServerArgs args, string name, ManagedDirectives managed, Violations found)
     {
         PodRules.Check(args, found);
+        BindingRules.Check(name, args.Pod, found);
         Engines.CheckImage(args, found);
         var passwords = new PasswordRules(args.AllowWeakPasswords, found);
         passwords.OfDefaultUser("Password", args.Password);
-        passwords.Check("PreviousPassword", args.PreviousPassword);
+        passwords.OfPrevious(args.Password, args.PreviousPassword);
         UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, found);
         DefaultUser(args, found);
         TlsRules.Check(args.Tls, found);

@@ -27,10 +27,11 @@ internal static class TwemproxyValidation
         CheckPorts(args, found);
         CheckProxy(args.Proxy, found);
         PodRules.Check(args, found);
+        BindingRules.Check(name, args.Pod, found);
         Engines.CheckImage(args, found);
         var passwords = new PasswordRules(args.AllowWeakPasswords, found);
         passwords.OfDefaultUser("Password", args.Password);
-        passwords.Check("PreviousPassword", args.PreviousPassword);
+        passwords.OfPrevious(args.Password, args.PreviousPassword);
         TlsRules.Check(args.Tls, found);
         ServiceRules.Check("Service", args.Service, found);
         if (args.Service.NodePort is not null && args.Pools.Count > 1)

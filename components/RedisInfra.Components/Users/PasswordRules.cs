@@ -26,6 +26,21 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
         }
     });
 
+    /// <summary>Checks the previous password of a default user.</summary>
+    public void OfPrevious(Input<string>? password, Input<string>? previous) => found.CheckSource(
+        previous, (value, isInUse) =>
+        {
+            if (value.Length > 0)
+            {
+                Check("PreviousPassword", value, isInUse);
+                found.Check(password, current => RefuseBoth(current.Length == 0, "is set and Password is empty"));
+            }
+            else
+            {
+                RefuseBoth(!isInUse, "is empty");
+            }
+        });
+
     /// <summary>Checks any other password. If another resource provides it, it is in use and may be short.</summary>
     public void Check(string field, Input<string>? password) =>
         found.CheckSource(password, (value, isInUse) => Check(field, value, isInUse));
@@ -64,6 +79,16 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
                     $"Use one of {MinLength} or more as soon as your clients can");
             }
         });
+
+    private void RefuseBoth(bool isSo, string what)
+    {
+        if (isSo)
+        {
+            found.Add(
+                "RI2069", $"PreviousPassword {what}", "a user can't have a password and none at the same time",
+                "Leave it out. To change without a gap, see docs/how-to/existing-passwords.md");
+        }
+    }
 
     private void Check(string field, string value, bool isInUse)
     {

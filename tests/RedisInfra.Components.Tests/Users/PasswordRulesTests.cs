@@ -34,6 +34,17 @@ public sealed class PasswordRulesTests
         }
     }
 
+    [Theory]
+    [InlineData("", "old")]
+    [InlineData("new", "")]
+    public async Task Check_APasswordAndNoneAtOnce_IsRefused(string password, string previous)
+    {
+        var found = RedisStandaloneValidation.Check(
+            "a", new() { Password = password, PreviousPassword = previous, AllowWeakPasswords = true });
+
+        Assert.Equal("RI2069", Assert.Single(await found.AllAsync()).Code);
+    }
+
     [Fact]
     public async Task Check_EmptyPasswordOfAUserOrInvalidMasterName_IsRefusedAnyway()
     {
