@@ -16,8 +16,10 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
     private readonly SortedDictionary<string, RespCommand> _settings = new(StringComparer.Ordinal);
 
     private IReadOnlyList<PodRole> _roles = [];
-    private bool _isInTransaction;
     private bool _isWatching;
+
+    /// <summary>Whether commands are only queued, until EXEC.</summary>
+    public bool IsInTransaction { get; private set; }
 
     /// <summary>The connection that gave the last reply.</summary>
     public Connection Current { get; private set; } = null!;
@@ -40,7 +42,7 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
             PodRole.First(session._roles) ?? throw pods.Target.Refusal(
                 "RI6073", "its master or a proxy should get the commands",
                 $"its pods don't show which one that is ({string.Join("; ", session._roles)})",
-                "Try again when a failover has ended, or select a pod with --pod"),
+                "Select a pod with --pod, or try again when its master is ready, with all its sidecars"),
             cancellationToken);
         return session;
     }
@@ -50,7 +52,7 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
     {
         var reply = await Current.SendAsync(command, cancellationToken);
         // Another pod knows nothing of MULTI and WATCH.
-        var follows = pods.Target.Pod is null && !_isInTransaction && !_isWatching;
+        var follows = pods.Target.Pod is null && !IsInTransaction && !_isWatching;
         for (var count = 0; follows && count < MaxRedirections && reply.ErrorCode is "MOVED" or "ASK"; count++)
         {
             var isAsk = reply.ErrorCode == "ASK";
@@ -67,13 +69,13 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
 
         if (command.Name is "AUTH" or "SELECT" && reply.Text == "OK")
             _settings[command.Name] = command;
-        (_isInTransaction, _isWatching) = (command.Name, reply.Text) switch
+        (IsInTransaction, _isWatching) = (command.Name, reply.Text) switch
         {
             ("MULTI", "OK") => (true, _isWatching),
             ("WATCH", "OK") => (false, true),
             ("UNWATCH", "OK") or ("RESET", "RESET") => (false, false),
-            ("EXEC" or "DISCARD", _) when _isInTransaction => (false, false),
-            _ => (_isInTransaction, _isWatching),
+            ("EXEC" or "DISCARD", _) when IsInTransaction => (false, false),
+            _ => (IsInTransaction, _isWatching),
         };
         return reply;
     }

@@ -36,7 +36,12 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
                 return false;
         }
 
-        return true;
+        if (!session.IsInTransaction)
+            return true;
+        await errors.WriteLineAsync(new Diagnostic(
+            "RI6074", "the input", "it ends inside of MULTI", "queued commands only run with EXEC, so none has run",
+            "Send them again, with EXEC at the end").ToString());
+        return false;
 
         byte[]? Next() => editor is null
             ? piped!.ReadLine() is { } bytes ? Encoding.Latin1.GetBytes(bytes) : null

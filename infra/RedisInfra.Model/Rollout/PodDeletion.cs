@@ -35,8 +35,8 @@ public static class PodDeletion
             ? $"it may have the last copy of some data, and its server doesn't say ({silent.Reason.TrimEnd('.')})"
             : $"its data is only in {(pod.IsEphemeral ? "the pod" : "its memory")}, and no ready pod has a copy",
         "It wasn't deleted. Run up again when its server answers and a master or replica has the same data: it "
-        + "continues. If this change also adds replicas, add them in an up of their own first. Deleting the pod by "
-        + "hand gives its data up");
+        + "continues. If this change also adds replicas, add them in an up of their own first. If a sidecar keeps "
+        + "the other pods from being ready, mend what it needs first. Deleting the pod by hand gives its data up");
 
     /// <summary>A master that stops waits until a linked replica has its last writes.</summary>
     private static bool HasCopy(Redis other, Redis server) => other is { IsEmpty: false, IsLoading: false }

@@ -88,7 +88,9 @@ internal sealed class RestartReview(
         {
             Risk failed = new(RiskKind.Doubt, new(
                 "RI4813", inputs.Subject, "a server with the new image and settings was started on trial",
-                $"that failed: {failure.TrimEnd('.')}", "Correct the cause, or take the change back"));
+                $"that failed: {failure.TrimEnd('.')}",
+                "Correct the cause, or take the change back. If it also changes passwords, the servers have the new "
+                + "ones already, and the binding Secrets get them when up succeeds"));
             return restart with { Risks = [failed] };
         }
 
