@@ -59,18 +59,22 @@ internal sealed class FakeObjects : IKubernetesObjects
         IsThere ? Task.FromResult(Served.Contains($"{apiVersion}/{kind}"))
             : Task.FromException<bool>(new IOException("nobody answers"));
 
-    public Task<JsonObject?> GetAsync(ObjectText value, CancellationToken cancellationToken) =>
-        Forbidden.Contains(value.Kind) ? throw NotAllowed : Task.FromResult(Standing.GetValueOrDefault(value.Words));
+    public async Task<JsonObject?> GetAsync(ObjectText value, CancellationToken cancellationToken)
+    {
+        await CallMeter.CountAsync();
+        return Forbidden.Contains(value.Kind) ? throw NotAllowed : Standing.GetValueOrDefault(value.Words);
+    }
 
-    public Task<IReadOnlyList<JsonObject>> ListAsync(
+    public async Task<IReadOnlyList<JsonObject>> ListAsync(
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken)
     {
+        await CallMeter.CountAsync(isList: true);
         Assert.Contains($"{apiVersion}/{kind}", Served);
         if (Forbidden.Contains(kind))
             throw NotAllowed;
-        return Task.FromResult<IReadOnlyList<JsonObject>>([.. Standing.Values.Where(value =>
+        return [.. Standing.Values.Where(value =>
             value.Kind() == kind && (labels?.Split(',') ?? []).All(label => label.Split('=') is [var key, var wanted]
-            && (string?)value["metadata"]?["labels"]?[key] == wanted))]);
+            && (string?)value["metadata"]?["labels"]?[key] == wanted))];
     }
 
     public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken)
@@ -94,7 +98,7 @@ internal sealed class FakeObjects : IKubernetesObjects
         Assert.Contains(value.ServedAs, Served);
         Standing.Remove(value.Words);
         Deleted?.Invoke(value);
-        return Task.CompletedTask;
+        return CallMeter.CountAsync();
     }
 
     /// <summary>What a controller does after an object has been deleted.</summary>
@@ -105,7 +109,7 @@ internal sealed class FakeObjects : IKubernetesObjects
 
     public Task WaitAsync(
         JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken) =>
-        WhyNotReady(value) is { } why ? Task.FromException(why) : Task.CompletedTask;
+        WhyNotReady(value) is { } why ? Task.FromException(why) : CallMeter.CountAsync();
 
     /// <summary>The Jobs that have run.</summary>
     public List<(BackupJob Job, string Command)> Jobs { get; } = [];

@@ -23,9 +23,9 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
 
     public async Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken)
     {
+        await CallMeter.CountAsync();
         if (agent.Secret is not null)
             return Agent?.Invoke(agent.Pod, call) ?? throw new IOException($"pod {agent.Pod} isn't there");
-        await Task.CompletedTask;
         var (code, output) = Exec?.Invoke(agent.Pod, ScriptCalls.Command(call))
             ?? throw new IOException($"pod {agent.Pod} isn't there");
         return ScriptCalls.Reply(call, code, output);
@@ -37,13 +37,16 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
     public Task<IReadOnlyDictionary<string, string>> PodIpsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyDictionary<string, string>>(Ips);
 
-    public Task<IReadOnlyList<PodState>> PodsAsync(string selector, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<PodState>>([.. Running]);
+    public async Task<IReadOnlyList<PodState>> PodsAsync(string selector, CancellationToken cancellationToken)
+    {
+        await CallMeter.CountAsync(isList: true);
+        return [.. Running];
+    }
 
     public Task<IReadOnlyDictionary<string, string>> SecretAsync(string name, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyDictionary<string, string>>(new Dictionary<string, string>());
 
-    public Task RefreshAsync(string pod, string mark, CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task RefreshAsync(string pod, string mark, CancellationToken cancellationToken) => CallMeter.CountAsync();
 
     public Task<IReadOnlyList<string>> WorkloadsAsync(string selector, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<string>>(Workloads);

@@ -21,10 +21,12 @@ internal static class DamagedServers
             await using var client = await place.ConnectAsync(cancellationToken);
             var pods = await client.ListAsync(
                 "v1", "Pod", place.Namespace, new KubeSelector(Labels: selector), cancellationToken);
-            var agents = pods.Items.Where(pod => !PodDiagnosis.IsServing(pod)).Select(PodAgent.Of);
-            foreach (var agent in agents.Where(agent => agent.Container is ServerContainers.Redis or ""))
+            var agents = pods.Items.Where(pod => !PodDiagnosis.IsServing(pod)).Select(PodAgent.Of)
+                .Where(agent => agent.Container is ServerContainers.Redis or "").ToList();
+            var replies = await Concurrently.SelectAsync(
+                agents, agent => place.CallAsync(client, agent, new AgentCall.GetStatus(), cancellationToken));
+            foreach (var (agent, reply) in agents.Zip(replies))
             {
-                var reply = await place.CallAsync(client, agent, new AgentCall.GetStatus(), cancellationToken);
                 if (reply.Status?.Damage is { } damage)
                     damaged.Add(new DamagedServer(place, agent, damage));
                 else if (Finding(place, agent.Pod, reply) is { } finding)

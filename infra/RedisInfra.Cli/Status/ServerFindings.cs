@@ -13,8 +13,6 @@ namespace RedisInfra.Cli.Status;
 /// <summary>Finds masters of any topology whose memory is full, or that have only a part of a restore.</summary>
 internal static class ServerFindings
 {
-    private const int AtOnce = 16;
-
     public static async Task<IReadOnlyList<Diagnostic>> FindAsync(
         StackRecords records, CancellationToken cancellationToken)
     {
@@ -26,12 +24,9 @@ internal static class ServerFindings
                 "v1", "Pod", place.Namespace, new KubeSelector(Labels: selector), cancellationToken);
             var servers = pods.Items.Where(pod => PodDiagnosis.IsServing(pod))
                 .Select(PodAgent.Of).Where(agent => agent.Container == ServerContainers.Redis);
-            foreach (var some in servers.Chunk(AtOnce))
-            {
-                var findings = await Task.WhenAll(some.Select(async agent => Judge(
-                    agent.Pod, await place.CallAsync(client, agent, new AgentCall.Describe(), cancellationToken))));
-                found.AddRange(findings.SelectMany(own => own));
-            }
+            var findings = await Concurrently.SelectAsync(servers, async agent => Judge(
+                agent.Pod, await place.CallAsync(client, agent, new AgentCall.Describe(), cancellationToken)));
+            found.AddRange(findings.SelectMany(own => own));
         }
 
         return [.. found.OfType<Diagnostic>().Distinct()];

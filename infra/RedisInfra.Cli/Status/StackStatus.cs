@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Cli.Status;
@@ -30,8 +31,8 @@ internal sealed record StackStatus(
             one => ClusterStatusReader.ReadAsync(one, cancellationToken)));
         var servers = Task.WhenAll(records.Servers.Select(one => ServerStatusReader.ReadAsync(one, cancellationToken)));
         var pools = Task.WhenAll(records.Pools.Select(one => PoolStatusReader.ReadAsync(one, cancellationToken)));
-        var sentinels = Task.WhenAll(records.Sentinels.Select(
-            one => SentinelStatusReader.ReadAsync(one, cancellationToken)));
+        var sentinels = Concurrently.SelectAsync(
+            records.Sentinels, one => SentinelStatusReader.ReadAsync(one, cancellationToken));
         var ensembles = Task.WhenAll(records.Ensembles.Select(
             one => EnsembleStatusReader.ReadAsync(one, cancellationToken)));
         var backups = await Task.WhenAll(records.Backups.Select(one => BackupStatus.ReadAsync(one, cancellationToken)));

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
@@ -70,12 +71,9 @@ internal sealed class AgentFilesResource(ProviderEnvironment environment, Engine
         {
             log.Progress(change.Urn, Progress);
             var existing = await pods.PodsAsync(change.Inputs.Pods, cancellationToken);
-            foreach (var pod in left.ToList())
-            {
-                if (existing.All(one => one.Name != pod.Name) || await IsReplacedAsync(pod))
-                    left.Remove(pod);
-            }
-
+            left.RemoveAll(pod => existing.All(one => one.Name != pod.Name));
+            var isReplaced = await Concurrently.SelectAsync(left, IsReplacedAsync);
+            left = [.. left.Where((_, index) => !isReplaced[index])];
             if (left.Count == 0)
                 return;
             if (environment.Time.GetElapsedTime(start) > s_replacedWithin)

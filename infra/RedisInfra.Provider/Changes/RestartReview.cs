@@ -39,9 +39,7 @@ internal sealed class RestartReview(
         if (restarting.Count == 0)
             return new(inputs, old, []);
 
-        var servers = new List<RunningServer>();
-        foreach (var some in all.Chunk(PodDeleter.MaxAtOnce))
-            servers.AddRange(await Task.WhenAll(some.Select(AskAsync)));
+        var servers = await Concurrently.SelectAsync(all, AskAsync);
         var gaps = Unchecked.Of("the data", DataRules.Unasked(servers)).ToList();
         Risk?[] risks =
         [

@@ -16,9 +16,6 @@ namespace RedisInfra.Provider.Rollout;
 internal sealed class PodDeleter(
     ProviderEnvironment environment, KubernetesSettings settings, IKubernetesObjects objects, IKubernetesPods pods)
 {
-    /// <summary>The most pods that are asked at the same time.</summary>
-    public const int MaxAtOnce = 16;
-
     private const string Instance = "app.kubernetes.io/instance";
 
     /// <summary>Containers with data come first, because somebody's sidecar may have one of these names too.</summary>
@@ -64,7 +61,7 @@ internal sealed class PodDeleter(
             .Where(one => PodDiagnosis.IsReady(one) && ServerOf(one) == ServerOf(pod))
             .GroupBy(one => StuckPods.SetOf(one) == StuckPods.SetOf(pod)).OrderByDescending(group => group.Key);
         var others = new List<ServerData>();
-        foreach (var some in ready.SelectMany(group => group.Chunk(MaxAtOnce)))
+        foreach (var some in ready.SelectMany(group => group.Chunk(Concurrently.Limit)))
         {
             others.AddRange(
                 await Task.WhenAll(some.Select(one => AskAsync(environment, pods, one, cancellationToken))));

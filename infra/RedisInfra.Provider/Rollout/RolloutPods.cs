@@ -67,10 +67,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         IReadOnlyCollection<RolloutPod> outdated, CancellationToken cancellationToken)
     {
         var states = (await _pods.PodsAsync(_inputs.Pods, cancellationToken)).ToDictionary(pod => pod.Name);
-        var asked = new List<RolloutPod>();
-        foreach (var some in outdated.Chunk(PodDeleter.MaxAtOnce))
-            asked.AddRange(await Task.WhenAll(some.Select(AskAsync)));
-        return RolloutPlan.Order(asked);
+        return RolloutPlan.Order(await Concurrently.SelectAsync(outdated, AskAsync));
 
         async Task<RolloutPod> AskAsync(RolloutPod pod)
         {

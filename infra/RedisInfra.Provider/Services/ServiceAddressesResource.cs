@@ -21,9 +21,9 @@ internal sealed class ServiceAddressesResource(ProviderEnvironment environment, 
     {
         var inputs = change.Inputs;
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var addresses = new List<PropertyValue>();
-        foreach (var service in inputs.Services)
-            addresses.Add(Address(service, await WaitAsync(change, objects, service, cancellationToken)));
+        var hosts = await Concurrently.SelectAsync(
+            inputs.Services, service => WaitAsync(change, objects, service, cancellationToken));
+        var addresses = inputs.Services.Zip(hosts, Address).ToList();
         // A member that leaves still has slots, and its Service is deleted after its pod.
         foreach (var (service, host) in Earlier(change).Where(old => !inputs.Services.Contains(old.Service)))
         {

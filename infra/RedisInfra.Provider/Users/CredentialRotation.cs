@@ -1,3 +1,4 @@
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Users;
@@ -11,9 +12,7 @@ namespace RedisInfra.Provider.Users;
 /// </summary>
 internal sealed class CredentialRotation(ProviderEnvironment environment, IKubernetesPods pods, PodSecretInputs inputs)
 {
-    private const int MaxAtOnce = 32;
-
-    /// <summary>The time limit for one pod. Its kubelet may take almost two minutes to write a new Secret.</summary>
+    /// <summary>The time limit for the pods. A kubelet may take almost two minutes to write a new Secret.</summary>
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>The time limit for one call.</summary>
@@ -76,49 +75,43 @@ internal sealed class CredentialRotation(ProviderEnvironment environment, IKuber
 
     /// <summary>Asks running servers once which users and settings were changed by hand.</summary>
     public async Task<IReadOnlyList<PodAnswer>> FindDriftAsync(CancellationToken cancellationToken) =>
-        await AskAllAsync(
+        await Concurrently.SelectAsync(
             (await RunningAsync(cancellationToken))
                 .Where(pod => pod.Container is ServerContainers.Redis or ServerContainers.Sentinel or ""),
             pod => CallAsync(pod, new AgentCall.FindDrift(), cancellationToken));
 
-    /// <summary>Waits until all running pods use a revision of the Secret.</summary>
+    /// <summary>Waits until each pod uses a revision of the Secret, or has no server that could use another.</summary>
     /// <returns>The answers of pods that don't use it.</returns>
     public async Task<IReadOnlyList<PodAnswer>> SpreadAsync(string revision, CancellationToken cancellationToken)
     {
-        var answers = await AskAllAsync(
-            await RunningAsync(cancellationToken), pod => ConfirmAsync(pod, revision, cancellationToken));
-        answers.RemoveAll(answer => answer.IsDone);
-        _silent.UnionWith(answers.Where(answer => !answer.IsRefused).Select(answer => answer.Pod));
-        return answers;
-    }
-
-    private static async Task<List<PodAnswer>> AskAllAsync(
-        IEnumerable<PodState> running, Func<PodState, Task<PodAnswer>> ask)
-    {
-        var answers = new List<PodAnswer>();
-        foreach (var some in running.Chunk(MaxAtOnce))
-            answers.AddRange(await Task.WhenAll(some.Select(ask)));
-        return answers;
-    }
-
-    /// <summary>Asks a pod until it uses the revision, or has no running server that could use another one.</summary>
-    private async Task<PodAnswer> ConfirmAsync(PodState pod, string revision, CancellationToken cancellationToken)
-    {
+        var failed = new List<PodAnswer>();
+        var left = await RunningAsync(cancellationToken);
         var start = environment.Time.GetTimestamp();
-        while (true)
+        while (left.Count > 0)
         {
-            var answer = await CallAsync(pod, new AgentCall.Reload(revision), cancellationToken);
-            if (answer.IsDone || answer.IsRefused || pod.Container == "")
-                return answer;
-            var now = (await RunningAsync(cancellationToken)).Find(other => other.Name == pod.Name);
-            var waited = environment.Time.GetElapsedTime(start);
-            if (now is null || (answer.HasNoServer && waited > s_startsWithin))
-                return answer with { Reply = AgentReply.Done };
-            if (waited > s_podTimeout)
-                return answer;
-            pod = now;
-            await Task.Delay(s_askAgain, environment.Time, cancellationToken);
+            var hadTimeToStart = environment.Time.GetElapsedTime(start) > s_startsWithin;
+            var answers = await Concurrently.SelectAsync(
+                left, pod => CallAsync(pod, new AgentCall.Reload(revision), cancellationToken));
+            var open = answers.Where(answer => !answer.IsDone && !(answer.HasNoServer && hadTimeToStart)).ToList();
+            if (open.Count == 0)
+                break;
+            var running = (await RunningAsync(cancellationToken)).ToDictionary(pod => pod.Name);
+            var isLate = environment.Time.GetElapsedTime(start) > s_podTimeout;
+            left = [];
+            foreach (var answer in open.Where(answer => answer.IsRefused || running.ContainsKey(answer.Pod)))
+            {
+                if (answer.IsRefused || isLate || running[answer.Pod].Container == "")
+                    failed.Add(answer);
+                else
+                    left.Add(running[answer.Pod]);
+            }
+
+            if (left.Count > 0)
+                await Task.Delay(s_askAgain, environment.Time, cancellationToken);
         }
+
+        _silent.UnionWith(failed.Where(answer => !answer.IsRefused).Select(answer => answer.Pod));
+        return failed;
     }
 
     private async Task<PodAnswer> CallAsync(PodState pod, AgentCall call, CancellationToken cancellationToken)

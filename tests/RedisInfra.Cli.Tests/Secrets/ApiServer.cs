@@ -41,6 +41,9 @@ internal sealed class ApiServer : IDisposable
     /// <summary>The pods that it lists. No command can run in them.</summary>
     public JsonArray Pods { get; } = [];
 
+    /// <summary>What the answer to a request waits for.</summary>
+    public Func<string, Task> Hold { get; set; } = _ => Task.CompletedTask;
+
     public string Kubeconfig =>
         ClosedCluster.Kubeconfig.Replace("http://127.0.0.1:1", _listener.Prefixes.Single().TrimEnd('/'));
 
@@ -80,6 +83,7 @@ internal sealed class ApiServer : IDisposable
         var kind = (string?)body?["kind"];
         var request = $"{context.Request.HttpMethod} {context.Request.RawUrl}";
         Requests.Enqueue(kind == "Secret" ? request : $"{request} {text}");
+        await Hold(request);
         var (status, answer) = Refused.Contains(kind)
             ? (HttpStatusCode.UnprocessableContent, Failure($"admission webhook \"quotes\" denied the request: {text}"))
             : Answer(context.Request, body);

@@ -77,6 +77,20 @@ public sealed class AgentFilesTests
         await CreateAsync();
     }
 
+    [Fact]
+    public async Task Create_100Shards_AsksManyAgentsAtOnce()
+    {
+        var cluster = new FakeObjects { Served = { "v1/ConfigMap" }, Pods = _pods };
+        _pods.Running.AddRange(Enumerable.Range(0, 200).Select(number => Pod($"cache-{number}", true)));
+        _pods.Agent = (_, _) => AgentReply.Done with { Status = new(AgentProgram.Build, true, "") };
+
+        var calls = await CallMeter.OfAsync(() => cluster.Provider(new FakeEngine())
+            .Create(new CreateRequest(s_urn, s_inputs, TimeSpan.Zero, false), default));
+
+        Assert.Equal((2, 32), (calls.Lists, calls.MostAtOnce));
+        Assert.InRange(calls.Depth, 1, 20);
+    }
+
     private static PodState Pod(string name, bool isReady) =>
         new(name, true, false) { Container = "redis", IsReady = isReady, AgentSecret = "cache-access" };
 

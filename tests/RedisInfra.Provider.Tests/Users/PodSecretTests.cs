@@ -11,7 +11,7 @@ using RedisInfra.Provider.Users;
 namespace RedisInfra.Provider.Tests.Users;
 
 /// <summary>New users and passwords reach running pods in steps, and each step waits for the pods.</summary>
-public sealed class PodSecretTests
+public sealed partial class PodSecretTests
 {
     private const string Secret = "cache-access";
 

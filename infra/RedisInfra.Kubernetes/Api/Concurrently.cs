@@ -1,0 +1,41 @@
+namespace RedisInfra.Kubernetes;
+
+/// <summary>
+/// Makes a call for each of many pods or objects. One after another takes minutes from far away, and an API server
+/// refuses too many at once.
+/// </summary>
+public static class Concurrently
+{
+    /// <summary>The most calls that are under way at the same time.</summary>
+    public const int Limit = 32;
+
+    /// <summary>The results, in the order of the items. After a failure, no more calls start.</summary>
+    public static async Task<TResult[]> SelectAsync<T, TResult>(IEnumerable<T> items, Func<T, Task<TResult>> call)
+    {
+        var all = items.ToList();
+        var results = new TResult[all.Count];
+        var taken = -1;
+        await Task.WhenAll(all.Take(Limit).Select(_ => WorkAsync()));
+        return results;
+
+        async Task WorkAsync()
+        {
+            try
+            {
+                while (Interlocked.Increment(ref taken) is var index && index < all.Count)
+                    results[index] = await call(all[index]);
+            }
+            finally
+            {
+                Volatile.Write(ref taken, all.Count);
+            }
+        }
+    }
+
+    /// <summary>The same for calls without a result.</summary>
+    public static Task ForEachAsync<T>(IEnumerable<T> items, Func<T, Task> call) => SelectAsync(items, async item =>
+    {
+        await call(item);
+        return item;
+    });
+}

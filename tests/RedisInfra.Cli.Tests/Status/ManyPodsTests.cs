@@ -1,0 +1,47 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Cli.Repairs;
+using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Kubernetes;
+
+namespace RedisInfra.Cli.Tests.Status;
+
+public sealed class ManyPodsTests
+{
+    /// <summary>No pod answers before many have been asked.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Status_100Shards_ListsOnceAndAsksManyPodsAtOnce(bool areReady)
+    {
+        using var api = new ApiServer();
+        var (many, asked) = (new TaskCompletionSource(), 0);
+        api.Hold = request =>
+        {
+            if (!request.Contains("/exec"))
+                return Task.CompletedTask;
+            if (Interlocked.Increment(ref asked) == Concurrently.Limit)
+                many.SetResult();
+            return many.Task;
+        };
+        foreach (var shard in Enumerable.Range(0, 100))
+        {
+            api.Pods.Add(JsonNode.Parse($$"""
+                { "metadata": { "name": "cache-{{shard}}-0" }, "spec": { "containers": [{ "name": "redis" }] },
+                  "status": { "conditions": [{ "type": "Ready", "status": "{{areReady}}" }] } }
+                """));
+        }
+
+        var kubeconfig = Path.GetTempFileName();
+        await File.WriteAllTextAsync(kubeconfig, api.Kubeconfig);
+        var records = StackRecords.Of([]) with { Groups = [new(new PodPlace("default", null, kubeconfig), "a=b")] };
+
+        var findings = areReady
+            ? await ServerFindings.FindAsync(records, default)
+            : (await DamagedServers.FindAsync(records, default)).Others;
+
+        File.Delete(kubeconfig);
+        Assert.Equal(100, findings.Count(finding => $"{finding}".Contains("pods/exec is forbidden")));
+        Assert.Single(api.Requests, request => request.Contains("/pods?"));
+    }
+}
