@@ -75,7 +75,7 @@ public sealed class RedisCluster : RedisComponent
         RestoreJob? restore)
     {
         Resource[] early = restore is null ? [ClusterServices.Client(scope, workloads)] : [];
-        var rollout = Rollout.Of(scope, "rollout", sets, workloads);
+        var rollout = Rollout.Of(scope, "rollout", sets, workloads, scope.Args.ShardsAtOnce);
         var topology = ClusterActions.Topology(scope, sets, drain, [headless, rollout, .. early]);
         return (topology, restore is null ? topology : ClusterServices.Client(scope, [restore.Run(topology)]));
     }

@@ -20,6 +20,14 @@ public sealed class RedisClusterArgs : RedisServerArgs
     [OnChange(ChangeKind.Refused)]
     public RedisWorkload Workload { get; set; } = RedisWorkload.PerShard;
 
+    /// <summary>
+    /// The most pods that an update restarts at the same time, each in another shard. Without replicas, the default is
+    /// 1. A single StatefulSet only allows 1.
+    /// </summary>
+    /// <value>1 or more, and fewer than half of the shards; a tenth of the shards unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public int? MaxUnavailable { get; set; }
+
     /// <summary>The kind of address in redirects to clients.</summary>
     /// <value><see cref="RedisEndpointType.Ip"/> unless set.</value>
     [OnChange(ChangeKind.Restart)]
@@ -41,6 +49,8 @@ public sealed class RedisClusterArgs : RedisServerArgs
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisExternalArgs? External { get; set; }
+
+    internal int ShardsAtOnce => MaxUnavailable ?? (ReplicasPerShard == 0 ? 1 : Math.Max(1, Shards / 10));
 
     internal override int GraceSeconds => RedisClusterDefaults.GraceSeconds;
 }

@@ -1,5 +1,6 @@
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 
@@ -50,6 +51,7 @@ internal static class RedisClusterValidation
         });
         ServerRules.Check(args, name, ManagedDirectives.OfCluster, found);
         CheckMinReplicas(args, found);
+        CheckMaxUnavailable(args, found);
         ServiceRules.Check("Service", args.Service, found);
         ServiceRules.External(args.External, found, first =>
         {
@@ -72,6 +74,20 @@ internal static class RedisClusterValidation
         }
 
         return found;
+    }
+
+    private static void CheckMaxUnavailable(RedisClusterArgs args, Violations found)
+    {
+        var (most, why) = args.Workload == RedisWorkload.Single
+            ? (1, "the pods of a single StatefulSet restart one after another")
+            : (Math.Max(1, RolloutPlan.MinorityOf(args.Shards)),
+                $"more than half of the {args.Shards} masters must stay to elect a new one");
+        if (args.MaxUnavailable is { } limit && (limit < 1 || limit > most))
+        {
+            found.Add(
+                "RI2047", $"MaxUnavailable = {limit}", limit < 1 ? "no pod could restart" : why,
+                $"Set it to {(most == 1 ? "1" : $"1 to {most}")}, or leave it out");
+        }
     }
 
     private static void CheckMinReplicas(RedisClusterArgs args, Violations found) => found.Check(args.Config, config =>

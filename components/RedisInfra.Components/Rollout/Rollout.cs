@@ -3,8 +3,8 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Restarts the pods of StatefulSets when their template has changed: one after another, replicas before their master,
-/// and only while all others are ready. The StatefulSets have the update strategy OnDelete.
+/// Restarts the pods of StatefulSets when their template has changed: replicas before their master, in rounds that
+/// begin only while all pods are ready. The StatefulSets have the update strategy OnDelete.
 /// </summary>
 internal sealed class Rollout(string name, RolloutArgs args, CustomResourceOptions? options = null)
     : RedisInfraResource<Rollout, RolloutArgs>(name, args, options)
@@ -13,8 +13,9 @@ internal sealed class Rollout(string name, RolloutArgs args, CustomResourceOptio
     /// <param name="role">The role of the resource among the component's children.</param>
     /// <param name="sets">The StatefulSets, in the order in which their pods restart.</param>
     /// <param name="declared">The resources of these StatefulSets.</param>
+    /// <param name="maxUnavailable">How many of them may restart a pod at the same time.</param>
     internal static Rollout Of(
-        ComponentScope scope, string role, IEnumerable<ServerSet> sets, params IEnumerable<Resource> declared)
+        ComponentScope scope, string role, IEnumerable<ServerSet> sets, Resource[] declared, int maxUnavailable = 1)
     {
         var args = new RolloutArgs
         {
@@ -22,8 +23,10 @@ internal sealed class Rollout(string name, RolloutArgs args, CustomResourceOptio
             Kubernetes = scope.Kubernetes,
             Pods = $"{Labels.Instance}={scope.Name}",
         };
+        if (maxUnavailable > 1)
+            args.MaxUnavailable = maxUnavailable;
         foreach (var set in sets)
             args.Workloads.Add(set.Digest);
-        return new Rollout(scope.ChildName(role), args, scope.Child([.. declared]));
+        return new Rollout(scope.ChildName(role), args, scope.Child(declared));
     }
 }

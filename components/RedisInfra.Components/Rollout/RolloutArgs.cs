@@ -22,4 +22,8 @@ internal sealed class RolloutArgs : ResourceArgs
     /// </summary>
     [Input("workloads", required: true)]
     public InputList<string> Workloads { get; set; } = new();
+
+    /// <summary>The most StatefulSets that restart a pod at the same time; 1 unless set.</summary>
+    [Input("maxUnavailable")]
+    public Input<int>? MaxUnavailable { get; set; }
 }

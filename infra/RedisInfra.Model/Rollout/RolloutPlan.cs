@@ -2,9 +2,15 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Model.Rollout;
 
-/// <summary>Decides in which order pods restart. Pure.</summary>
+/// <summary>Decides in which order pods restart, and which of them together. Pure.</summary>
 public static class RolloutPlan
 {
+    /// <summary>Rough times for pods with little data, whose image is on the node.</summary>
+    private static readonly TimeSpan s_round = TimeSpan.FromSeconds(20), s_handover = TimeSpan.FromSeconds(2);
+
+    /// <summary>The most masters without which the others are still a majority.</summary>
+    public static int MinorityOf(int masters) => (masters - 1) / 2;
+
     /// <summary>
     /// Pods that aren't ready are first, because they serve nobody, and the new settings may correct them. Then one
     /// workload follows another. A master is the last one of its workload, so it hands over only once, and to a replica
@@ -15,4 +21,54 @@ public static class RolloutPlan
         .. pods.OrderBy(pod => pod.IsReady).ThenBy(pod => pod.Workload).ThenBy(pod => pod.IsMaster)
             .ThenByDescending(pod => pod.Number),
     ];
+
+    /// <summary>The pods among which <see cref="NextRound"/> chooses. Only their roles are needed.</summary>
+    public static ImmutableArray<RolloutPod> Candidates(IEnumerable<RolloutPod> left, int limit)
+    {
+        var order = Order(left);
+        return order is [{ IsReady: false } broken, ..] ? [broken]
+            : [.. order.GroupBy(pod => pod.Workload).Take(limit).SelectMany(pods => pods)];
+    }
+
+    /// <summary>
+    /// The pods that restart together once all pods are ready: the next one of each of the first shards. Each counts as
+    /// a lost vote, because a replica may become a master at any time. A pod that hasn't answered restarts alone.
+    /// </summary>
+    /// <param name="left">The pods that have to restart.</param>
+    /// <param name="limit">The most shards.</param>
+    public static ImmutableArray<RolloutPod> NextRound(IEnumerable<RolloutPod> left, int limit)
+    {
+        var round = new List<RolloutPod>();
+        // Somebody may have made a pod the replica of another workload's master.
+        var next = Candidates(left, limit).DistinctBy(pod => pod.Workload).DistinctBy(pod => pod.ReplicationId);
+        foreach (var pod in next)
+        {
+            limit = Math.Min(limit, pod.SpareVotes);
+            if (round.Count > 0 && round.Count >= limit)
+                break;
+            round.Add(pod);
+        }
+
+        return [.. round.OrderBy(pod => pod.IsMaster)];
+    }
+
+    /// <summary>
+    /// The pods of a round, grouped by when they are deleted. A master waits until the one before it has handed over:
+    /// masters vote once in an epoch, and a shard whose replica loses the election accepts no writes for 5 s.
+    /// </summary>
+    public static ImmutableArray<ImmutableArray<RolloutPod>> Steps(IEnumerable<RolloutPod> round) =>
+        [.. round.GroupBy(pod => pod.IsMaster ? pod.Name : "").Select(pods => pods.ToImmutableArray())];
+
+    /// <summary>All rounds, if nothing fails. The first pod restarts alone, so a bad change breaks only one.</summary>
+    public static ImmutableArray<ImmutableArray<RolloutPod>> Rounds(IEnumerable<RolloutPod> outdated, int limit)
+    {
+        var rounds = new List<ImmutableArray<RolloutPod>>();
+        for (var left = outdated.ToList(); left.Count > 0; left.RemoveAll(rounds[^1].Contains))
+            rounds.Add(NextRound(left, rounds.Count == 0 ? 1 : limit));
+        return [.. rounds];
+    }
+
+    /// <summary>About how long they take, without the time in which servers load or copy their data.</summary>
+    public static TimeSpan Duration(ImmutableArray<ImmutableArray<RolloutPod>> rounds) =>
+        rounds.Length * s_round + rounds.Sum(round => round.Count(pod => pod.IsMaster)) * s_handover;
 }

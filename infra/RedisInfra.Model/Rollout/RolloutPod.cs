@@ -1,3 +1,7 @@
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Servers;
+
 namespace RedisInfra.Model.Rollout;
 
 /// <summary>A pod that has to restart.</summary>
@@ -7,7 +11,28 @@ namespace RedisInfra.Model.Rollout;
 /// <param name="IsMaster">Whether others depend on it: a master with replicas, or the leader of an ensemble.</param>
 public sealed record RolloutPod(string Name, int Workload, bool IsReady, bool IsMaster)
 {
+    /// <summary>The history of its data, which all members of a shard have in common; "" if it isn't known.</summary>
+    public string ReplicationId { get; init; } = "";
+
+    /// <summary>How many more masters its cluster can lose and still elect; 0 if that isn't known.</summary>
+    public int SpareVotes { get; init; }
+
     internal int Number => int.TryParse(Name.AsSpan(Name.LastIndexOf('-') + 1), out var number) ? number : 0;
+
+    /// <summary>The pod with what its Redis server reports.</summary>
+    public RolloutPod With(ServerReport report)
+    {
+        var info = InfoText.Parse(report.Info);
+        // Not the declared shards: those that the same update adds have no vote yet.
+        var voters = NodeTable.Parse(report.ClusterNodes).Lines.Where(line => line.HasSlots).ToList();
+        var failed = voters.Count(line => line.Flags.Split(',').Any(flag => flag is "fail" or "fail?"));
+        return this with
+        {
+            IsMaster = info.Text("role") == "master" && info.Replicas.Any(),
+            ReplicationId = info.Text("master_replid"),
+            SpareVotes = RolloutPlan.MinorityOf(voters.Count) - failed,
+        };
+    }
 
     /// <inheritdoc/>
     public override string ToString() => IsMaster ? $"{Name} (master)" : Name;

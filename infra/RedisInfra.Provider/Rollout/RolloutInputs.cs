@@ -8,8 +8,9 @@ namespace RedisInfra.Provider.Rollout;
 /// <param name="Kubernetes">The cluster.</param>
 /// <param name="Pods">The label selector of the workloads and their pods.</param>
 /// <param name="Digests">The workloads in their order, each as "name@digest of its pod template".</param>
+/// <param name="MaxUnavailable">The most workloads that restart a pod at the same time.</param>
 internal sealed record RolloutInputs(
-    string Deployment, KubernetesSettings Kubernetes, string Pods, ImmutableArray<string> Digests)
+    string Deployment, KubernetesSettings Kubernetes, string Pods, ImmutableArray<string> Digests, int MaxUnavailable)
     : IInputs<RolloutInputs>
 {
     public string Id => $"{Kubernetes.Namespace}/{Deployment}";
@@ -25,6 +26,7 @@ internal sealed record RolloutInputs(
         var (deployment, pods) = (reader.Text("deployment"), reader.Text("pods"));
         var kubernetes = KubernetesSettings.Read(reader);
         var digests = reader.Texts("workloads");
-        return reader.IsComplete ? new RolloutInputs(deployment!, kubernetes!, pods!, digests) : null;
+        var limit = reader.Number("maxUnavailable", 1, int.MaxValue) ?? 1;
+        return reader.IsComplete ? new RolloutInputs(deployment!, kubernetes!, pods!, digests, limit) : null;
     }
 }

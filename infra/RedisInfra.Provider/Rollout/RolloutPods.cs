@@ -8,7 +8,6 @@ using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Model.Zookeeper.Members;
 using RedisInfra.Provider.Shared;
@@ -20,6 +19,9 @@ internal sealed class RolloutPods : IAsyncDisposable
 {
     private static readonly TimeSpan s_askAgain = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_createdWithin = TimeSpan.FromSeconds(10);
+
+    /// <summary>Enough for a second election.</summary>
+    private static readonly TimeSpan s_handedOverWithin = TimeSpan.FromSeconds(15);
     private readonly RolloutInputs _inputs;
     private readonly IKubernetesObjects _objects;
     private readonly IKubernetesPods _pods;
@@ -48,42 +50,40 @@ internal sealed class RolloutPods : IAsyncDisposable
         IReadOnlyCollection<string> changed, CancellationToken cancellationToken)
     {
         var sets = await SetsAsync(cancellationToken);
-        var pods = await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken);
+        var pods = (await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken)).ToLookup(StuckPods.SetOf);
         var outdated = new List<RolloutPod>();
         foreach (var (place, set) in sets.Index())
         {
             outdated.AddRange(
-                from pod in pods
-                where StuckPods.SetOf(pod) == set.Name()
-                    && (changed.Contains(set.Name()) || StuckPods.IsOutdated(pod, set))
+                from pod in pods[set.Name()]
+                where changed.Contains(set.Name()) || StuckPods.IsOutdated(pod, set)
                 select new RolloutPod(pod.Name(), place, PodDiagnosis.IsReady(pod), IsMaster: false));
         }
 
         return RolloutPlan.Order(outdated);
     }
 
-    /// <summary>Asks pods for their roles, which the order depends on within a workload, and orders them.</summary>
+    /// <summary>Asks pods for their roles, which the order depends on within a workload.</summary>
     public async Task<ImmutableArray<RolloutPod>> WithRolesAsync(
         IReadOnlyCollection<RolloutPod> outdated, CancellationToken cancellationToken)
     {
         var states = (await _pods.PodsAsync(_inputs.Pods, cancellationToken)).ToDictionary(pod => pod.Name);
-        return RolloutPlan.Order(await Concurrently.SelectAsync(outdated, AskAsync));
+        return [.. await Concurrently.SelectAsync(outdated, AskAsync)];
 
         async Task<RolloutPod> AskAsync(RolloutPod pod)
         {
             if (!pod.IsReady || !states.TryGetValue(pod.Name, out var state))
                 return pod;
             // Without an answer the order is less good, but every order is safe.
-            var isMaster = await _environment.AskAsync(
+            return await _environment.AskAsync(
                 Timeouts.Read,
-                token => IsMasterAsync(state, token),
+                token => WithRoleAsync(pod, state, token),
                 why =>
                 {
                     Unasked.Add((pod.Name, why));
                     return Task.CompletedTask;
                 },
-                cancellationToken);
-            return pod with { IsMaster = isMaster };
+                cancellationToken) ?? pod;
         }
     }
 
@@ -91,82 +91,53 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task<IReadOnlyList<string>> UnreadyAsync(CancellationToken cancellationToken) =>
         [.. (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)).Select(pod => pod.Name())];
 
-    /// <summary>Deletes a pod unless data would be lost with it, and waits until its replacement is ready.</summary>
-    /// <returns>Null if it has restarted; otherwise why it stays.</returns>
+    /// <summary>Deletes pods at the same time, each unless data would be lost with it.</summary>
+    /// <returns>For each pod its object, if it had one, and why it stays, if it does.</returns>
+    public async Task<(string Name, JsonObject? Old, Diagnostic? Refusal)[]> TryDeleteAsync(
+        IEnumerable<RolloutPod> step, CancellationToken cancellationToken)
+    {
+        var sets = (await SetsAsync(cancellationToken)).ToDictionary(set => set.Name());
+        return await Concurrently.SelectAsync(step, async one =>
+        {
+            var pod = await _objects.GetAsync(PlaceOf(one.Name), cancellationToken);
+            return (one.Name, pod, pod is null ? null
+                : await _deleter.TryDeleteAsync(pod, sets[StuckPods.SetOf(pod)!], cancellationToken));
+        });
+    }
+
+    /// <summary>Waits until another pod of its workload has taken over from a master that was deleted.</summary>
+    /// <returns>Whether one has in time, and the workloads in which no pod was deleted are still ready.</returns>
+    public async Task<bool> AwaitHandoverAsync(
+        RolloutPod master, IEnumerable<string> deleted, CancellationToken cancellationToken)
+    {
+        var start = _environment.Time.GetTimestamp();
+        var sets = await SetsAsync(cancellationToken);
+        var ready = (await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken))
+            .Where(PodDiagnosis.IsReady).ToDictionary(pod => pod.Name());
+        if (!sets.Select(PodsOf).All(names => names.All(ready.ContainsKey) || names.Intersect(deleted).Any()))
+            return false;
+        var mates = sets.Select(PodsOf).Where(names => names.Contains(master.Name)).SelectMany(names => names)
+            .Where(name => name != master.Name && ready.ContainsKey(name)).ToList();
+        while (_environment.Time.GetElapsedTime(start) < s_handedOverWithin)
+        {
+            var answers = await Concurrently.SelectAsync(
+                mates, name => PodDeleter.ReadAsync(_environment, _pods, ready[name], cancellationToken));
+            if (answers.Any(answer => answer.Server is ServerData.Redis { IsMaster: true } server
+                && server.FormerReplicationId == master.ReplicationId))
+            {
+                return true;
+            }
+
+            await Task.Delay(s_askAgain, _environment.Time, cancellationToken);
+        }
+
+        return false;
+    }
+
+    /// <summary>Waits until a pod has another UID than <paramref name="old"/>, and is ready.</summary>
     /// <exception cref="ReadinessException">It doesn't become ready.</exception>
     /// <exception cref="TimeoutException">It isn't replaced.</exception>
-    public async Task<Diagnostic?> TryRestartAsync(
-        string name, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
-    {
-        var sets = await SetsAsync(cancellationToken);
-        var pod = await _objects.GetAsync(PlaceOf(name), cancellationToken);
-        if (pod is not null && await _deleter.TryDeleteAsync(
-            pod, sets.First(set => set.Name() == StuckPods.SetOf(pod)), cancellationToken) is { } refusal)
-        {
-            return refusal;
-        }
-
-        await AwaitReplacementAsync(name, pod?.Uid(), timeout, progress, cancellationToken);
-        return null;
-    }
-
-    /// <summary>Waits until all pods are ready.</summary>
-    /// <returns>Whether they were ready at once.</returns>
-    /// <exception cref="ReadinessException">One doesn't become ready.</exception>
-    /// <exception cref="TimeoutException">One that stops isn't replaced.</exception>
-    public async Task<bool> AwaitAllAsync(
-        TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
-    {
-        var wereReady = await AwaitSetsAsync(timeout, progress, cancellationToken);
-        // A StatefulSet still counts a pod as ready while it stops, for example during the drain of a node.
-        foreach (var pod in (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)))
-        {
-            var stopping = pod["metadata"]?["deletionTimestamp"] is null ? null : pod.Uid();
-            await AwaitReplacementAsync(pod.Name(), stopping, timeout, progress, cancellationToken);
-            wereReady = false;
-        }
-
-        return wereReady;
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await _objects.DisposeAsync();
-        await _pods.DisposeAsync();
-    }
-
-    private async Task<bool> IsMasterAsync(PodState pod, CancellationToken cancellationToken)
-    {
-        if (pod.Container == "")
-            throw new IOException(ServerContainers.Missing);
-        if (pod.Container == ServerContainers.Zookeeper)
-        {
-            await using var tunnel = await _pods.TunnelAsync(pod.Name, JoinPlanner.ClientPort, cancellationToken);
-            var answer = await FourLetterWord.AskAsync(tunnel, "srvr", cancellationToken);
-            return FourLetterWord.RoleOf(answer) == ZookeeperRole.Leader;
-        }
-
-        if (pod.Container != ServerContainers.Redis)
-            return false;
-        var reply = await _pods.CallAsync(pod.Agent, new AgentCall.Describe(), cancellationToken);
-        var info = InfoText.Parse(reply.Server?.Info ?? throw new IOException(reply.Message));
-        return info.Text("role") == "master" && info.Replicas.Any();
-    }
-
-    private ObjectText PlaceOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");
-
-    /// <summary>The pods that the declared StatefulSets should have, as far as they exist.</summary>
-    private async Task<IEnumerable<JsonObject>> AllAsync(CancellationToken cancellationToken)
-    {
-        var names = (await SetsAsync(cancellationToken))
-            .SelectMany(set => Enumerable.Range(0, SizeOf(set)).Select(number => $"{set.Name()}-{number}")).ToHashSet();
-        var pods = await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken);
-        return pods.Where(pod => names.Contains(pod.Name()));
-    }
-
-    private static int SizeOf(JsonObject set) => (int?)set["spec"]?["replicas"] ?? 1;
-
-    private async Task AwaitReplacementAsync(
+    public async Task AwaitReplacementAsync(
         string name, string? old, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
     {
         var start = _environment.Time.GetTimestamp();
@@ -191,13 +162,66 @@ internal sealed class RolloutPods : IAsyncDisposable
             $"{name} was deleted, but isn't replaced after {timeout.TotalMinutes:0.#} min. Check that its node works");
     }
 
+    /// <summary>Waits until all pods are ready.</summary>
+    /// <returns>Whether they were ready at once.</returns>
+    /// <exception cref="ReadinessException">One doesn't become ready.</exception>
+    /// <exception cref="TimeoutException">One that stops isn't replaced.</exception>
+    public async Task<bool> AwaitAllAsync(
+        TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
+    {
+        var wereReady = await AwaitSetsAsync(timeout, progress, cancellationToken);
+        // A StatefulSet still counts a pod as ready while it stops, for example during the drain of a node.
+        var unready = (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)).ToList();
+        await Concurrently.ForEachAsync(unready, pod => AwaitReplacementAsync(
+            pod.Name(), pod["metadata"]?["deletionTimestamp"] is null ? null : pod.Uid(), timeout, progress,
+            cancellationToken));
+        return wereReady && unready.Count == 0;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _objects.DisposeAsync();
+        await _pods.DisposeAsync();
+    }
+
+    private async Task<RolloutPod> WithRoleAsync(RolloutPod known, PodState pod, CancellationToken cancellationToken)
+    {
+        if (pod.Container == "")
+            throw new IOException(ServerContainers.Missing);
+        if (pod.Container == ServerContainers.Zookeeper)
+        {
+            await using var tunnel = await _pods.TunnelAsync(pod.Name, JoinPlanner.ClientPort, cancellationToken);
+            var answer = await FourLetterWord.AskAsync(tunnel, "srvr", cancellationToken);
+            return known with { IsMaster = FourLetterWord.RoleOf(answer) == ZookeeperRole.Leader };
+        }
+
+        if (pod.Container != ServerContainers.Redis)
+            return known;
+        var reply = await _pods.CallAsync(pod.Agent, new AgentCall.Describe(), cancellationToken);
+        return known.With(reply.Server ?? throw new IOException(reply.Message));
+    }
+
+    private ObjectText PlaceOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");
+
+    /// <summary>The pods that the declared StatefulSets should have, as far as they exist.</summary>
+    private async Task<IEnumerable<JsonObject>> AllAsync(CancellationToken cancellationToken)
+    {
+        var names = (await SetsAsync(cancellationToken)).SelectMany(PodsOf).ToHashSet();
+        var pods = await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken);
+        return pods.Where(pod => names.Contains(pod.Name()));
+    }
+
+    private static string[] PodsOf(JsonObject set) =>
+        [.. Enumerable.Range(0, SizeOf(set)).Select(number => $"{set.Name()}-{number}")];
+
+    private static int SizeOf(JsonObject set) => (int?)set["spec"]?["replicas"] ?? 1;
+
     private async Task<bool> AwaitSetsAsync(
         TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
     {
         var waiting = (await SetsAsync(cancellationToken))
             .Where(set => ((int?)set["status"]?["readyReplicas"] ?? 0) < SizeOf(set)).ToList();
-        foreach (var set in waiting)
-            await _objects.WaitAsync(set, timeout, progress, cancellationToken);
+        await Concurrently.ForEachAsync(waiting, set => _objects.WaitAsync(set, timeout, progress, cancellationToken));
         return waiting.Count == 0;
     }
 
@@ -209,11 +233,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         while (true)
         {
             var found = await _objects.ListAsync("apps/v1", "StatefulSet", _inputs.Pods, cancellationToken);
-            JsonObject[] sets =
-            [
-                .. _inputs.Workloads.Select(name => found.FirstOrDefault(set => set.Name() == name))
-                    .OfType<JsonObject>(),
-            ];
+            var sets = _inputs.Workloads.Join(found, name => name, set => set.Name(), (_, set) => set).ToList();
             if (sets.All(ReadinessRules.IsObserved))
                 return sets;
             await Task.Delay(s_askAgain, _environment.Time, cancellationToken);

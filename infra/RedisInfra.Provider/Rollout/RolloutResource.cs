@@ -1,12 +1,13 @@
 using System.Runtime.CompilerServices;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
-/// redisinfra:index:Rollout: restarts the pods whose StatefulSet has another template, one after another. Kubernetes
+/// redisinfra:index:Rollout: restarts the pods whose StatefulSet has another template, in a safe order. Kubernetes
 /// doesn't know which pod is a master, and updates all StatefulSets at the same time.
 /// </summary>
 internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
@@ -31,9 +32,13 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 var outdated = await pods.OutdatedAsync(changed, token);
                 if (outdated.Length == 0)
                     return;
-                var order = await pods.WithRolesAsync(outdated, token);
-                var names = Amounts.List(order.Select(pod => $"{pod}"), RolloutWork.MostNamed);
-                await log.InfoAsync(change.Urn, EffectKind.Restart, $"restart order: {names}");
+                var rounds = RolloutPlan.Rounds(
+                    await pods.WithRolesAsync(outdated, token), change.Inputs.MaxUnavailable);
+                var names = Amounts.List(
+                    rounds.SelectMany(round => round, (_, pod) => $"{pod}"), RolloutWork.MostNamed);
+                await log.InfoAsync(change.Urn, EffectKind.Restart,
+                    $"restart order: {names}; {RolloutWork.Pace(rounds.Max(round => round.Length))}, in about "
+                    + $"{Amounts.About(RolloutPlan.Duration(rounds))} plus the time to load the data");
                 await log.UncheckedAsync(change.Urn, Unchecked.Of("the role", pods.Unasked.Order()));
             },
             why => change.IsNew ? Task.CompletedTask

@@ -1,12 +1,16 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
-/// Restarts pods one after another. Each is deleted only while all others are ready, and the next one follows when its
-/// replacement is ready. A server that stops hands over by itself first.
+/// Restarts pods in the rounds that <see cref="RolloutPlan"/> chooses. A round begins only while all pods are ready,
+/// and ends when its replacements are. A server that stops hands over by itself first.
 /// </summary>
 internal sealed class RolloutWork(
     ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<RolloutInputs> change)
@@ -21,78 +25,100 @@ internal sealed class RolloutWork(
     private static readonly TimeSpan s_copyWithin = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
 
+    private readonly TimeSpan _timeout = change.TimeoutOr(s_podTimeout);
+    private readonly ConcurrentQueue<string> _done = [];
+
+    /// <summary>The pods that this round has deleted, with the UIDs that they had.</summary>
+    private readonly Dictionary<string, string?> _deleted = [];
+
+    /// <summary>How many pods restart together, in words.</summary>
+    public static string Pace(int most) => most > 1 ? $"up to {most} shards at once" : "one after another";
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var start = environment.Time.GetTimestamp();
-        var done = new List<string>();
-        var timeout = change.TimeoutOr(s_podTimeout);
         // The change may correct these. A pod that fails later stops the restart: the change may be the cause.
         var broken = await pods.UnreadyAsync(cancellationToken);
-        var progressed = start;
-        while (true)
+        var (progressed, most) = (start, 0);
+        Diagnostic? refusal = null;
+        while (await pods.OutdatedAsync([], cancellationToken) is [_, ..] left)
         {
-            var left = await pods.OutdatedAsync([], cancellationToken);
-            if (left.Length == 0)
-                break;
-            // Only the pods of one workload take turns, so the others needn't be asked for their roles yet.
-            var group = left.Where(pod => (pod.IsReady, pod.Workload) == (left[0].IsReady, left[0].Workload)).ToList();
-            var next = (await pods.WithRolesAsync(group, cancellationToken))[0];
-            var count = $"restart {done.Count + 1} of {done.Count + left.Length}";
+            _deleted.Clear();
+            var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.MaxUnavailable;
+            var round = RolloutPlan.NextRound(
+                await pods.WithRolesAsync(RolloutPlan.Candidates(left, limit), cancellationToken), limit);
+            var count = $"restart {_done.Count + round.Length} of {_done.Count + left.Length}";
             var progress = new Progress<string>(text => log.Progress(change.Urn, $"{count}: {text}"));
-            log.Progress(change.Urn, $"{count}: {next}");
-            Diagnostic? refusal;
+            log.Progress(change.Urn, $"{count}: {Names(round.Select(pod => $"{pod}"))}");
             try
             {
                 // After a wait, another pod may be the master.
-                if ((next.IsReady || !broken.Contains(next.Name))
-                    && !await pods.AwaitAllAsync(timeout, progress, cancellationToken))
+                if ((round[0].IsReady || !broken.Contains(round[0].Name))
+                    && !await pods.AwaitAllAsync(_timeout, progress, cancellationToken))
                 {
                     progressed = environment.Time.GetTimestamp();
                     continue;
                 }
 
-                left = left.RemoveAll(pod => pod.Name == next.Name);
-                refusal = await pods.TryRestartAsync(next.Name, timeout, progress, cancellationToken);
+                refusal = await DeleteAsync(round, cancellationToken);
+                await Concurrently.ForEachAsync(_deleted, async pod =>
+                {
+                    await pods.AwaitReplacementAsync(pod.Key, pod.Value, _timeout, progress, cancellationToken);
+                    _done.Enqueue(pod.Key);
+                });
             }
             catch (Exception exception) when (exception is ReadinessException or TimeoutException)
             {
                 await log.WarnAsync(change.Urn, exception.Message);
                 var about = exception is ReadinessException { Reasons: [var first, ..] } ? first.About : "a pod";
-                throw Stopped(about, done, left.Select(pod => pod.Name));
+                throw Stopped(about, left);
             }
 
-            if (refusal is null)
-            {
-                done.Add(next.Name);
+            most = Math.Max(most, _deleted.Count);
+            if (refusal is null || _deleted.Count > 0)
                 progressed = environment.Time.GetTimestamp();
-            }
             else if (environment.Time.GetElapsedTime(progressed) < s_copyWithin)
-            {
                 await Task.Delay(s_askAgain, environment.Time, cancellationToken);
-            }
             else
-            {
-                var state = State(done, left.Select(pod => pod.Name).Prepend(next.Name));
-                throw new DiagnosticException(refusal with { Fix = $"{state} {refusal.Fix}" });
-            }
+                throw new DiagnosticException(refusal with { Fix = $"{State([.. round, .. left])} {refusal.Fix}" });
         }
 
-        if (done.Count > 0)
+        if (!_done.IsEmpty)
         {
             var elapsed = environment.Time.GetElapsedTime(start);
-            await log.InfoAsync(change.Urn, $"{Amounts.Count(done.Count, "pod")} restarted, one after another, in "
+            await log.InfoAsync(change.Urn, $"{Amounts.Count(_done.Count, "pod")} restarted, {Pace(most)}, in "
                 + $"{elapsed.TotalSeconds:0} s");
         }
     }
 
-    private DiagnosticException Stopped(string broken, List<string> done, IEnumerable<string> left) => new(
-        new Diagnostic(
-            "RI4670", $"restart of \"{change.Inputs.Deployment}\"", "a pod only restarts while all others are ready",
-            $"{broken} doesn't become ready: the warning says why",
-            $"{State(done, left)} Correct the cause, or set the change back, and run up again: it continues"));
+    /// <summary>Deletes the pods of a round, until something goes wrong. The others are left for the next.</summary>
+    /// <returns>Why a pod stays for its data; null if none does.</returns>
+    private async Task<Diagnostic?> DeleteAsync(ImmutableArray<RolloutPod> round, CancellationToken cancellationToken)
+    {
+        RolloutPod? last = null;
+        foreach (var step in RolloutPlan.Steps(round))
+        {
+            if (last is { IsMaster: true } && !await pods.AwaitHandoverAsync(last, _deleted.Keys, cancellationToken))
+                break;
+            var tried = await pods.TryDeleteAsync(step, cancellationToken);
+            foreach (var (name, old, _) in tried.Where(pod => pod.Refusal is null))
+                _deleted[name] = old?.Uid();
+            if (tried.Select(pod => pod.Refusal).OfType<Diagnostic>().FirstOrDefault() is { } refusal)
+                return refusal;
+            last = step[0];
+        }
 
-    private static string State(List<string> done, IEnumerable<string> left) =>
-        $"Restarted: {Names(done)}. Not restarted: {Names(left)}.";
+        return null;
+    }
+
+    private DiagnosticException Stopped(string broken, IEnumerable<RolloutPod> left) => new(
+        new Diagnostic(
+            "RI4670", $"restart of \"{change.Inputs.Deployment}\"", "it only goes on while all pods are ready",
+            $"{broken} doesn't become ready: the warning says why",
+            $"{State(left)} Correct the cause, or set the change back, and run up again: it continues"));
+
+    private string State(IEnumerable<RolloutPod> left) =>
+        $"Restarted: {Names(_done)}. Not restarted: {Names(left.Select(pod => pod.Name).Except(_deleted.Keys))}.";
 
     private static string Names(IEnumerable<string> names) =>
         names.Any() ? Amounts.List(names, MostNamed) : "none";

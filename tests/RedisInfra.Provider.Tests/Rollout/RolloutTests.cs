@@ -10,7 +10,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Rollout;
 
-public sealed class RolloutTests
+public sealed partial class RolloutTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:Rollout::cache-rollout");
     private readonly FakeEngine _engine = new();
@@ -137,8 +137,8 @@ public sealed class RolloutTests
 
         await UpdateAsync(preview: true);
 
-        Assert.Contains(
-            _engine.Lines, line => line.Message == "restart order: cache-1-1, cache-1-0 (master) [effect: restart]");
+        Assert.Contains(_engine.Lines, line => line.Message == "restart order: cache-1-1, cache-1-0 (master); "
+            + "one after another, in about 42 s plus the time to load the data [effect: restart]");
         Assert.Empty(_restarted);
     }
 
@@ -193,7 +193,7 @@ public sealed class RolloutTests
     private void PutPod(string name, string revision) => _cluster.Standing[$"Pod prod/{name}"] = JsonNode.Parse($$$"""
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"{{{name}}}","namespace":"prod","uid":"{{{Guid.NewGuid()}}}",
         "labels":{"controller-revision-hash":"{{{revision}}}","app.kubernetes.io/instance":"cache"},
-        "ownerReferences":[{"kind":"StatefulSet","name":"{{{name[..7]}}}"}]},
+        "ownerReferences":[{"kind":"StatefulSet","name":"{{{name[..^2]}}}"}]},
         "spec":{"containers":[{"name":"redis"}]},
         "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}],
         "containerStatuses":[{"name":"redis","state":{"running":{} } }]} }

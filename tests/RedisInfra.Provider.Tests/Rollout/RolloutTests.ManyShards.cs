@@ -1,0 +1,154 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Pulumi.Experimental;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Tests.Rollout;
+
+public sealed partial class RolloutTests
+{
+    /// <summary>Pods that were deleted, and that nobody has waited for yet.</summary>
+    private readonly List<string> _down = [];
+
+    /// <summary>The shard whose master was deleted, until its replica has said that it has taken over.</summary>
+    private string? _electing;
+    private string? _failing;
+    private bool _takesOver = true;
+
+    [Fact]
+    public async Task Update_100Shards_RestartsTenAtOnce()
+    {
+        var calls = await RollAsync(Shards(100));
+
+        Assert.Contains(_engine.Lines, line => line.Message.StartsWith("200 pods restarted, up to 10 shards at once"));
+        // 21 rounds, and 100 handovers that must follow each other.
+        Assert.InRange(calls.Depth, 1, 21 * 14 + 100 * 7);
+    }
+
+    [Fact]
+    public async Task Preview_100Shards_AsksManyAtOnceAndGivesTheTime()
+    {
+        var calls = await RollAsync(Shards(100), preview: true);
+
+        Assert.Contains(_engine.Lines, line => line.Message.Contains("more; up to 10 shards at once, in about 11 min"));
+        Assert.Equal((3, 10), (calls.Lists, calls.Depth));
+    }
+
+    [Fact]
+    public async Task Diff_100Shards_MakesTwoCalls()
+    {
+        var inputs = Shards(100);
+
+        var calls = await CallMeter.OfAsync(
+            () => Unhurried().Diff(new(s_urn, "id", inputs, inputs, [], inputs), default));
+
+        Assert.Equal((2, 1), (calls.Depth, calls.MostAtOnce));
+    }
+
+    [Theory]
+    [InlineData("cache-0-1", 1)]
+    [InlineData("cache-5-1", 11)]
+    public async Task Update_PodOfARoundFails_StartsNoMoreAndTheNextOneContinues(string failing, int deleted)
+    {
+        var inputs = Shards(25);
+        _failing = failing;
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => RollAsync(inputs));
+        Assert.Equal(deleted, _restarted.Count);
+
+        _failing = null;
+        await RollAsync(inputs);
+        Assert.Equal(50, _restarted.Count);
+    }
+
+    [Fact]
+    public async Task Update_OtherPodFailsDuringAHandover_DeletesNoMoreMasters()
+    {
+        var inputs = Shards(25);
+        _failing = "cache-20-0";
+        _cluster.Deleted += pod =>
+        {
+            if (pod.Name == "cache-2-0")
+                _cluster.Standing[$"Pod prod/{_failing}"]["status"]!["conditions"] = new JsonArray();
+        };
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => RollAsync(inputs));
+
+        Assert.Equal("cache-2-0", _restarted[^1]);
+    }
+
+    [Fact]
+    public async Task Update_NoReplicaTakesOver_WaitsForTheMasterBeforeTheNext()
+    {
+        _takesOver = false;
+
+        await RollAsync(Shards(7), provider: _provider);
+
+        Assert.Equal(14, _restarted.Count);
+    }
+
+    [Fact]
+    public async Task Update_LastCopyInARound_IsNotDeleted()
+    {
+        _lastCopies.Add("cache-2-1");
+
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => RollAsync(Shards(7), provider: _provider));
+
+        Assert.StartsWith("RI4671 cache-2-1: ", stopped.Message);
+        Assert.DoesNotContain(_restarted, pod => pod.StartsWith("cache-2-"));
+    }
+
+    private RedisInfraProvider Unhurried() =>
+        new FakeObjects { Pods = _pods, Others = { ["prod"] = _cluster } }.Provider(_engine);
+
+    private Task<CallMeter> RollAsync(
+        ImmutableDictionary<string, PropertyValue> inputs, bool preview = false, RedisInfraProvider? provider = null) =>
+        CallMeter.OfAsync(() => (provider ?? Unhurried()).Update(
+            new(s_urn, "id", inputs, inputs, TimeSpan.Zero, [], preview, inputs), default));
+
+    /// <summary>Sets up a cluster that checks the rules whenever a pod is deleted.</summary>
+    private ImmutableDictionary<string, PropertyValue> Shards(int count)
+    {
+        var sets = Enumerable.Range(0, count).Select(shard => $"cache-{shard}").ToList();
+        var nodes = string.Join('\n', sets.Select((set, slot) => $"{set} :1@2 master - 0 0 1 connected {slot}"));
+        sets.ForEach(set => PutSet(set, "new"));
+        _pods.Running.Clear();
+        foreach (var pod in sets.SelectMany(set => new[] { $"{set}-0", $"{set}-1" }))
+        {
+            _pods.Running.Add(new PodState(pod, true, false) { Container = "redis", AgentSecret = "access" });
+            PutPod(pod, "old");
+        }
+
+        _pods.Agent = (pod, _) => AgentReply.Done with { Server = new(InfoOf(pod), nodes, false, 1) };
+        _pods.Exec = (pod, _) => (0, InfoOf(pod));
+        _cluster.Deleted += pod =>
+        {
+            _down.Add(pod.Name);
+            Assert.Distinct(_down.Select(name => name[..^2]));
+            Assert.True(2 * _down.Count < count);
+            Assert.Null(_electing);
+            _electing = pod.Name.EndsWith("-0") ? pod.Name[..^2] : null;
+        };
+        _cluster.WhyNotReady = pod =>
+        {
+            _down.Remove(pod.Name());
+            _electing = pod.Name() == $"{_electing}-0" ? null : _electing;
+            return pod.Name() == _failing ? new ReadinessException("it crashes", [], isTimeout: false, pod) : null;
+        };
+        return Inputs("").Add("maxUnavailable", new(10.0))
+            .SetItem("workloads", Bags.List([.. sets.Select(set => new PropertyValue($"{set}@same"))]));
+    }
+
+    private string InfoOf(string pod)
+    {
+        var isElected = _takesOver && pod == $"{_electing}-1";
+        _electing = isElected ? null : _electing;
+        return $"role:{(isElected || pod.EndsWith("-0") ? "master" : "slave")}\nslave0:port=6379\ndb0:keys=1\n"
+            + (_lastCopies.Contains(pod) ? $"master_replid:{pod}\nend\n"
+                : $"master_replid{(isElected ? "2" : "")}:{pod[..^2]}\naof_enabled:1\naof_last_write_status:ok\nend\n");
+    }
+}
