@@ -35,6 +35,9 @@ internal sealed class Marks
     /// <summary>Adds all passwords in a Secret of Kubernetes, also generated ones.</summary>
     public void AddSecret(JsonNode secret)
     {
+        // A binding has addresses, and copies of the passwords in other Secrets.
+        if ((string?)secret["type"] == "servicebinding.io/redis")
+            return;
         foreach (var (key, value) in secret["data"]?.AsObject().Where(IsSecret) ?? [])
         {
             Add(
