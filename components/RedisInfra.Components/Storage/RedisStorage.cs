@@ -29,7 +29,7 @@ public abstract record RedisStorage
         /// <summary>
         /// Whether the claims and their data are kept when members are removed or the deployment is destroyed.
         /// </summary>
-        /// <value>Retain or Delete; Retain unless set: <c>destroy</c> lists the claims that it keeps.</value>
+        /// <value><c>Retain</c> or <c>Delete</c>; <c>Retain</c> unless set: <c>destroy</c> lists kept claims.</value>
         [OnChange(ChangeKind.Nothing)]
         [Choices("Retain", "Delete")]
         public string RetentionPolicy { get; init; } = "Retain";

@@ -25,7 +25,7 @@ public sealed class RedisTlsArgs : ResourceArgs
     public Input<string>? Issuer { get; set; }
 
     /// <summary>The kind of the issuer.</summary>
-    /// <value>For example ClusterIssuer; Issuer unless set.</value>
+    /// <value>For example <c>ClusterIssuer</c>; <c>Issuer</c> unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? IssuerKind { get; set; }
 
