@@ -19,7 +19,7 @@ public sealed class AnotherClusterTests(LabCluster lab)
         project.WriteDeployment("solo", Server);
         (await project.UpAsync()).Succeeded();
         (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
-        var (old, desired) = await ChangeIdentityAsync(project);
+        var (old, current) = await ChangeIdentityAsync(project);
         var objects = await ObjectsAsync(project);
         project.WriteDeployment("solo", $"{Server}\npassword: of-the-other-stack");
 
@@ -29,10 +29,10 @@ public sealed class AnotherClusterTests(LabCluster lab)
             ["repair", "data", "--yes"], ["refresh", "--yes", "--skip-preview"],
         ];
         foreach (var command in commands)
-            (await project.RunAsync(command[0], command[1..])).Failed("RI4010", old, desired);
+            (await project.RunAsync(command[0], command[1..])).Failed("RI4010", old, current);
 
         Assert.Equal(objects, await ObjectsAsync(project));
-        project.Environment["REDISINFRA_CLUSTER_MOVED"] = $"{old}={desired}";
+        project.Environment["REDISINFRA_CLUSTER_MOVED"] = $"{old}={current}";
         (await project.RunAsync("up", "--refresh", "--yes")).Succeeded();
         project.Environment["REDISINFRA_CLUSTER_MOVED"] = null;
         (await project.RunAsync("status")).Succeeded();
@@ -63,7 +63,7 @@ public sealed class AnotherClusterTests(LabCluster lab)
         "get", "service,secret,configmap,networkpolicy,serviceaccount,pod", "-o",
         "jsonpath={.items[*].metadata.uid} {.items[*].metadata.deletionTimestamp} {.items[*].data}");
 
-    private static async Task<(string Old, string Desired)> ChangeIdentityAsync(CliProject project)
+    private static async Task<(string Old, string Current)> ChangeIdentityAsync(CliProject project)
     {
         Task<string> ReadAsync() => project.KubectlAsync(
             "get", "serviceaccount", "default", "--ignore-not-found", "-o", "jsonpath={.metadata.uid}");
@@ -72,8 +72,8 @@ public sealed class AnotherClusterTests(LabCluster lab)
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         while (true)
         {
-            if (await ReadAsync() is { Length: > 0 } desired && desired != old)
-                return (old, desired);
+            if (await ReadAsync() is { Length: > 0 } current && current != old)
+                return (old, current);
             await Task.Delay(100, deadline.Token);
         }
     }

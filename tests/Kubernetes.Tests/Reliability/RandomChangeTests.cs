@@ -182,11 +182,11 @@ public sealed partial class RandomChangeTests(LabCluster lab)
             .. new Dictionary<string, bool>
             {
                 ["up has failed after its preview"] = Result.Exit is not (0 or 2),
-                ["pods have restarted"] = Restarts > 0 && !Output("restart"),
-                ["no pod has restarted"] = Restarts == 0 && Output("restart"),
-                ["keys are lost"] = Lost > 0 && !Output("data-loss"),
-                ["no key is lost"] = Lost == 0 && Output("data-loss") && !IsUnsaved,
-                ["commands have failed"] = Failed > 0 && !Output("restart") && !Output("data"),
+                ["pods have restarted"] = Restarts > 0 && !Announced("restart"),
+                ["no pod has restarted"] = Restarts == 0 && Announced("restart"),
+                ["keys are lost"] = Lost > 0 && !Announced("data-loss"),
+                ["no key is lost"] = Lost == 0 && Announced("data-loss") && !IsUnsaved,
+                ["commands have failed"] = Failed > 0 && !Announced("restart") && !Announced("data"),
             }.Where(one => one.Value).Select(one => one.Key),
         ];
 
@@ -196,6 +196,6 @@ public sealed partial class RandomChangeTests(LabCluster lab)
         public override string ToString() => $"exit code {Result.Exit}, effects [{string.Join(", ", Effects)}], "
             + $"{Restarts} restarts, {Lost} keys lost, {Failed} commands failed; {string.Join(", ", Surprises)}";
 
-        private bool Output(string effect) => Effects.Contains(effect);
+        private bool Announced(string effect) => Effects.Contains(effect);
     }
 }
