@@ -54,14 +54,14 @@ internal sealed class WindowRunner(MoveContext context, ObservedCluster observed
     private async Task MoveAsync(SlotMove move, SourcePace pace)
     {
         var isBare = _masters.Of(move.To).Self.Slots.IsEmpty && !_served.ContainsKey(move.To.Name);
-        var slots = WindowCut.Order(move.Slots, load, isBare);
+        var slots = SlotWindows.Order(move.Slots, load, isBare);
         var bytesPerKey = move.Keys > 0 ? (double)move.Bytes / move.Keys : 0;
         var first = new SlotWindow(move.From, _masters.Of(move.From).Self.Id, move.To, _masters.Of(move.To).Self.Id,
             [], bytesPerKey);
         while (slots.Count > 0 && !context.IsStopping)
         {
             await context.PauseAsync();
-            var some = WindowCut.Take(slots, load, isBare ? 1 : pace.Limits.Slots,
+            var some = SlotWindows.Take(slots, load, isBare ? 1 : pace.Limits.Slots,
                 pace.Pace.KeysPerSecond * pace.Pace.Share.Value);
             await new WindowMover(context, _masters).RunAsync(first with { Slots = [.. some] }, pace);
             isBare = false;

@@ -7,7 +7,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// Chooses the number of slots in a window: as many as allowed, but no more than can be moved quickly, because commands
 /// with several keys may be refused while a slot is open. A gentle move accepts a longer time. Pure.
 /// </summary>
-internal static class WindowCut
+internal static class SlotWindows
 {
     private const double MaxOpenSeconds = 0.5;
 
