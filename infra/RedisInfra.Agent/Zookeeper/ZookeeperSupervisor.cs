@@ -11,7 +11,6 @@ namespace RedisInfra.Agent;
 internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
 {
     private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(3);
-    private static readonly int s_number = int.Parse(Pod.Name.Split('-')[^1], CultureInfo.InvariantCulture);
 
     private CertificateRotation? _certificates = StateFile.Read(StateFile.Default.CertificateRotation);
     private AgentStatus _status = new(Upgrade.Build, false, "the agent has just started");
@@ -23,6 +22,9 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
     public override AgentStatus Status => _status;
 
     private static TimeProvider Time => TimeProvider.System;
+
+    /// <summary>Only read when a server starts: a pod on trial has no number, and starts none.</summary>
+    private static int Ordinal => int.Parse(Pod.Name.Split('-')[^1], CultureInfo.InvariantCulture);
 
     protected override async Task<TimeSpan> StepAsync()
     {
@@ -65,8 +67,8 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
     private async Task<TimeSpan> StartAsync()
     {
         (_status, _silentSince) = (_status with { IsReady = false }, null);
-        var (files, since) = _waiting ??= (ZookeeperFiles.Read(s_number + 1, HostOf(s_number)), Time.GetTimestamp());
-        var answers = await Task.WhenAll(Enumerable.Range(0, ZookeeperFiles.Declared).Except([s_number]).Select(
+        var (files, since) = _waiting ??= (ZookeeperFiles.Read(Ordinal + 1, HostOf(Ordinal)), Time.GetTimestamp());
+        var answers = await Task.WhenAll(Enumerable.Range(0, ZookeeperFiles.Declared).Except([Ordinal]).Select(
             number => Network.OrNullAsync<string>(
                 s_answerWithin, async token => await AskAsync(HostOf(number), "conf", token))));
         var turn = files with
