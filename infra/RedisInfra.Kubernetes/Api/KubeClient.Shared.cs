@@ -7,12 +7,20 @@ public sealed partial class KubeClient
     /// <summary>Then the files that the kubeconfig names are read again: a certificate may have been renewed.</summary>
     private static readonly TimeSpan s_sharedFor = TimeSpan.FromMinutes(1);
     private static readonly ConcurrentDictionary<string, KubeClient> s_shared = new();
+
+    /// <summary>Less than many operations go on after their check.</summary>
+    private static readonly TimeSpan s_identityLasts = TimeSpan.FromSeconds(5);
     private long? _sharedSince;
+    private SeenIdentity? _seen;
+
+    private ClusterIdentity? RecentIdentity =>
+        _sharedSince is not null && _seen is { } seen && _time.GetElapsedTime(seen.At) < s_identityLasts
+            ? seen.Identity : null;
 
     /// <summary>
-    /// Does the same as <see cref="ConnectAsync"/>, with the same checks, but uses the connections and the list of
-    /// kinds of an earlier call. That takes one round trip instead of five. Disposing of the client closes nothing:
-    /// idle connections end by themselves.
+    /// Does the same as <see cref="ConnectAsync"/>, but uses the connections, the list of kinds and a recent identity
+    /// of an earlier call for the same server and login. That saves five round trips. Disposing of the client closes
+    /// nothing: idle connections end by themselves.
     /// </summary>
     /// <inheritdoc cref="ConnectAsync" path="/exception"/>
     public static async Task<KubeClient> ShareAsync(KubeTarget target, CancellationToken cancellationToken)
@@ -28,10 +36,12 @@ public sealed partial class KubeClient
             };
         }
 
-        var identity = target.Identity is { } expected
-            ? client.RequireAsync(expected, cancellationToken) : Task.CompletedTask;
-        await client.CheckAsync(cancellationToken);
-        await identity;
+        if (client.RecentIdentity is null)
+            await client.CheckAsync(cancellationToken);
+        if (target.Identity is { } expected)
+            await client.RequireAsync(expected, cancellationToken);
         return client;
     }
+
+    private sealed record SeenIdentity(ClusterIdentity Identity, long At);
 }

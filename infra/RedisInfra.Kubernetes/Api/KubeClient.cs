@@ -65,7 +65,10 @@ public sealed partial class KubeClient : IAsyncDisposable
     {
         var account = await TryGetPathAsync(
             $"api/v1/namespaces/{Uri.EscapeDataString(Context.Namespace)}/serviceaccounts/default", cancellationToken);
-        return new ClusterIdentity(Context, (string?)account?["metadata"]?["uid"]);
+        var identity = new ClusterIdentity(Context, (string?)account?["metadata"]?["uid"]);
+        // A missing namespace may be created in the next moment.
+        _seen = account is null ? null : new(identity, _time.GetTimestamp());
+        return identity;
     }
 
     /// <summary>The server's version: gitVersion, major, minor, platform, …</summary>
@@ -112,7 +115,7 @@ public sealed partial class KubeClient : IAsyncDisposable
     {
         try
         {
-            (await IdentityAsync(cancellationToken)).Require(identity);
+            (RecentIdentity ?? await IdentityAsync(cancellationToken)).Require(identity);
         }
         catch (KubeException exception)
         {

@@ -19,6 +19,21 @@ public sealed class ConnectTests(LabCluster lab)
     }
 
     [LabFact]
+    public async Task ShareAsync_Again_UsesTheSameClient_AndStillRefusesAnotherIdentity()
+    {
+        var target = new KubeTarget(lab.Kubeconfig, LabCluster.Context, "kube-public");
+        var first = await KubeClient.ShareAsync(target, default);
+        await first.DisposeAsync();
+        await first.IdentityAsync(default);
+
+        Assert.Same(first, await KubeClient.ShareAsync(target, default));
+        Assert.NotSame(first, await KubeClient.ShareAsync(target with { Namespace = "default" }, default));
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(
+            () => KubeClient.ShareAsync(target with { Identity = "another" }, default));
+        Assert.Contains("RI4010", refused.Message);
+    }
+
+    [LabFact]
     public async Task ConnectAsync_WhatCanGoWrong_IsSaidWithItsCode()
     {
         Assert.Equal(
