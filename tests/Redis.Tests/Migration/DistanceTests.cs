@@ -29,6 +29,25 @@ public sealed class DistanceTests
         await cluster.Keys.AssertAllAsync();
     }
 
+    /// <summary>Hazard 9: the small keys before them have made the batches long.</summary>
+    [Fact]
+    public async Task RunAsync_ManyLargeKeysInOneSlot_MovesFewAtATime()
+    {
+        await using var cluster = await MoveCluster.StartAsync();
+        await cluster.Keys.FillAsync(4000);
+        var tag = await cluster.UnusedTagAsync(cluster.Master(0));
+        for (var i = 0; i < 60; i++)
+            await cluster.SendAsync(cluster.Master(0), "SETRANGE", $"large:{{{tag}}}:{i}", "1000000", "x");
+        var nodes = cluster.Watch();
+
+        await cluster.MoveAsync(
+            new(cluster.Desired(4).WithWeights([0, 1, 1, 1])), new() { Budget = TimeSpan.FromMilliseconds(10) }, nodes);
+
+        var most = nodes.Sent.Where(sent => sent.Is("MIGRATE"))
+            .Max(sent => sent.Words.Count(word => word.StartsWith("large:", StringComparison.Ordinal)));
+        Assert.InRange(most, 1, 10);
+    }
+
     /// <summary>Hazard 17: with few keys in each slot, many MIGRATEs would fit into a batch.</summary>
     [Theory]
     [InlineData(0)]

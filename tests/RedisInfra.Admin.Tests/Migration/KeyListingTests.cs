@@ -9,7 +9,7 @@ public sealed class KeyListingTests
     [Fact]
     public void Ask_AfterAnEmptyAnswer_GoesOnWithTheOthers()
     {
-        var listing = new KeyListing([(1, 100), (2, 10)], slotsAtOnce: 3);
+        var listing = new KeyListing([(1, 100), (2, 10)], slotsAtOnce: 3, _ => 0);
         Assert.Single(listing.Ask(10));
         listing.Read([Keys(15)]);
         for (var left = 85; left > 0; left -= 15)
@@ -26,7 +26,7 @@ public sealed class KeyListingTests
     [Fact]
     public void Ask_ASlotOfLittleMoreThanABatch_IsNotCut()
     {
-        var listing = new KeyListing([(1, 12), (2, 12)], slotsAtOnce: 3);
+        var listing = new KeyListing([(1, 12), (2, 12)], slotsAtOnce: 3, _ => 0);
 
         Assert.Single(listing.Ask(10));
         Assert.Equal(12, listing.Read([Keys(12)]).Single().Keys.Count);

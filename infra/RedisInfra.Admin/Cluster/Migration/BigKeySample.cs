@@ -26,18 +26,25 @@ internal static class BigKeySample
         var held = view.Self.Slots.Where(slot => load[slot].Keys > 0).ToList();
         var step = Math.Max(1, held.Count / MaxSlots);
         var slots = held.Where((_, i) => i % step == 0).Take(MaxSlots).ToList();
+        return [.. (await MeasureAsync(nodes, view.Member, slots, cancellationToken))
+            .Where(key => key.Bytes >= BigBytes).OrderByDescending(key => key.Bytes).Take(MaxReported)];
+    }
+
+    /// <summary>The sizes of a few keys of each slot, big or not.</summary>
+    public static async Task<IEnumerable<BigKey>> MeasureAsync(
+        INodes nodes, Member member, List<int> slots, CancellationToken cancellationToken)
+    {
         if (slots.Count == 0)
             return [];
         var lists = await nodes.ExecuteAsync(
-            view.Member, [.. slots.Select(slot => SlotCommands.ListKeys(slot, KeysPerSlot))], cancellationToken);
+            member, [.. slots.Select(slot => SlotCommands.ListKeys(slot, KeysPerSlot))], cancellationToken);
         var keys = lists.SelectMany((list, i) => list.Items.Select(key => (Slot: slots[i], Name: key.Bytes))).ToList();
         if (keys.Count == 0)
             return [];
         // A server before version 4, or an ACL without MEMORY, reports no sizes: then no key is known to be big.
         var sizes = await nodes.SendAsync(
-            view.Member, [.. keys.Select(key => SlotCommands.MemoryUsage(key.Name))], default, cancellationToken);
-        return [.. keys.Select((key, i) => new BigKey(view.Member.Name, key.Slot, Words(key.Name), sizes[i].Integer))
-            .Where(key => key.Bytes >= BigBytes).OrderByDescending(key => key.Bytes).Take(MaxReported)];
+            member, [.. keys.Select(key => SlotCommands.MemoryUsage(key.Name))], default, cancellationToken);
+        return keys.Select((key, i) => new BigKey(member.Name, key.Slot, Words(key.Name), sizes[i].Integer));
     }
 
     public static BigKey Of(Member member, ReadOnlyMemory<byte> name, long bytes) =>

@@ -14,14 +14,16 @@ internal readonly record struct KeyGroup(int Slot, IReadOnlyList<RespValue> Keys
 internal sealed class KeyListing
 {
     private readonly int _slotsAtOnce;
+    private readonly Func<int, double> _shareOfAKey;
     private readonly Stack<(int Slot, long Left)> _pending = new();
     private readonly List<(int Slot, long Left, int Count)> _asked = [];
 
     /// <param name="slots">Slots that hold keys, with their estimated number, in the order in which they move.</param>
     /// <param name="slotsAtOnce">Most slots in a batch.</param>
-    public KeyListing(IEnumerable<(int Slot, long Keys)> slots, int slotsAtOnce)
+    /// <param name="shareOfAKey">The part of a batch's bytes that a key of a slot takes.</param>
+    public KeyListing(IEnumerable<(int Slot, long Keys)> slots, int slotsAtOnce, Func<int, double> shareOfAKey)
     {
-        _slotsAtOnce = slotsAtOnce;
+        (_slotsAtOnce, _shareOfAKey) = (slotsAtOnce, shareOfAKey);
         foreach (var (slot, keys) in slots.Reverse())
             _pending.Push((slot, Math.Max(1, keys)));
     }
@@ -35,7 +37,8 @@ internal sealed class KeyListing
         _asked.Clear();
         var commands = new List<RespCommand>();
         long room = Math.Max(1, keys);
-        while (room > 0 && _asked.Count < _slotsAtOnce && _pending.TryPeek(out var next))
+        var free = 1.0;
+        while (room > 0 && free > 0 && _asked.Count < _slotsAtOnce && _pending.TryPeek(out var next))
         {
             // A slot that wouldn't fit waits for the next batch, unless it is bigger than a whole batch.
             if (_asked.Count > 0 && next.Left > room)
@@ -44,6 +47,8 @@ internal sealed class KeyListing
             // Asks for a few keys more than expected, so that a slot that has grown since needs no second command. A
             // slot that is slightly larger than a batch isn't split: one more MIGRATE costs as much as many keys.
             var count = (int)Math.Min(room + (room / 2), next.Left + (next.Left / 8) + 2);
+            count = (int)Math.Clamp(free / _shareOfAKey(next.Slot), 1, count);
+            free -= count * _shareOfAKey(next.Slot);
             _asked.Add((next.Slot, next.Left, count));
             commands.Add(SlotCommands.ListKeys(next.Slot, count));
             room -= next.Left;

@@ -6,7 +6,8 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// Moves the keys of an open window in batches of MIGRATE. The size of a batch is adapted so that it blocks the source
 /// for about the budget; the same pipeline lists the keys of the next batch.
 /// </summary>
-internal sealed class KeyMover(MoveContext context, SlotWindow window, NodeAddress destination, SourcePace source)
+internal sealed class KeyMover(
+    MoveContext context, SlotWindow window, NodeAddress destination, SourcePace source, ILookup<int, long> sizes)
 {
     private const int MaxTries = 4;
     private static readonly TimeSpan s_finishWithin = TimeSpan.FromSeconds(3);
@@ -20,7 +21,8 @@ internal sealed class KeyMover(MoveContext context, SlotWindow window, NodeAddre
     /// <param name="opening">Commands to send before the first list; each must reply OK.</param>
     public async Task MoveAsync(IEnumerable<(int Slot, long Keys)> slots, IReadOnlyList<RespCommand> opening)
     {
-        var listing = new KeyListing(slots, source.Limits.Migrates);
+        var listing = new KeyListing(slots, source.Limits.Migrates,
+            slot => (sizes.Contains(slot) ? sizes[slot].Max() : window.BytesPerKey) / source.Limits.Bytes);
         List<RespCommand> first = [.. opening, .. listing.Ask(source.Pace.Keys)];
         if (first.Count == 0)
             return;

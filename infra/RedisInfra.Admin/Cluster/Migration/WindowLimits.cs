@@ -19,6 +19,9 @@ internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, Time
         ? (options.Budget ?? TimeSpan.FromMilliseconds(LeastBudgetMs)) / MoveOptions.GentleParts
         : options.Budget ?? TimeSpan.FromMilliseconds(Math.Clamp(RoundTripMs / 4, LeastBudgetMs, MostBudgetMs));
 
+    /// <summary>Most bytes in a batch, apart from its last key: more than a server sends within the budget.</summary>
+    public double Bytes => Budget.TotalMilliseconds * 1_000_000;
+
     /// <summary>Most sources that send at once.</summary>
     public int Sources => options.MaxSources * DistanceFactor;
 

@@ -13,6 +13,8 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
 {
+    private const int FewKeys = 16;
+
     public async Task RunAsync(SlotWindow window, SourcePace source)
     {
         var (destination, counts, untold, leftovers) = await LookAsync(window);
@@ -21,9 +23,13 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
             .. window.Slots.Select(slot => SlotCommands.Importing(slot, window.FromId)),
             .. leftovers.SelectMany(key => SlotCommands.Drop(key.Name))];
         var ping = context.PingAsync(window.From);
-        await Task.WhenAll(ping, context.ExecuteAsync(window.To, importing));
+        // The speed so far says nothing about the next slot: a hash tag may gather many large keys in it (hazard 9).
+        var sample = BigKeySample.MeasureAsync(context.Nodes, window.From,
+            [.. counts.Where(slot => slot.Keys > FewKeys).Select(slot => slot.Slot)], context.Abort);
+        await Task.WhenAll(ping, sample, context.ExecuteAsync(window.To, importing));
         source.Pinged(await ping);
-        var keys = new KeyMover(context, window, destination, source);
+        var keys = new KeyMover(
+            context, window, destination, source, (await sample).ToLookup(key => key.Slot, key => key.Bytes));
         IReadOnlyList<RespCommand> opening =
             [.. window.Slots.Select(slot => SlotCommands.Migrating(slot, window.ToId))];
         var left = counts;
