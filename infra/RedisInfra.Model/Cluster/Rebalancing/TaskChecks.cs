@@ -17,18 +17,21 @@ internal static class TaskChecks
     public static RebalanceResult? UnderWay(RebalanceDraft draft)
     {
         var tasks = draft.Situation.Live.SelectMany(view => view.SlotTasks)
-            .GroupBy(task => (task.Id, task.Slots)).Select(group => group.First()).ToList();
+            .GroupBy(task => (task.Id, task.Slots)).Select(group => group.MinBy(IsSeenByReplica)!).ToList();
         if (tasks.Count == 0)
             return null;
         var spare = draft.Situation.PlannedMasters.Select((master, i) => (master, i))
             .ToDictionary(pair => pair.master.Name, pair => draft.Spare(pair.i), StringComparer.Ordinal);
-        var foreign = tasks.Where(task => !Helps(draft.Situation, task, spare)).ToList();
+        var foreign = tasks.Where(task => !IsSeenByReplica(task) && !Helps(draft.Situation, task, spare)).ToList();
         if (foreign.Count == 0)
             return new RebalanceResult.NotReady(string.Join("; ", tasks.Select(task => Text(draft.Situation, task))));
         return new RebalanceResult.Refused([.. foreign.Select(task => new Diagnostic("RI3209", draft.Situation.Where,
             Text(draft.Situation, task), "this isn't part of the plan, and two plans at once would undo each other",
-            "Wait until it has ended, or cancel it, and run again"))]);
+            "Wait until it has ended, and run again"))]);
     }
+
+    /// <summary>A replica of Valkey lists its master's imports without their nodes, and for longer.</summary>
+    private static bool IsSeenByReplica(SlotTask task) => task.State == "occurring-on-primary";
 
     /// <summary>
     /// Whether a migration goes from a master with too many slots to one with too few, and doesn't exceed either

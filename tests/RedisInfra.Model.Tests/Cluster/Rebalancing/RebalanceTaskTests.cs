@@ -47,6 +47,15 @@ public sealed class RebalanceTaskTests
     }
 
     [Fact]
+    public void Plan_AnImportThatOnlyAReplicaLists_IsWaitedFor()
+    {
+        var cluster = Growing();
+        cluster["d-0"].Tasks.Add(new SlotTask("t", SlotSet.Parse("5"), null, null, "occurring-on-primary"));
+
+        Assert.IsType<RebalanceResult.NotReady>(cluster.Plan(cluster.Request()));
+    }
+
+    [Fact]
     public void Plan_ATaskInABalancedCluster_Refused()
     {
         var cluster = StandingCluster.Even(3);
