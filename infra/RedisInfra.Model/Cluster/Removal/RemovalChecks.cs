@@ -21,7 +21,8 @@ internal static class RemovalChecks
     public static ImmutableArray<Diagnostic> Refusals(RemovalSituation situation) =>
     [
         .. TooFew(situation), .. SharedProcesses(situation), .. Uncovered(situation), .. Strangers(situation),
-        .. Outsiders(situation), .. Masterless(situation), .. OpenAtHandOver(situation),
+        .. Outsiders(situation), .. ForgottenOwners(situation), .. Masterless(situation),
+        .. OpenAtHandOver(situation),
     ];
 
     /// <summary>Returns the reason to wait, or null.</summary>
@@ -93,6 +94,15 @@ internal static class RemovalChecks
                 $"it isn't part of the cluster and holds {view.KeyCount} key(s) and {view.Self.Slots.Count} slot(s)",
                 "removing it would delete them, and it isn't known to whom they belong",
                 "Move the data away and empty the member, or let it rejoin its cluster"));
+
+    /// <summary>Reports a leaving replica that has won an election just when the others were forgetting it.</summary>
+    private static IEnumerable<Diagnostic> ForgottenOwners(RemovalSituation situation) =>
+        situation.Leaving.Where(view => situation.IsPart(view) && !situation.IsKnown(view) && !view.Self.Slots.IsEmpty)
+            .Select(view => new Diagnostic("RI3316", $"{situation.Where}, member {view.Member.Name}",
+                $"the cluster has forgotten it, and it has taken over slots {view.Self.Slots}",
+                "clients may have written to it and to the cluster's owner of these slots",
+                "Stop its clients, and copy the keys that are newer there to the cluster. Then send it FLUSHALL and "
+                    + "CLUSTER RESET HARD, and run again"));
 
     private static IEnumerable<Diagnostic> Masterless(RemovalSituation situation) =>
         situation.Leaving.Where(view => situation.HandsOver(view) && !situation.StayingReplicasOf(view).Any()

@@ -1,5 +1,7 @@
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Clients;
+using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Admin.Tests.Simulation.Data;
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
@@ -84,6 +86,7 @@ internal sealed class SimulationRun
             isRefused = attempt.End == AttemptEnd.Refused && IsJustified(attempt.Message);
             if (attempt.Message.Contains("RI3255", StringComparison.Ordinal))
                 KillLeftClients();
+            ResetForgottenOwners(attempt.Message);
         }
         if (isBalanced && Scenario.Kind == ScenarioKind.Drain)
             StartAgain();
@@ -138,6 +141,25 @@ internal sealed class SimulationRun
         _world.Count("client killed by hand, as a refusal says");
         foreach (var node in _world.Nodes)
             node.Connections.RemoveAll(connection => connection.IsLeft);
+    }
+
+    /// <summary>What the refusal says: newer keys are copied to the cluster, and the member is reset.</summary>
+    private void ResetForgottenOwners(string message)
+    {
+        foreach (var node in _world.Nodes.Where(node => message.Contains($"member {node}: the cluster has forgotten")))
+        {
+            _world.Count("forgotten owner reset by hand, as a refusal says");
+            foreach (var key in Strays.Keys(node).ToList())
+            {
+                var owner = _world.Nodes.First(other => other != node && other.View.IsMine(SimulatedKeys.Slot(key)));
+                if (node.Data.Find(key) is { } value && value.Write > (owner.Data.Find(key)?.Write ?? 0))
+                    owner.Apply(ChangeKind.Arrived, key, value.Write, value);
+            }
+            Strays.Flush(node);
+            var words = new CommandWords();
+            words.Read(RespCommand.Of("CLUSTER", "RESET", "HARD"));
+            CommandTable.Execute(node, words, _ => { });
+        }
     }
 
     /// <summary>Slots of small shards: they are what moves.</summary>
