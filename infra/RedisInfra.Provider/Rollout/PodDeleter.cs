@@ -55,21 +55,25 @@ internal sealed class PodDeleter(
     {
         if (PodDeletion.IsAllowed(declared, data, []))
             return true;
-        var all = await objects.ListAsync(
-            "v1", "Pod", $"{Instance}={pod["metadata"]?["labels"]?[Instance]}", cancellationToken);
-        var ready = all.Where(one => one.Name() != data.Name)
-            .Where(one => PodDiagnosis.IsReady(one) && ServerOf(one) == ServerOf(pod))
+        var ready = (await ReadyAsync()).Where(one => one.Name() != data.Name && ServerOf(one) == ServerOf(pod))
             .GroupBy(one => StuckPods.SetOf(one) == StuckPods.SetOf(pod)).OrderByDescending(group => group.Key);
-        var others = new List<ServerData>();
+        var others = new List<(string Uid, ServerData Data)>();
         foreach (var some in ready.SelectMany(group => group.Chunk(Concurrently.Limit)))
         {
-            others.AddRange(
-                await Task.WhenAll(some.Select(one => AskAsync(environment, pods, one, cancellationToken))));
-            if (PodDeletion.IsAllowed(declared, data, others))
+            others.AddRange(await Task.WhenAll(
+                some.Select(async one => (one.Uid(), await AskAsync(environment, pods, one, cancellationToken)))));
+            // Asking can take seconds, and a pod that somebody has deleted meanwhile still answers.
+            var staying = (await ReadyAsync()).Select(one => one.Uid()).ToHashSet();
+            others.RemoveAll(other => !staying.Contains(other.Uid));
+            if (PodDeletion.IsAllowed(declared, data, [.. others.Select(other => other.Data)]))
                 return true;
         }
 
         return false;
+
+        async Task<IEnumerable<JsonObject>> ReadyAsync() => (await objects.ListAsync(
+            "v1", "Pod", $"{Instance}={pod["metadata"]?["labels"]?[Instance]}", cancellationToken))
+            .Where(PodDiagnosis.IsReady);
     }
 
     private static async Task<ServerData> AskAsync(

@@ -108,6 +108,21 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
+    public async Task Update_TheOnlyCopyIsDeletedWhileItIsAsked_KeepsTheMaster()
+    {
+        _pods.Exec = (pod, _) =>
+        {
+            if (_restarted.Contains(pod))
+                _cluster.Standing[$"Pod prod/{pod}"]["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
+            return (0, Answer(pod));
+        };
+
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.Equal(["cache-0-0"], _restarted);
+    }
+
+    [Fact]
     public async Task Update_PodWithoutTheContainerOfAServer_IsNotDeleted()
     {
         _cluster.Standing["Pod prod/cache-0-0"]["spec"]!["containers"]![0]!["name"] = "renamed";
