@@ -70,6 +70,9 @@ public sealed class InfoText
         long.TryParse(Text(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value
             : 0;
 
+    /// <summary>How often a command has run since the start, from <c>INFO commandstats</c>.</summary>
+    public long Calls(string command) => Part(Text($"cmdstat_{command}"), "calls");
+
     private long InAllDatabases(string name) =>
         _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, name));
 

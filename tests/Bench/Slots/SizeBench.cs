@@ -10,7 +10,7 @@ namespace RedisInfra.Bench.Slots;
 internal static class SizeBench
 {
     /// <summary>What servers send to one another in a MIGRATE.</summary>
-    private static readonly string[] s_ofServers = ["cmdstat_restore-asking", "cmdstat_select"];
+    private static readonly string[] s_ofServers = ["restore-asking", "select"];
 
     public static string[] Columns => ["masters", "step", "s", "commands", "connections", "peak memory"];
 
@@ -53,6 +53,6 @@ internal static class SizeBench
     }
 
     /// <summary>Without the command that has reset the count.</summary>
-    private static long CommandsIn(InfoText info) => info.Number("total_commands_processed") - 1
-        - s_ofServers.Sum(name => info.Text(name).Split('=', ',') is [_, var calls, ..] ? long.Parse(calls) : 0);
+    private static long CommandsIn(InfoText info) =>
+        info.Number("total_commands_processed") - 1 - s_ofServers.Sum(info.Calls);
 }

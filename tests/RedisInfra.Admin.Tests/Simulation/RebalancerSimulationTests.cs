@@ -53,6 +53,14 @@ public sealed class RebalancerSimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Simulation_ASourceRestartsWithMovedKeys_BringsNoDeletedKeyBack()
+    {
+        var result = new SimulationRun(6024).Play();
+
+        Assert.True(result.Failure is null, result.ToString());
+    }
+
+    [Fact]
     public void Simulation_SameSeed_GivesTheSameTrace()
     {
         for (ulong seed = 1; seed <= 5; seed++)

@@ -16,6 +16,11 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
     public NodeView.Live Of(Member member) => _all.FirstOrDefault(view => view.Member.Name == member.Name)
         ?? throw new MoveTroubleException($"{member.Name} isn't a master any more");
 
+    /// <summary>A slot's owner when the plan was made.</summary>
+    public Member OwnerOf(int slot) =>
+        _all.Where(view => view.Self.Slots.Contains(slot)).MaxBy(view => view.Self.ConfigEpoch)?.Member
+        ?? throw new MoveTroubleException($"slot {slot} has no owner");
+
     /// <summary>Waits until all masters know the new owner and no two have the same epoch (hazard 8).</summary>
     /// <param name="window">The slots that have a new owner.</param>
     /// <param name="tell">Tells a master that has missed the new owner's announcement; null to only wait.</param>

@@ -1,5 +1,4 @@
 using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
@@ -15,7 +14,7 @@ internal static class ForeignMoveCheck
     private static readonly TimeSpan s_betweenLooks = TimeSpan.FromMilliseconds(600);
 
     /// <summary>The counters of commands that only move slots.</summary>
-    private static readonly string[] s_calls = ["cmdstat_migrate", "cmdstat_cluster|setslot"];
+    private static readonly string[] s_calls = ["migrate", "cluster|setslot"];
 
     /// <summary>Compares the counters twice, but only if a slot is open.</summary>
     /// <exception cref="DiagnosticException">Another client is moving slots.</exception>
@@ -45,19 +44,7 @@ internal static class ForeignMoveCheck
         INodes nodes, IEnumerable<NodeView.Live> masters, CancellationToken cancellationToken) =>
         await Task.WhenAll(masters.Select(async view =>
         {
-            var replies = await nodes.ExecuteAsync(
-                view.Member, [RespCommand.Of("INFO", "commandstats")], cancellationToken);
-            var info = InfoText.Parse(replies[0].Text);
-            return s_calls.Sum(name => Calls(info.Text(name)));
+            var replies = await nodes.ExecuteAsync(view.Member, [SlotCommands.Calls], cancellationToken);
+            return s_calls.Sum(InfoText.Parse(replies[0].Text).Calls);
         }));
-
-    private static long Calls(string text)
-    {
-        const string Start = "calls=";
-        if (!text.StartsWith(Start, StringComparison.Ordinal))
-            return 0;
-        var comma = text.IndexOf(',');
-        return long.TryParse(text.AsSpan(Start.Length, (comma < 0 ? text.Length : comma) - Start.Length),
-            System.Globalization.CultureInfo.InvariantCulture, out var calls) ? calls : 0;
-    }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Topology;
@@ -43,6 +44,34 @@ internal static class Leftovers
                 break;
         }
         return keys;
+    }
+
+    /// <summary>Finds the slots of which the owner has every key that a member holds, with these keys.</summary>
+    /// <param name="nodes">The nodes.</param>
+    /// <param name="member">The member.</param>
+    /// <param name="owner">The owner of the slots.</param>
+    /// <param name="slots">With the member's number of keys. One with more than <see cref="MostKeys"/> is left out.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the search.</param>
+    public static async IAsyncEnumerable<(int Slot, IEnumerable<HeldKey> Keys)> CopiesAsync(
+        INodes nodes, Member member, Member owner, IEnumerable<(int Slot, long Keys)> slots,
+        [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        long total = 0;
+        foreach (var some in slots.Where(one => one.Keys <= MostKeys).GroupBy(one => (total += one.Keys) / MostKeys))
+        {
+            var lists = await nodes.ExecuteAsync(
+                member, [.. some.Select(one => SlotCommands.ListKeys(one.Slot, MostKeys + 1))], cancellationToken);
+            var keys = some.Zip(lists).SelectMany(
+                pair => pair.Second.Items.Select(key => new HeldKey(pair.First.Slot, key.Bytes))).ToList();
+            var missing = (await MissingAsync(nodes, owner, keys, cancellationToken)).ToLookup(key => key.Slot);
+            var held = keys.ToLookup(key => key.Slot);
+            foreach (var (slot, _) in some.Where(one => !missing.Contains(one.Slot)))
+            {
+                if (held[slot].Count() <= MostKeys)
+                    yield return (slot, held[slot]);
+            }
+        }
     }
 
     /// <summary>Returns the keys that the owner of their slot lacks, or doesn't report.</summary>

@@ -1,7 +1,10 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
@@ -11,8 +14,6 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal static class OpenSlotReader
 {
-    private const int AtOnce = 16;
-
     public static async Task<OpenSlotCounts> ReadAsync(
         INodes nodes, ObservedCluster observed, CancellationToken cancellationToken)
     {
@@ -20,49 +21,46 @@ internal static class OpenSlotReader
             .Order().ToList();
         if (slots.Count == 0)
             return OpenSlotCounts.None;
-        var keys = ImmutableDictionary.CreateBuilder<(string, int), long>();
-        foreach (var some in observed.Live.Where(view => view.Self.IsMaster).Chunk(AtOnce))
+        var answers = await Task.WhenAll(observed.Live.Where(view => view.Self.IsMaster).Select(async view =>
+            (view.Member.Name, Replies: await AskAsync(nodes, view.Member, slots, cancellationToken))));
+        var keys = from answer in answers
+                   from count in slots.Zip(answer.Replies)
+                   where !count.Second.IsError
+                   select KeyValuePair.Create((answer.Name, count.First), count.Second.Integer);
+        var counts = new OpenSlotCounts(keys.ToImmutableDictionary())
         {
-            await Task.WhenAll(some.Select(async view =>
-            {
-                try
-                {
-                    var replies = await nodes.SendAsync(
-                        view.Member, [.. slots.Select(SlotCommands.CountKeys)], default, cancellationToken);
-                    lock (keys)
-                    {
-                        for (var i = 0; i < slots.Count; i++)
-                        {
-                            if (!replies[i].IsError)
-                                keys[(view.Member.Name, slots[i])] = replies[i].Integer;
-                        }
-                    }
-                }
-                catch (Exception exception) when (NodeObserver.IsSilence(exception))
-                {
-                    // The planner notices that these counts are missing.
-                }
-            }));
+            FromDisk = [.. answers.Where(answer => answer.Replies is [.., var calls]
+                && InfoText.Parse(calls.Text).Calls("restore-asking") == 0).Select(answer => answer.Name)],
+        };
+        return counts.Without(await RepeatingAsync(nodes, observed, counts, cancellationToken));
+    }
+
+    private static async Task<RespValue[]> AskAsync(
+        INodes nodes, Member member, List<int> slots, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await nodes.SendAsync(
+                member, [.. slots.Select(SlotCommands.CountKeys), SlotCommands.Calls], default, cancellationToken);
         }
-        var counts = new OpenSlotCounts(keys.ToImmutable());
-        return counts.Without(await RepeatingAsync(
-            nodes, OpenSlotPlan.Bystanders(observed, counts), cancellationToken));
+        catch (Exception exception) when (NodeObserver.IsSilence(exception))
+        {
+            return []; // The planner notices that these counts are missing.
+        }
     }
 
     private static async Task<List<OpenSlotBystander>> RepeatingAsync(
-        INodes nodes, ImmutableArray<OpenSlotBystander> bystanders, CancellationToken cancellationToken)
+        INodes nodes, ObservedCluster observed, OpenSlotCounts counts, CancellationToken cancellationToken)
     {
         var repeating = new List<OpenSlotBystander>();
-        foreach (var some in bystanders.GroupBy(one => (one.Member, one.Owner)))
+        foreach (var some in OpenSlotPlan.Bystanders(observed, counts).GroupBy(one => (one.Member, one.Owner)))
         {
             try
             {
-                var keys = await Leftovers.ListAsync(
-                    nodes, some.Key.Member, some.Select(one => one.Slot), cancellationToken);
-                if (keys.Count > Leftovers.MostKeys)
-                    continue;
-                var missing = await Leftovers.MissingAsync(nodes, some.Key.Owner, keys, cancellationToken);
-                repeating.AddRange(some.Where(one => missing.All(key => key.Slot != one.Slot)));
+                var copies = Leftovers.CopiesAsync(nodes, some.Key.Member, some.Key.Owner,
+                    some.Select(one => (one.Slot, counts.Of(one.Member.Name, one.Slot) ?? 0)), cancellationToken);
+                await foreach (var (slot, _) in copies)
+                    repeating.Add(new OpenSlotBystander(slot, some.Key.Member, some.Key.Owner));
             }
             catch (Exception exception) when (NodeObserver.IsSilence(exception))
             {

@@ -9,6 +9,8 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <summary>Finishes or closes slots that a stopped move left open.</summary>
 internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observed, ClusterLoad load)
 {
+    private readonly ClusterMasters _masters = new(context, observed);
+
     public async Task RunAsync(ImmutableArray<OpenSlotStep> steps)
     {
         context.Tally.Touch();
@@ -28,7 +30,7 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
     /// </summary>
     private async Task TellAsync(Member from, Member to, ImmutableArray<int> slots)
     {
-        var source = new ClusterMasters(context, observed).Of(from).Self;
+        var source = _masters.Of(from).Self;
         var replies = await context.ExecuteAsync(to, [SlotCommands.Nodes]);
         var known = WindowRoles.Read(to, replies[0]);
         var self = known.First(record => record.IsMyself);
@@ -45,6 +47,7 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
     /// <summary>Closes slots where no key can be lost: at their owner, or at a node without keys of them.</summary>
     private async Task CloseAsync(Member member, ImmutableArray<int> slots)
     {
+        await DropCopiesAsync(member, slots);
         List<RespCommand> questions = [.. slots.Select(SlotCommands.CountKeys), SlotCommands.Nodes];
         var replies = await context.ExecuteAsync(member, questions);
         var self = WindowRoles.Read(member, replies[^1]).First(record => record.IsMyself);
@@ -57,12 +60,31 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
         context.Tally.Step();
     }
 
+    /// <summary>Deletes an importer's keys of slots of which the owner has them all (hazard 18).</summary>
+    private async Task DropCopiesAsync(Member member, ImmutableArray<int> slots)
+    {
+        var counts = await context.ExecuteAsync(member, [.. slots.Select(SlotCommands.CountKeys)]);
+        var held = slots.Zip(counts, (slot, count) => (Slot: slot, Keys: count.Integer))
+            .Where(one => one.Keys > 0 && !_masters.Of(member).Self.Slots.Contains(one.Slot));
+        foreach (var some in held.GroupBy(one => _masters.OwnerOf(one.Slot)))
+        {
+            var drops = await Leftovers.CopiesAsync(context.Nodes, member, some.Key, some, context.Abort)
+                .SelectMany(slot => slot.Keys).SelectMany(key => SlotCommands.Drop(key.Name))
+                .ToListAsync(context.Abort);
+            foreach (var batch in drops.Chunk(2 * Leftovers.MostKeys))
+            {
+                await context.ExecuteAsync(member, batch);
+                context.Tally.Step();
+            }
+        }
+    }
+
     private async Task AnnounceAsync(Member owner, ImmutableArray<OpenSlotStep.Announce> steps)
     {
         await context.Commits.EnterAsync();
         try
         {
-            var id = new ClusterMasters(context, observed).Of(owner).Self.Id;
+            var id = _masters.Of(owner).Self.Id;
             // In the order of each step's list, in which the old owner comes first.
             for (var turn = 0; turn < steps.Max(step => step.Tell.Length); turn++)
             {

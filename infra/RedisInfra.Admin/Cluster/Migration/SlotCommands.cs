@@ -15,6 +15,8 @@ internal static class SlotCommands
 
     public static RespCommand Ping { get; } = RespCommand.Of("PING");
 
+    public static RespCommand Calls { get; } = RespCommand.Of("INFO", "commandstats");
+
     private static RespCommand Asking { get; } = RespCommand.Of("ASKING");
 
     /// <summary>The command for one slot; created once, because it is sent again and again.</summary>

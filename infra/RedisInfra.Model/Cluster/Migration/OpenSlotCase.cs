@@ -10,6 +10,14 @@ namespace RedisInfra.Model.Cluster.Migration;
 internal sealed record OpenSlotCase(
     int Slot, ImmutableArray<NodeView.Live> Claimants, ImmutableArray<OpenSlotCase.End> Ends)
 {
+    /// <summary>
+    /// Whether a master may only import the slot because of its restart. Redis 7 does that with each slot of which it
+    /// loads keys, such as a source that has lost its last second (hazard 18).
+    /// </summary>
+    public bool IsOpenedByStart(NodeView.Live view, OpenSlotCounts counts) =>
+        counts.FromDisk.Contains(view.Member.Name) && Ends.Any(end => end.At == view && end.IsImporting)
+            && !Ends.Any(end => !end.IsImporting && end.PeerMaster == view);
+
     /// <summary>A master at which the slot is open.</summary>
     /// <param name="At">The master.</param>
     /// <param name="Direction">The direction in which keys move.</param>

@@ -10,9 +10,17 @@ public sealed record OpenSlotCounts(ImmutableDictionary<(string Member, int Slot
     /// <summary>No counts.</summary>
     public static OpenSlotCounts None { get; } = new(ImmutableDictionary<(string, int), long>.Empty);
 
+    /// <summary>
+    /// The masters that haven't received a key by MIGRATE since they started: their keys of others' slots come from
+    /// their disks.
+    /// </summary>
+    public ImmutableHashSet<string> FromDisk { get; init; } = [];
+
     /// <summary>The counts without masters that only have copies of the owner's keys.</summary>
-    public OpenSlotCounts Without(IEnumerable<OpenSlotBystander> repeating) => new(Keys.SetItems(
-        repeating.Select(one => KeyValuePair.Create((one.Member.Name, one.Slot), 0L))));
+    public OpenSlotCounts Without(IEnumerable<OpenSlotBystander> repeating) => this with
+    {
+        Keys = Keys.SetItems(repeating.Select(one => KeyValuePair.Create((one.Member.Name, one.Slot), 0L))),
+    };
 
     /// <summary>The number of keys that a member holds of a slot, or null if unknown.</summary>
     public long? Of(string member, int slot) => Keys.TryGetValue((member, slot), out var count) ? count : null;

@@ -92,6 +92,15 @@ internal static class OpenSlotEvidence
     /// </summary>
     private static void Held(Counted slot, NodeView.Live owner, NodeView.Live holder, OpenSlotVerdicts verdicts)
     {
+        if (slot.Open.IsOpenedByStart(holder, slot.Counts))
+        {
+            verdicts.Refuse(slot.Open, "RI3218",
+                $"{holder.Member.Name} has restarted with keys of them that their owner {owner.Member.Name} lacks",
+                "clients may have deleted these keys since they moved, or they may be the last copies",
+                "Delete them, or have the move finished (docs/explanation/moving-slots.md, \"Keys that come back "
+                    + "from a disk\"). Then run again");
+            return;
+        }
         var incoming = slot.Open.Ends.FirstOrDefault(end => end.At == holder && end.IsImporting);
         var outgoing = slot.Open.Ends.FirstOrDefault(end => end.At == owner && !end.IsImporting);
         var isDestination = incoming is null ? outgoing?.PeerMaster == holder : incoming.PeerMaster == owner;

@@ -28,7 +28,8 @@ public static class OpenSlotPlan
                where open.Claimants.Length > 0
                from view in scene.Masters
                where counts.Of(view.Member.Name, open.Slot) > 0 && !open.Claimants.Contains(view)
-                   && !open.Ends.Any(end => end.At == view || end.PeerMaster == view)
+                   && (open.IsOpenedByStart(view, counts)
+                       || !open.Ends.Any(end => end.At == view || end.PeerMaster == view))
                select new OpenSlotBystander(open.Slot, view.Member, open.Claimants[0].Member),
         ];
     }

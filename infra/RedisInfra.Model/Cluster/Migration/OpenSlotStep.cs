@@ -20,7 +20,9 @@ public abstract record OpenSlotStep(int Slot, string Reason)
     /// <param name="Reason">The reason.</param>
     public sealed record Finish(int Slot, Member From, Member To, string Reason) : OpenSlotStep(Slot, Reason);
 
-    /// <summary><c>SETSLOT STABLE</c> at one node that isn't part of the move and has no keys of the slot.</summary>
+    /// <summary>
+    /// <c>SETSLOT STABLE</c> at one node that isn't part of the move. It has no key of the slot that the owner lacks.
+    /// </summary>
     /// <param name="Slot">The slot.</param>
     /// <param name="At">The node.</param>
     /// <param name="Reason">The reason.</param>

@@ -41,6 +41,8 @@ internal static class InfoText
         text.Append("# Commandstats\r\n");
         if (node.MigrateCalls > 0)
             Field("cmdstat_migrate", $"calls={node.MigrateCalls},usec=1");
+        if (node.RestoreCalls > 0)
+            Field("cmdstat_restore-asking", $"calls={node.RestoreCalls},usec=1");
         if (node.SetSlotCalls > 0)
             Field("cmdstat_cluster|setslot", $"calls={node.SetSlotCalls},usec=1");
         text.Append("# Cluster\r\n");

@@ -168,7 +168,8 @@ internal sealed class KeyTransfer(
         if (!options.IsReplace && target!.Look(sent.Key) is not null)
             return "BUSYKEY Target key name already exists.";
         var expireAt = sent.TtlUs == 0 ? 0 : _world.NowUs + sent.TtlUs;
-        target!.Apply(ChangeKind.Arrived, sent.Key, sent.Value.Write, new StoredValue(sent.Value.Write, expireAt));
+        target!.RestoreCalls++;
+        target.Apply(ChangeKind.Arrived, sent.Key, sent.Value.Write, new StoredValue(sent.Value.Write, expireAt));
         return null;
     }
 

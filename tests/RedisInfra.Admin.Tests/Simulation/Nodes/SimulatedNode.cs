@@ -101,6 +101,11 @@ internal sealed class SimulatedNode
 
     public int MigrateCalls { get; set; }
 
+    public int RestoreCalls { get; set; }
+
+    /// <summary>How many manual failovers have asked it to pause.</summary>
+    public int HandOvers { get; set; }
+
     public Atomic.SlotJobs Jobs { get; } = new();
 
     /// <summary>CLUSTER NODES, made anew when something changed.</summary>
@@ -164,7 +169,7 @@ internal sealed class SimulatedNode
         Restarts.LoadView(this);
         Failover = new FailoverState();
         Settings.Clear();
-        SetSlotCalls = MigrateCalls = 0;
+        SetSlotCalls = MigrateCalls = RestoreCalls = HandOvers = 0;
         LoadingUntilUs = World.NowUs + World.Random.Below(600_000);
         Start();
     }

@@ -65,6 +65,7 @@ internal static class HalfMoves
         foreach (var key in source.Data.KeysIn(slot).Where(takes).ToList())
         {
             var value = source.Data.Find(key)!.Value;
+            other.RestoreCalls++;
             other.Apply(ChangeKind.Arrived, key, value.Write, value);
             if (isMoved)
                 source.Apply(ChangeKind.Left, key, value.Write, null);

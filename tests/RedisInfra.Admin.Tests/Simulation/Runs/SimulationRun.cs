@@ -18,7 +18,7 @@ internal sealed class SimulationRun
     private const int FaultyAttempts = 4;
     private const int QuietAttempts = 5;
     private static readonly TimeSpan s_attemptWithin = TimeSpan.FromMinutes(10);
-    private static readonly string[] s_justified = ["RI3211", "RI3212", "RI3213", "RI3251"];
+    private static readonly string[] s_justified = ["RI3211", "RI3212", "RI3213", "RI3218", "RI3251"];
     private readonly World _world;
     private readonly List<Attempt> _attempts = [];
     private readonly Func<SimulatedProcess, INodes>? _broken;

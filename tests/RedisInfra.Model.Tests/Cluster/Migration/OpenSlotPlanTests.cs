@@ -58,6 +58,19 @@ public sealed class OpenSlotPlanTests
         Assert.Equal(resolved, OpenSlotTable.Text(table.Resolve(repeating: table.Bystanders)));
     }
 
+    /// <summary>Hazard 18: b may be the former owner, whose deletions never reached its disk.</summary>
+    [Theory]
+    [InlineData("b<a", "RI3218", "close b")]
+    [InlineData("a>b b<a", "finish a b", "finish a b")]
+    [InlineData("a>b", "finish a b", "finish a b")]
+    public void Resolve_KeysFromADisk_OnlyCountIfTheOwnerSendsThere(string flags, string lacking, string copies)
+    {
+        var table = new OpenSlotTable { FromDisk = ["b-0"] }.Open(flags).Keys("ab");
+
+        Assert.Equal(lacking, OpenSlotTable.Text(table.Resolve()));
+        Assert.Equal(copies, OpenSlotTable.Text(table.Resolve(repeating: table.Bystanders)));
+    }
+
     [Fact]
     public void Resolve_ACountThatIsNotKnown_WaitsForIt()
     {

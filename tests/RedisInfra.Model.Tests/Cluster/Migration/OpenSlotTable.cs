@@ -21,6 +21,9 @@ internal sealed class OpenSlotTable
     /// <summary>Members whose counts aren't known.</summary>
     public HashSet<string> Uncounted { get; } = [];
 
+    /// <summary>Members that have received no key since they started.</summary>
+    public ImmutableHashSet<string> FromDisk { get; init; } = [];
+
     /// <summary>Such as "a>b b&lt;a".</summary>
     public OpenSlotTable Open(string flags)
     {
@@ -127,5 +130,6 @@ internal sealed class OpenSlotTable
         where view.Self.IsMaster && !Uncounted.Contains(view.Member.Name)
         from slot in observed.Live.SelectMany(other => other.Self.OpenSlots).Select(open => open.Slot).Distinct()
         select (Of: (view.Member.Name, slot), Keys: _keys.GetValueOrDefault(view.Member.Name)))
-        .ToImmutableDictionary(count => count.Of, count => count.Keys));
+        .ToImmutableDictionary(count => count.Of, count => count.Keys))
+    { FromDisk = FromDisk };
 }
