@@ -94,6 +94,7 @@ internal static class NodeObserver
             AllowsReplicaMigration = isRoleKept || replies[6].Items.Count < 2 || replies[6].Items[1].Text == "yes",
             IsRoleKept = isRoleKept,
             RunId = info.Text("run_id"),
+            HandOvers = state.Number("cluster_stats_messages_mfstart_received"),
             SlotTasks = SlotTasksText.Read(replies[7], replies[8]),
         };
     }

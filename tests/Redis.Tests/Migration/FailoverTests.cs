@@ -96,14 +96,69 @@ public sealed class FailoverTests
         await cluster.Keys.AssertAllAsync();
     }
 
+    /// <summary>Hazard 19: nothing moves to a master whose replica hangs.</summary>
+    [Fact]
+    public async Task RunAsync_TheDestinationsReplicaHangs_MovesNoFurtherWindow()
+    {
+        await using var cluster = await MoveCluster.StartAsync(replicas: 1);
+        await cluster.Keys.FillAsync(3000);
+        var replica = cluster.Servers.Of(cluster.Members.Single(member => member is { Shard: 3, Index: 1 }));
+        var nodes = cluster.Watch();
+        var windows = 0;
+        nodes.Before = batch =>
+        {
+            if (batch.Any(sent => sent.IsSetSlot("IMPORTING")) && ++windows == 2)
+                replica.Suspend();
+            return Task.CompletedTask;
+        };
+        var options = new MoveOptions { MaxSources = 1, StallTimeout = TimeSpan.FromSeconds(4) };
+
+        await Assert.ThrowsAsync<MoveStoppedException>(() => cluster.MoveAsync(cluster.Out, options, nodes));
+
+        Assert.Equal(2, windows);
+        replica.Continue();
+        await cluster.MoveAsync(cluster.Out);
+        await cluster.Keys.AssertAllAsync();
+    }
+
+    /// <summary>Hazard 19: the replica can't log in again, and then takes over without the moved keys.</summary>
+    [Fact]
+    public async Task RunAsync_TheDestinationDiesAheadOfItsReplica_ReportsTheLoss()
+    {
+        await using var cluster = await MoveCluster.StartAsync(replicas: 1, extra: ["--cluster-node-timeout", "5000"]);
+        await cluster.Keys.FillAsync(3000);
+        var replica = cluster.Members.Single(member => member is { Shard: 3, Index: 1 });
+        var nodes = cluster.Watch();
+        var windows = 0;
+        nodes.Before = async batch =>
+        {
+            if (batch.Any(sent => sent.IsSetSlot("IMPORTING")) && ++windows == 2)
+            {
+                await cluster.SendAsync(replica, "CONFIG", "SET", "masterauth", "wrong");
+                await cluster.SendAsync(replica, "CLIENT", "KILL", "TYPE", "master");
+            }
+            else if (windows == 2 && batch.Any(sent => sent.Member == replica))
+            {
+                windows++;
+                await ReplaceAsync(cluster, cluster.Master(3), isCopied: false);
+            }
+        };
+
+        var stopped = await Assert.ThrowsAsync<MoveStoppedException>(
+            () => cluster.MoveAsync(cluster.Out, new MoveOptions { MaxSources = 1 }, nodes));
+
+        Assert.Matches(@"RI3257 slots [-\d]+: \S+ failed while it received them. They had \d+ keys, and have 0 now",
+            stopped.Message);
+    }
+
     /// <summary>kill -9; it comes back empty when its replica is the master.</summary>
-    private static async Task ReplaceAsync(MoveCluster cluster, Member master)
+    private static async Task ReplaceAsync(MoveCluster cluster, Member master, bool isCopied = true)
     {
         var server = cluster.Servers.Of(master);
         var replica = cluster.Members.Single(member => member.Shard == master.Shard && member.Index == 1);
         // What a master hasn't sent on yet is gone with it, whoever moves slots.
         var sent = await OffsetAsync(cluster, master, "master_repl_offset");
-        while (await OffsetAsync(cluster, replica, "slave_repl_offset") < sent)
+        while (isCopied && await OffsetAsync(cluster, replica, "slave_repl_offset") < sent)
             await Task.Delay(10, cluster.Token);
         server.Kill();
         while (await cluster.Nodes.ObserveAsync(replica, cluster.Token) is not NodeView.Live { Self.IsMaster: true })

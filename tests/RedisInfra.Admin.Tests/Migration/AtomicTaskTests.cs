@@ -68,7 +68,8 @@ public sealed class AtomicTaskTests
 
     private static async Task RunAsync(INodes nodes, CancellationToken abort)
     {
-        var observed = new ObservedCluster([]);
+        var observed = new ObservedCluster([.. new[] { s_source, s_destination }.Select(member =>
+            new NodeView.Live(member, ClusterNodesText.Parse(Nodes(member)), true, 0, true, "valkey 9.1", 15000, 0))]);
         var window = new SlotWindow(s_source, Id(s_source), s_destination, Id(s_destination), [1], 100);
         var context = new MoveContext(nodes, new MoveOptions { SettlePoll = TimeSpan.FromMilliseconds(1) },
             new MoveTally(nodes.Time), abort, abort);

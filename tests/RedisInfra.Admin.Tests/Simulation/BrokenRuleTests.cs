@@ -43,7 +43,7 @@ public sealed class BrokenRuleTests(ITestOutputHelper output)
 
     [Fact]
     public void Simulation_OtherRunsAreOverlooked_Fails() =>
-        AssertFails(process => new OverlooksOthers(process), ScenarioKind.TwoRebalancers, first: 818);
+        AssertFails(process => new OverlooksOthers(process), ScenarioKind.TwoRebalancers, first: 894);
 
     [Fact]
     public void Simulation_FormingOverData_Fails() =>

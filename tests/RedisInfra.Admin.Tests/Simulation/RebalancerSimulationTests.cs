@@ -44,23 +44,6 @@ public sealed class RebalancerSimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void Simulation_AReplicaIsElectedWhileItIsForgotten_IsRefused()
-    {
-        var result = new SimulationRun(6820).Play();
-
-        Assert.True(result.Failure is null, result.ToString());
-        Assert.Contains(result.Attempts, attempt => attempt.Message.Contains("RI3316", StringComparison.Ordinal));
-    }
-
-    [Fact]
-    public void Simulation_ASourceRestartsWithMovedKeys_BringsNoDeletedKeyBack()
-    {
-        var result = new SimulationRun(6024).Play();
-
-        Assert.True(result.Failure is null, result.ToString());
-    }
-
-    [Fact]
     public void Simulation_SameSeed_GivesTheSameTrace()
     {
         for (ulong seed = 1; seed <= 5; seed++)

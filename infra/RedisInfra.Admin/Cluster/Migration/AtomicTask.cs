@@ -26,8 +26,10 @@ internal sealed class AtomicTask(
 
     public async Task RunAsync()
     {
+        await context.Arrivals.ReadyAsync(masters, window);
         await EpochIsKnownAsync();
         var keys = await LookAsync();
+        var arrival = context.Arrivals.Begin(masters, window, keys);
         var id = await StartAsync();
         try
         {
@@ -43,6 +45,7 @@ internal sealed class AtomicTask(
         context.Failures.Clear();
         context.Tally.Slots(window.From, window.To, window.Slots, keys, (long)(keys * window.BytesPerKey),
             isResumed: false);
+        await context.Arrivals.ConfirmAsync(masters, arrival);
     }
 
     /// <summary>Checks both nodes' views; returns the number of keys to move.</summary>

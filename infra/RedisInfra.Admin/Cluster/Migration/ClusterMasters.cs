@@ -16,6 +16,13 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
     public NodeView.Live Of(Member member) => _all.FirstOrDefault(view => view.Member.Name == member.Name)
         ?? throw new MoveTroubleException($"{member.Name} isn't a master any more");
 
+    /// <summary>A master's replicas when the plan was made.</summary>
+    public IEnumerable<Member> ReplicasOf(Member master)
+    {
+        var id = Of(master).Self.Id;
+        return observed.Live.Where(view => view.Self.Master == id).Select(view => view.Member);
+    }
+
     /// <summary>A slot's owner when the plan was made.</summary>
     public Member OwnerOf(int slot) =>
         _all.Where(view => view.Self.Slots.Contains(slot)).MaxBy(view => view.Self.ConfigEpoch)?.Member

@@ -8,6 +8,8 @@ namespace RedisInfra.Admin.Cluster.Migration;
 internal sealed class MoveContext(
     INodes nodes, MoveOptions options, MoveTally tally, CancellationToken stop, CancellationToken abort)
 {
+    private Arrivals? _arrivals;
+
     public INodes Nodes { get; } = nodes;
 
     public MoveOptions Options { get; } = options;
@@ -19,6 +21,9 @@ internal sealed class MoveContext(
 
     /// <summary>Failures of atomic migrations.</summary>
     public AtomicFailures Failures { get; } = new();
+
+    /// <summary>Moved keys that replicas may not have yet.</summary>
+    public Arrivals Arrivals => LazyInitializer.EnsureInitialized(ref _arrivals, () => new Arrivals(this));
 
     /// <summary>Allows one commit at a time.</summary>
     public CommitGate Commits { get; } = new();

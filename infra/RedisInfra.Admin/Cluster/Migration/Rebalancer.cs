@@ -98,6 +98,8 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                 if (kills.See(observed, slots) is { } killed && context.Tally.IsTouched)
                     throw MoveFormatter.Killed(killed);
                 var look = await LookAsync(observed, context.Stop);
+                if (look.Result is not RebalanceResult.NotReady)
+                    await context.Arrivals.CheckAsync(observed);
                 var isDone = _options.OnlyOpenSlots && !OpenSlotPlan.IsOpen(observed);
                 if (isDone || look.Result is RebalanceResult.Balanced)
                 {

@@ -17,7 +17,9 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
 
     public async Task RunAsync(SlotWindow window, SourcePace source)
     {
+        await context.Arrivals.ReadyAsync(masters, window);
         var (destination, counts, untold, leftovers) = await LookAsync(window);
+        var arrival = context.Arrivals.Begin(masters, window, counts.Sum(slot => slot.Keys));
         context.Tally.Touch();
         List<RespCommand> importing = [.. untold.Select(slot => SlotCommands.Owner(slot, window.FromId)),
             .. window.Slots.Select(slot => SlotCommands.Importing(slot, window.FromId)),
@@ -47,6 +49,8 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
         }
         context.Tally.Slots(window.From, window.To, window.Slots, keys.Moved,
             (long)(keys.Moved * window.BytesPerKey), window.IsResumed);
+        if (!window.IsResumed)
+            await context.Arrivals.ConfirmAsync(masters, arrival);
     }
 
     /// <summary>Reads both nodes' views and their keys in these slots; changes nothing.</summary>

@@ -50,6 +50,9 @@ public abstract record NodeView(Member Member)
         /// <summary>Its run_id, which changes with each start; "" if it doesn't say.</summary>
         public string RunId { get; init; } = "";
 
+        /// <summary>How many manual failovers have asked it to hand over since its start.</summary>
+        public long HandOvers { get; init; }
+
         /// <summary>Whether each SETSLOT waits there until replicas have it (Valkey 8 and later).</summary>
         public bool WaitsInSetSlot => ServerVersion.Of(Version) is { IsValkey: true } server && server.IsAtLeast(8);
 

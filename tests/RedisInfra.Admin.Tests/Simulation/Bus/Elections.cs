@@ -109,6 +109,7 @@ internal static class Elections
         node.Failover.ResetManual();
         node.Failover.ManualUntilUs = node.World.NowUs + ManualTimeoutUs;
         node.Failover.Replica = replica.Id;
+        node.HandOvers++;
         node.WritesPausedUntilUs = node.World.NowUs + ManualTimeoutUs * 2;
         BusSender.Ping(node, replica);
     }

@@ -15,6 +15,7 @@ internal static class InfoText
             Field("server_name", "valkey");
         if (profile.IsValkey)
             Field("valkey_version", profile.Version);
+        Field("run_id", $"{node.Incarnation}");
         Field("uptime_in_seconds", "1000");
         text.Append("# Memory\r\n");
         Field("used_memory", $"{1_000_000 + node.Data.Count * 100}");
@@ -72,6 +73,7 @@ internal static class InfoText
             cluster_size:{node.Size}
             cluster_current_epoch:{view.CurrentEpoch}
             cluster_my_epoch:{epoch}
+            cluster_stats_messages_mfstart_received:{node.HandOvers}
 
             """.ReplaceLineEndings("\r\n");
     }

@@ -148,6 +148,15 @@ public sealed class RemovalPlanTests
     }
 
     [Fact]
+    public void Plan_AReplicaWasElectedWhileItWasForgotten_Refused()
+    {
+        var cluster = StandingCluster.Even(3, 2);
+        (cluster["b-2"].IsForgotten, cluster["b-2"].Master, cluster["b-2"].Slots) = (true, null, cluster["b-0"].Slots);
+
+        AssertRefused("RI3316", Plan(cluster, "b-2"));
+    }
+
+    [Fact]
     public void Plan_AMasterOfAShardThatStaysLeavesAndNobodyReplicatesIt_Refused()
     {
         var cluster = StandingCluster.Even(3, 2);

@@ -1,0 +1,108 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Migration;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// A source deletes moved keys without waiting for the destination's replicas (hazard 19). So slots only move while
+/// these keep up, and keys that were on their way are counted if the destination fails.
+/// </summary>
+internal sealed class Arrivals(MoveContext context)
+{
+    private static readonly RespCommand s_replication = RespCommand.Of("INFO", "replication");
+    private static readonly TimeSpan s_catchUpWithin = TimeSpan.FromSeconds(10);
+    private readonly Lock _lock = new();
+    private readonly List<Arrival> _unconfirmed = [];
+
+    /// <summary>The destinations whose replicas have kept up so far.</summary>
+    private readonly HashSet<string> _followed = [];
+
+    /// <summary>Waits for the destination's replicas, unless they have confirmed an earlier window.</summary>
+    public Task ReadyAsync(ClusterMasters masters, SlotWindow window)
+    {
+        lock (_lock)
+        {
+            // Slots that are open hinder clients, and waiting wouldn't take their keys back.
+            if (window.IsResumed || _followed.Contains(window.To.Name))
+                return Task.CompletedTask;
+        }
+        return CatchUpAsync(masters, window.To);
+    }
+
+    /// <summary>Notes that keys are about to move.</summary>
+    public Arrival Begin(ClusterMasters masters, SlotWindow window, long keys)
+    {
+        var arrival = new Arrival(masters.Of(window.To), SlotSet.OfSlots(window.Slots), keys);
+        lock (_lock)
+            _unconfirmed.Add(arrival);
+        return arrival;
+    }
+
+    /// <summary>Waits until the replicas have the keys that have moved.</summary>
+    public async Task ConfirmAsync(ClusterMasters masters, Arrival arrival)
+    {
+        await CatchUpAsync(masters, arrival.To.Member);
+        lock (_lock)
+            _unconfirmed.Remove(arrival);
+    }
+
+    /// <summary>Counts the keys that were on their way to masters that have failed. No slot may be moving.</summary>
+    /// <exception cref="DiagnosticException">There are fewer than before.</exception>
+    public async Task CheckAsync(ObservedCluster observed)
+    {
+        var lost = new List<Diagnostic>();
+        foreach (var same in _unconfirmed.Where(one => one.IsInDoubt(observed)).GroupBy(one => one.To.Member.Name))
+        {
+            var slots = same.Aggregate(SlotSet.Empty, (all, one) => all.Union(one.Slots));
+            List<RespCommand> counts = [.. slots.Select(SlotCommands.CountKeys)];
+            var replies = await Task.WhenAll(observed.Live.Where(view => view.Self.IsMaster)
+                .Select(view => context.ExecuteAsync(view.Member, counts)));
+            var (before, now) = (same.Sum(one => one.Keys), replies.Sum(reply => reply.Sum(count => count.Integer)));
+            var what = $"{same.Key} failed while it received them. They had {Amounts.Count(before, "key")}, and have "
+                + $"{Amounts.Count(now)} now";
+            context.Options.Say?.Invoke($"slots {slots}: {what}");
+            if (now < before)
+            {
+                lost.Add(new Diagnostic("RI3257", $"slots {slots}", what,
+                    "keys that hadn't reached its replica or its disk are lost, unless they were deleted or expired",
+                    "Check these slots' keys, and take missing ones from a backup"));
+            }
+        }
+        _unconfirmed.Clear();
+        _followed.Clear();
+        if (lost.Count > 0)
+            throw new DiagnosticException(lost);
+    }
+
+    private async Task CatchUpAsync(ClusterMasters masters, Member master)
+    {
+        var behind = masters.ReplicasOf(master).ToList();
+        var start = context.Nodes.Time.GetTimestamp();
+        var offset = behind.Count == 0 ? 0 : (await AskAsync(master)).Number("master_repl_offset");
+        while (behind.Count > 0)
+        {
+            var answers = await Task.WhenAll(behind.Select(AskAsync));
+            if (answers.Any(info => info.Text("role") == "master"))
+                throw new MoveTroubleException($"a replica has taken over from {master.Name}");
+            behind = [.. behind.Where((_, i) =>
+                answers[i].Text("master_link_status") != "up" || answers[i].Number("slave_repl_offset") < offset)];
+            if (behind.Count == 0)
+                break;
+            context.Stop.ThrowIfCancellationRequested();
+            context.Tally.Waiting = $"{behind[0].Name} doesn't keep up with its master {master.Name}";
+            if (context.Nodes.Time.GetElapsedTime(start) > s_catchUpWithin)
+                throw new MoveTroubleException(context.Tally.Waiting);
+            await context.DelayAsync(context.Options.SettlePoll);
+        }
+        lock (_lock)
+            _followed.Add(master.Name);
+    }
+
+    private async Task<InfoText> AskAsync(Member member) =>
+        InfoText.Parse((await context.ExecuteAsync(member, [s_replication]))[0].Text);
+}
