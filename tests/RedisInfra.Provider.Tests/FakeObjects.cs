@@ -101,6 +101,16 @@ internal sealed class FakeObjects : IKubernetesObjects
         return CallMeter.CountAsync();
     }
 
+    /// <summary>Whether PodDisruptionBudgets allow evictions.</summary>
+    public bool AllowsEvictions { get; set; } = true;
+
+    public async Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken)
+    {
+        if (AllowsEvictions)
+            await DeleteAsync(new("v1", "Pod", "prod", pod, ""), cancellationToken);
+        return AllowsEvictions;
+    }
+
     /// <summary>What a controller does after an object has been deleted.</summary>
     public Action<ObjectText>? Deleted { get; set; }
 

@@ -37,6 +37,7 @@ internal static class PreflightBuilder
         args.Rules.Add(Seen("pods", "endpoints"));
         // Needed to delete ConfigMaps that no pod mounts any more, and pods that can't start.
         args.Rules.Add(Rule("", ["configmaps", "pods"], ["list", "delete"]));
+        args.Rules.Add(Rule("", ["pods/eviction"], ["create"]));
         // Needed to find out before a restart whether the new pods are accepted, and whether their servers start.
         args.Rules.Add(Made("", "pods"));
         args.Rules.Add(Rule("", ["resourcequotas"], ["list"]));

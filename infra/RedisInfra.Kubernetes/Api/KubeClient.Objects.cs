@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Text.Json.Nodes;
 
 namespace RedisInfra.Kubernetes;
@@ -90,6 +91,31 @@ public sealed partial class KubeClient
         }
     }
 
+    /// <summary>Deletes a pod of the client's namespace, if its PodDisruptionBudget allows that now.</summary>
+    /// <returns>False when the budget doesn't, or when the pod is gone.</returns>
+    /// <exception cref="KubeException">The server refused for another reason.</exception>
+    public async Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken)
+    {
+        var eviction = new JsonObject
+        {
+            ["apiVersion"] = "policy/v1",
+            ["kind"] = "Eviction",
+            ["metadata"] = new JsonObject { ["name"] = pod },
+            ["deleteOptions"] = DeleteBody(new DeleteOptions { Uid = uid }),
+        };
+        var path = new KubeResource("v1", "Pod", "pods", true).Path(Context.Namespace, pod, "eviction");
+        try
+        {
+            await SendAsync(HttpMethod.Post, path, eviction, isIdempotent: false, cancellationToken);
+            return true;
+        }
+        catch (KubeException e) when (
+            e.Status is HttpStatusCode.TooManyRequests or HttpStatusCode.NotFound or HttpStatusCode.Conflict)
+        {
+            return false;
+        }
+    }
+
     // An object that was read has managedFields, and the server refuses to apply these.
     private static JsonObject Applicable(JsonObject desired)
     {
@@ -121,7 +147,7 @@ public sealed partial class KubeClient
                 page = await SendAsync(
                     HttpMethod.Get, resource.Path(place) + query, null, isIdempotent: true, cancellationToken);
             }
-            catch (KubeException e) when (e.Status == System.Net.HttpStatusCode.Gone && next is not null)
+            catch (KubeException e) when (e.Status == HttpStatusCode.Gone && next is not null)
             {
                 // The snapshot behind the pages has expired: read the whole list at once.
                 return await ListAsync(resource, place, selector, 0, cancellationToken);

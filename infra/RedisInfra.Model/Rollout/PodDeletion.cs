@@ -38,6 +38,12 @@ public static class PodDeletion
         + "continues. If this change also adds replicas, add them in an up of their own first. If a sidecar keeps "
         + "the other pods from being ready, mend what it needs first. Deleting the pod by hand gives its data up");
 
+    /// <summary>The reason why a pod stays that Kubernetes doesn't evict.</summary>
+    public static Diagnostic BudgetRefusal(PodData pod) => new(
+        "RI4671", pod.Name, "it has to restart to take up a change",
+        "its data needs a copy in another pod, and their PodDisruptionBudget allows no eviction now",
+        "It wasn't deleted. Run up again when all pods are ready and no node is being drained: it continues");
+
     /// <summary>A master that stops waits until a linked replica has its last writes.</summary>
     private static bool HasCopy(Redis other, Redis server) => other is { IsEmpty: false, IsLoading: false }
         && (other.ReplicationId == server.ReplicationId || other.FormerReplicationId == server.ReplicationId)

@@ -34,8 +34,17 @@ internal sealed class PodDeleter(
             var declared = DurabilityAnnotation.Parse(
                 (string?)set["metadata"]?["annotations"]?[DurabilityAnnotation.Key]) ?? Durability.Volume;
             var data = await ReadAsync(environment, pods, pod, cancellationToken);
-            if (!await IsAllowedAsync(declared, data, pod, cancellationToken))
-                return PodDeletion.Refusal(data);
+            if (!PodDeletion.IsAllowed(declared, data, []))
+            {
+                if (!await HasCopyAsync(declared, data, pod, cancellationToken))
+                    return PodDeletion.Refusal(data);
+                // A drain may evict the copy at this moment. The budget of both pods only lets one of them go.
+                if (data.IsReady)
+                {
+                    return await objects.TryEvictAsync(pod.Name(), pod.Uid(), cancellationToken)
+                        ? null : PodDeletion.BudgetRefusal(data);
+                }
+            }
         }
 
         await objects.DeleteAsync(new("v1", "Pod", settings.Namespace, pod.Name(), ""), cancellationToken);
@@ -50,11 +59,9 @@ internal sealed class PodDeleter(
         { IsReady = PodDiagnosis.IsReady(pod) };
 
     /// <summary>Asks no more pods than necessary, those of the same StatefulSet first.</summary>
-    private async Task<bool> IsAllowedAsync(
+    private async Task<bool> HasCopyAsync(
         Durability declared, PodData data, JsonObject pod, CancellationToken cancellationToken)
     {
-        if (PodDeletion.IsAllowed(declared, data, []))
-            return true;
         var ready = (await ReadyAsync()).Where(one => one.Name() != data.Name && ServerOf(one) == ServerOf(pod))
             .GroupBy(one => StuckPods.SetOf(one) == StuckPods.SetOf(pod)).OrderByDescending(group => group.Key);
         var others = new List<(string Uid, ServerData Data)>();

@@ -32,6 +32,9 @@ internal interface IKubernetesObjects : IAsyncDisposable
     Task<string> RunAsync(
         BackupJob job, string command, IProgress<string> progress, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="RedisInfra.Kubernetes.KubeClient.TryEvictAsync"/>
+    Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken);
+
     /// <summary>Deletes the object, if it exists.</summary>
     Task DeleteAsync(ObjectText value, CancellationToken cancellationToken);
 }

@@ -44,6 +44,9 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         BackupJob job, string command, IProgress<string> progress, CancellationToken cancellationToken) =>
         job.RunAsync(_client, [command], progress, cancellationToken);
 
+    public Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken) =>
+        _client.TryEvictAsync(pod, uid, cancellationToken);
+
     // By default, a Job would leave its pods running.
     public Task DeleteAsync(ObjectText value, CancellationToken cancellationToken) => _client.DeleteAsync(
         value.ApiVersion, value.Kind, value.Namespace, value.Name, new() { PropagationPolicy = "Background" },

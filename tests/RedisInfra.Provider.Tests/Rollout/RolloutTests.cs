@@ -123,6 +123,17 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
+    public async Task Update_ADrainTakesTheCopyAfterTheLastLook_KeepsTheMaster()
+    {
+        _cluster.Deleted += _ => _cluster.AllowsEvictions = false;
+
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.Contains("PodDisruptionBudget allows no eviction", stopped.Message);
+        Assert.Equal(["cache-0-0"], _restarted);
+    }
+
+    [Fact]
     public async Task Update_PodWithoutTheContainerOfAServer_IsNotDeleted()
     {
         _cluster.Standing["Pod prod/cache-0-0"]["spec"]!["containers"]![0]!["name"] = "renamed";

@@ -346,6 +346,7 @@ rules:
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
 - {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [pods/eviction], verbs: [create]}
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
