@@ -13,14 +13,14 @@ internal static class ShardChoice
     /// <summary>The request; null when findings have the reason.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="weights">The weights, by node.</param>
-    /// <param name="leaving">The masters to empty; their replicas leave with them.</param>
+    /// <param name="leaving">A node of each shard to empty: a master may have become a replica since.</param>
     /// <param name="findings">Receives names that match no node.</param>
     public static RebalanceRequest? Request(
         DiscoveredCluster cluster, ImmutableArray<(string Node, int Weight)> weights, ImmutableArray<string> leaving,
         Findings findings)
     {
         var goes = leaving.Select(text => One(cluster, "--leaving", text, findings)).OfType<Member>()
-            .Where(member => IsMaster(cluster, member, findings)).Select(member => member.Shard).ToHashSet();
+            .Select(member => member.Shard).ToHashSet();
         var byShard = new Dictionary<int, int>();
         foreach (var (node, weight) in weights)
         {
@@ -58,17 +58,6 @@ internal static class ShardChoice
         {
             Leaving = [.. left],
         };
-    }
-
-    /// <summary>Only masters have slots to give away.</summary>
-    private static bool IsMaster(DiscoveredCluster cluster, Member member, Findings findings)
-    {
-        if (cluster.Observed.Of(member) is not { Self.IsReplica: true })
-            return true;
-
-        findings.Add("RI6047", "--leaving", $"{member.Name} is a replica", "only a master has slots to give away",
-            $"Name its master, {cluster.Members.First(other => other.Shard == member.Shard).Name}");
-        return false;
     }
 
     /// <summary>The member that a text matches, if it is exactly one.</summary>

@@ -16,7 +16,7 @@ internal static class DrainCommand
             + "leaves together with its replicas.");
         var keep = new Option<bool>("--keep")
         {
-            Description = "Only empty the masters: they stay in the cluster, and so do their replicas.",
+            Description = "Only empty the shards of these nodes: their masters and replicas stay in the cluster.",
         };
         var flags = new MoveFlags();
         var command = new Command("drain", "Move all slots away from nodes that leave, make the others forget them, "

@@ -18,7 +18,7 @@ internal static class PlanCommand
         var target = new TargetOptions(variable);
         var weights = new WeightOption();
         var leaving = new AddressList(
-            "--leaving", "Masters to empty, by address or first digits of the id.");
+            "--leaving", "Shards to empty: a node of each, by address or first digits of the id.");
         var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
         var markdown = new Option<bool>("--markdown") { Description = "Markdown, for a pull request." };
         var command = new Command(
