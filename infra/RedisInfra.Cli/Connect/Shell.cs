@@ -39,7 +39,7 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
         if (!session.IsInTransaction)
             return true;
         await errors.WriteLineAsync(new Diagnostic(
-            "RI6074", "the input", "it ends inside of MULTI", "queued commands only run with EXEC, so none has run",
+            "RI6076", "the input", "it ends inside of MULTI", "queued commands only run with EXEC, so none has run",
             "Send them again, with EXEC at the end").ToString());
         return false;
 
