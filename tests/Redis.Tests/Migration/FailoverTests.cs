@@ -50,15 +50,15 @@ public sealed class FailoverTests
         var told = 0;
         nodes.After = async (batch, replies) =>
         {
-            // All 4 masters get this command for each window: the 8th reply is the last one of the second window.
-            if (batch.Any(sent => sent.IsSetSlot("NODE")) && ++told == 8)
+            // Both ends get this command for each window: the 4th reply is the last one of the second window.
+            if (batch.Any(sent => sent.IsSetSlot("NODE")) && ++told == 4)
                 await FailOverAsync(cluster, cluster.Master(3));
             return replies;
         };
 
         await cluster.MoveAsync(cluster.Some, new MoveOptions { MaxSources = 1 }, nodes);
 
-        Assert.True(told > 8);
+        Assert.True(told > 4);
         await cluster.AssertAtRestAsync();
         await cluster.Keys.AssertAllAsync();
     }
