@@ -11,9 +11,13 @@ internal static class CommandLine
     public static string[] RedisInfra { get; } = [Path.Combine(Repository.Root, "redisinfra")];
 
     /// <summary>Runs a command in a folder. Variables may come before it, as NAME=VALUE.</summary>
-    public static async Task<(int Exit, string Output)> RunAsync(string folder, params string[] command)
+    public static Task<(int Exit, string Output)> RunAsync(string folder, params string[] command) =>
+        RunAsync(s_limit, folder, command);
+
+    /// <summary>The same, for a command that needs a time limit of its own.</summary>
+    public static async Task<(int Exit, string Output)> RunAsync(TimeSpan limit, string folder, params string[] command)
     {
-        using var deadline = new CancellationTokenSource(s_limit);
+        using var deadline = new CancellationTokenSource(limit);
         var lines = new List<string>();
         var exit = await Child.RunAsync("env", ["-C", folder, .. command], lines.Add, deadline.Token);
         return (exit, string.Join('\n', lines));

@@ -13,9 +13,10 @@ public sealed class ReleaseFiles : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
+        // It compiles everything once for each platform, while other tests run. The analyzers have run in the build.
         var (exit, output) = await CommandLine.RunAsync(
-            Repository.Root, "PLATFORMS=linux-x64 osx-arm64 win-x64",
-            Path.Combine(Repository.Root, ".ci", "release"), _folder);
+            TimeSpan.FromMinutes(25), Repository.Root, "PLATFORMS=linux-x64 osx-arm64 win-x64",
+            Path.Combine(Repository.Root, ".ci", "release"), _folder, "-p:RunAnalyzers=false");
         Assert.True(exit == 0, output);
         (exit, output) = await DotNetAsync(
             _folder, "tool", "install", "RedisInfra.Cli", "--tool-path", "tool", "--source", Packages);
