@@ -1,4 +1,6 @@
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Tracking;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
@@ -20,7 +22,7 @@ internal sealed class RingCopy : IAsyncDisposable
     private readonly RingContext _context;
     private readonly RingLock _claim;
     private readonly List<RingKeyMover> _carriers;
-    private readonly List<RingTracker> _trackers = [];
+    private readonly List<KeyTracker> _trackers = [];
     private readonly RingPause _pause;
 
     public RingCopy(RingContext context, RingLock claim)
@@ -41,8 +43,20 @@ internal sealed class RingCopy : IAsyncDisposable
     {
         foreach (var carrier in _carriers)
         {
-            _trackers.Add(await RingTracker.StartAsync(
-                _claim, reach, carrier.Server, _claim.Name, carrier.Changed, cancellationToken));
+            var connection = await RespConnection.ConnectAsync(new RespConnectionOptions
+            {
+                Name = carrier.Server.Name,
+                Host = carrier.Server.Host,
+                Connect = token => reach.ConnectAsync(carrier.Server, token),
+                Tls = _claim.Access.Tls,
+                User = _claim.Access.User,
+                Password = _claim.Access.Password,
+                ConnectTimeout = _claim.Access.ConnectTimeout,
+                CommandTimeout = RingCommands.ReplyTimeout,
+                Time = _claim.Time,
+                Push = carrier.Changed.Told,
+            }, cancellationToken);
+            _trackers.Add(await KeyTracker.StartAsync(connection, _claim.Name, cancellationToken));
         }
         _context.Tally.Step("copying");
         await Task.WhenAll(_carriers.Select(carrier => carrier.CopyAllAsync(cancellationToken)));

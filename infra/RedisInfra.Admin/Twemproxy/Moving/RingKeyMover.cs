@@ -2,6 +2,7 @@ using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Tracking;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 

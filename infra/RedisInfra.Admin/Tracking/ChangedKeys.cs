@@ -1,6 +1,6 @@
 using RedisInfra.Admin.Resp;
 
-namespace RedisInfra.Admin.Twemproxy.Moving;
+namespace RedisInfra.Admin.Tracking;
 
 /// <summary>
 /// Collects keys that clients have changed. A key must be read at its server only after it was taken from here: a later

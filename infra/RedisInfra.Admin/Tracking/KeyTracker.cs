@@ -1,37 +1,24 @@
-using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Cluster.Topology;
 
-namespace RedisInfra.Admin.Twemproxy.Moving;
+namespace RedisInfra.Admin.Tracking;
 
 /// <summary>
 /// Receives the names of all keys that clients change at a server. If its connection is lost, changes may be missed, so
 /// it isn't opened again in the same run.
 /// </summary>
-internal sealed class RingTracker : IAsyncDisposable
+internal sealed class KeyTracker : IAsyncDisposable
 {
     private readonly RespConnection _connection;
 
-    private RingTracker(RespConnection connection) => _connection = connection;
+    private KeyTracker(RespConnection connection) => _connection = connection;
 
-    public static async Task<RingTracker> StartAsync(
-        INodes nodes, IMemberConnector reach, Member member, string name, ChangedKeys changed,
-        CancellationToken cancellationToken)
+    /// <param name="connection">A new connection whose pushes go to <see cref="ChangedKeys.Told"/>.</param>
+    /// <param name="name">Its name in CLIENT LIST.</param>
+    /// <param name="cancellationToken">Cancels it.</param>
+    public static async Task<KeyTracker> StartAsync(
+        RespConnection connection, string name, CancellationToken cancellationToken)
     {
-        var connection = await RespConnection.ConnectAsync(new RespConnectionOptions
-        {
-            Name = member.Name,
-            Host = member.Host,
-            Connect = token => reach.ConnectAsync(member, token),
-            Tls = nodes.Access.Tls,
-            User = nodes.Access.User,
-            Password = nodes.Access.Password,
-            ConnectTimeout = nodes.Access.ConnectTimeout,
-            CommandTimeout = RingCommands.ReplyTimeout,
-            Time = nodes.Time,
-            Push = changed.Told,
-        }, cancellationToken);
-        var tracker = new RingTracker(connection);
+        var tracker = new KeyTracker(connection);
         try
         {
             await connection.ExecuteAsync(cancellationToken, "CLIENT", "SETNAME", name);

@@ -1,4 +1,4 @@
-namespace RedisInfra.Admin.Twemproxy.Moving;
+namespace RedisInfra.Admin.Tracking;
 
 /// <summary>Compares keys byte by byte.</summary>
 internal sealed class KeyBytes : IEqualityComparer<ReadOnlyMemory<byte>>
