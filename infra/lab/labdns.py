@@ -31,6 +31,9 @@ class Records:
             else:
                 for subset in endpoints.get(key, {}).get("subsets") or []:
                     self._add_subset(base, subset)
+        for key, service in services.items():  # an ExternalName in the cluster has the addresses of its target
+            if service["spec"].get("externalName") in self.a:
+                self.a[f"{key[1]}.{key[0]}.svc.{ZONE}"] = self.a[service["spec"]["externalName"]]
         for name in [*self.a, *self.srv, *self.names]:  # parent names exist too, without records
             labels = name.split(".")
             self.names.update(".".join(labels[i:]) for i in range(len(labels)))
