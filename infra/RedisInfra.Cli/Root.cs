@@ -5,6 +5,7 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Completion;
 using RedisInfra.Cli.Connect;
 using RedisInfra.Cli.Deploy;
+using RedisInfra.Cli.Inspect;
 using RedisInfra.Cli.Repairs;
 using RedisInfra.Cli.Sentinel;
 using RedisInfra.Cli.Status;
@@ -26,6 +27,7 @@ internal static class Root
         root.Add(SetupCommand.Create(console));
         root.Add(StatusCommand.Create(console));
         root.Add(new ConnectCommand(console).Create());
+        root.Add(new InspectCommand(console, Environment.GetEnvironmentVariable).Create());
         root.Add(new BackupCommands(console).Create());
         root.Add(RepairCommands.Create(console));
         root.Add(ClusterCommands.Create(console, Environment.GetEnvironmentVariable));

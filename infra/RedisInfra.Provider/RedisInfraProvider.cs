@@ -16,6 +16,7 @@ using RedisInfra.Provider.Sentinel;
 using RedisInfra.Provider.Services;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
+using RedisInfra.Provider.Takeover;
 using RedisInfra.Provider.Tls;
 using RedisInfra.Provider.Twemproxy;
 using RedisInfra.Provider.Users;
@@ -70,6 +71,9 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new BackupCheckResource(environment, log),
             new RestoreCheckResource(environment, log),
             new RestoreResource(environment, log),
+            new TakeoverCheckResource(environment, log),
+            new TakeoverResource(environment, log),
+            new AliasesResource(environment, log),
             new DataCheckResource(environment, log),
             new RolloutResource(environment, log),
             new ServerClaimResource(environment, log),

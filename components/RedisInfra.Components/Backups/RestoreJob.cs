@@ -61,7 +61,8 @@ internal sealed class RestoreJob
         return new Restore(_pod.Name, args, _scope.Child(_check, servers));
     }
 
-    private static int DatabasesOf(BackupTopology topology, ImmutableDictionary<string, string> config)
+    /// <summary>The number of databases that clients of a deployment can use.</summary>
+    public static int DatabasesOf(BackupTopology topology, ImmutableDictionary<string, string> config)
     {
         return topology switch
         {

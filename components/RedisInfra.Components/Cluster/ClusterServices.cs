@@ -28,7 +28,7 @@ internal static class ClusterServices
         ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(scope.Layout.ServiceName, "service"), Labels.Selector(scope.Spec.Name),
             scope.Credentials.Ports.OfService()),
-        scope.Child([.. workloads]));
+        scope.ForClients([.. workloads]));
 
     public static void Protect(ClusterScope scope)
     {

@@ -32,6 +32,10 @@ public sealed class RedisCluster : RedisComponent
         scope = scope with { Credentials = CredentialsOf(scope, users, external) };
         ClusterServices.Protect(scope);
         var agent = AgentFiles.Of(scope);
+        var takeover = new TakeoverSteps(
+            scope, BackupTopology.Cluster, args, spec.Shards,
+            TakeoverSteps.RouteOf(scope, scope.Layout.ServiceName, Labels.Selector(name)));
+        scope = takeover.After(scope);
         (scope, var restore, var backups) = ServerBackups.Of(scope, args, BackupTopology.Cluster, scope.Hosts);
         var config = RedisClusterConfig.Of(scope);
         var headless = ClusterServices.Headless(scope);
@@ -45,6 +49,7 @@ public sealed class RedisCluster : RedisComponent
         var workloads = ClusterWorkloads.Declare(
             scope, sets, drain, [check, headless, ClusterMemberList.Of(scope, drain), .. files]);
         var (topology, last) = Serve(scope, sets, drain, headless, [.. workloads], restore);
+        last = takeover.Run(last)[0];
         backups?.Schedule();
         MonitoringWatch.OfServers(
             scope, args,

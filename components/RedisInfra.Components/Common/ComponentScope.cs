@@ -30,6 +30,9 @@ internal abstract record ComponentScope(
     /// <summary>The component that the program declares: this one, or the one that contains it.</summary>
     public Resource Declared { get; init; } = Parent;
 
+    /// <summary>Other Services that lead to the component: "name" or "namespace/name".</summary>
+    public virtual IReadOnlyList<string> Aliases => [];
+
     /// <summary>The children that are declared so far. Copies of a scope share them.</summary>
     public List<Resource> Children { get; } = [];
 

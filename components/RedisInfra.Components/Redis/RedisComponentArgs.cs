@@ -66,4 +66,28 @@ public abstract class RedisComponentArgs : ComponentArgs
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisBackupArgs? Backups { get; set; }
+
+    /// <summary>
+    /// Copies the keys of a running installation, and then switches its clients to this deployment, which must be new
+    /// or empty. A twemproxy can only have one pool meanwhile.
+    /// </summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public RedisTakeOverArgs? TakeOver { get; set; }
+
+    /// <summary>
+    /// More Services that lead to this deployment. A takeover switches existing Services with these names, and missing
+    /// ones are created. One in another namespace is a DNS alias.
+    /// </summary>
+    /// <value>name or namespace/name; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public IReadOnlyList<string> Aliases { get; set; } = [];
+
+    /// <summary>
+    /// Leaves the Services for clients to a deployment that takes this one over: updates no longer change them, and
+    /// they stay when this one is removed.
+    /// </summary>
+    /// <value>false unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
+    public bool KeepServices { get; set; }
 }

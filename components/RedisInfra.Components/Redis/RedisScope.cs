@@ -30,6 +30,17 @@ internal abstract record RedisScope(
     /// <summary>The users of its servers.</summary>
     public PodCredentials Credentials { get; init; } = null!;
 
+    public override IReadOnlyList<string> Aliases => Shared.Aliases;
+
+    /// <summary>The options of a Service for clients. Another deployment may take it over.</summary>
+    public CustomResourceOptions ForClients(params Resource[] dependsOn)
+    {
+        var options = Child(dependsOn);
+        if (Shared.KeepServices)
+            (options.RetainOnDelete, options.IgnoreChanges) = (true, ["metadata", "spec"]);
+        return options;
+    }
+
     /// <summary>Connections from an exporter to these ports; null without monitoring.</summary>
     public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports) =>
         Monitoring is null ? null : NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(Exporter.Role))], ports);

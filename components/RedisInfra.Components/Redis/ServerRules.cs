@@ -19,6 +19,7 @@ internal static class ServerRules
         MonitoringRules.Check(args.Monitoring, found);
         BackupRules.Check(args.Backups, name, found, (null, args.Config));
         RestoreRules.Check(args.Restore, name, pool: null, found);
+        TakeOverRules.Check(args, name, [args], found);
     }
 
     /// <param name="prefix">The text before the arguments' names: <c>Pools["alpha"].</c>, or nothing.</param>

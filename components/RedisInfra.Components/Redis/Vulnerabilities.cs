@@ -42,6 +42,11 @@ internal static partial class Vulnerabilities
             $"Use {next} or newer, unless the maker of this image has added the fixes");
     }
 
+    /// <summary>The version in the tag of an image of a known product; null for other images.</summary>
+    public static Version? VersionOf(string image) =>
+        ProductAndVersion().Match(image).Groups is var parts && s_newest.ContainsKey(parts["product"].Value)
+            ? Version.Parse(parts["version"].Value) : null;
+
     [GeneratedRegex(@"(?:^|/)(?<product>[a-z]+):v?(?<version>[0-9]{1,4}(?:\.[0-9]{1,4}){1,2})(?:[-@][^/]*)?$")]
     private static partial Regex ProductAndVersion();
 

@@ -39,6 +39,8 @@ public sealed class RedisSentinel : RedisComponent
         var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
         SentinelServices.Protect(scope);
         var agent = AgentFiles.Of(scope, Labels.SentinelComponent);
+        var takeover = SentinelServices.Takeover(scope);
+        scope = takeover.After(scope);
         (scope, var restore, var backups) = ServerBackups.Of(
             scope, args, BackupTopology.Sentinel,
             scope.Domain.Apply(domain => scope.Layout.MemberPods.Select(pod => (name, $"{pod}.{domain}"))));
@@ -53,12 +55,13 @@ public sealed class RedisSentinel : RedisComponent
             services.Add(SentinelServices.Read(scope, proxy.ReadService, proxies));
         }
 
+        var served = takeover.Run([.. services]);
         backups?.Schedule();
         if (args.Monitoring is { } monitoring)
             MonitoringWatch.Declare(scope, args, monitoring, SentinelMonitoring.MonitoringSpec(scope), topology);
 
         State = topology.State;
-        SetOutputs(scope, users, external, [.. services]);
+        SetOutputs(scope, users, external, served);
         ClusterChecks.Last(scope);
         RegisterOutputs();
     }

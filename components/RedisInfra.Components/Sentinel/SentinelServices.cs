@@ -2,6 +2,7 @@ using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
@@ -32,7 +33,7 @@ internal static class SentinelServices
         ServiceBuilder.Client(
             scope.Args.SentinelService, scope.Meta(scope.Layout.SentinelName, Labels.OfSentinel(scope.Name)),
             Labels.SentinelSelector(scope.Name), scope.Credentials.Ports.OfService("sentinel", SentinelDefaults.Port)),
-        scope.Child(dependsOn));
+        scope.ForClients(dependsOn));
 
     /// <summary>The Service that leads to the master.</summary>
     public static Service Write(RedisSentinelScope scope, RedisServiceArgs args, params Resource[] dependsOn) => new(
@@ -41,7 +42,7 @@ internal static class SentinelServices
             args, scope.Meta(scope.Layout.WriteName, Labels.OfHaProxy(scope.Name)),
             Labels.HaProxySelector(scope.Name),
             scope.Credentials.Ports.OfService(secure: SentinelDefaults.WriteTlsPort)),
-        scope.Child(dependsOn));
+        scope.ForClients(dependsOn));
 
     /// <summary>The Service that leads to the replicas.</summary>
     public static Service Read(RedisSentinelScope scope, RedisServiceArgs args, params Resource[] dependsOn) => new(
@@ -49,7 +50,20 @@ internal static class SentinelServices
         ServiceBuilder.Client(
             args, scope.Meta(scope.Layout.ReadName, Labels.OfHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
             scope.Credentials.Ports.OfService(plain: SentinelDefaults.ReadPort, secure: SentinelDefaults.ReadTlsPort)),
-        scope.Child(dependsOn));
+        scope.ForClients(dependsOn));
+
+    /// <summary>Declares the first step of a takeover. Aliases lead to the proxies or to the Sentinels.</summary>
+    public static TakeoverSteps Takeover(RedisSentinelScope scope)
+    {
+        var (name, layout) = (scope.Name, scope.Layout);
+        var writes = scope.Args.Proxy is null ? null : TakeoverSteps.RouteOf(
+            scope, layout.WriteName, Labels.HaProxySelector(name), "write", secure: SentinelDefaults.WriteTlsPort);
+        var sentinels = TakeoverSteps.RouteOf(
+            scope, layout.SentinelName, Labels.SentinelSelector(name), "sentinel", SentinelDefaults.Port);
+        return new(
+            scope, BackupTopology.Sentinel, scope.Args, 1, writes,
+            (sentinels, layout.MasterName, scope.Args.SentinelPassword));
+    }
 
     /// <summary>
     /// Declares who may connect. Clients that support Sentinel get the address of the master from a Sentinel, and then

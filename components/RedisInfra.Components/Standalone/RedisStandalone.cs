@@ -44,6 +44,9 @@ public sealed class RedisStandalone : RedisComponent
             network.Clients([args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
             scope.FromJobs());
         var agent = AgentFiles.Of(scope);
+        var takeover = new TakeoverSteps(
+            scope, BackupTopology.Standalone, args, 1, TakeoverSteps.RouteOf(scope, spec.ServiceName, spec.Selector));
+        scope = takeover.After(scope);
         // The pod of a Deployment has no DNS name, so backups and the exporter use the Service.
         var host = HostOf(scope);
         (scope, var restore, var backups) = ServerBackups.Of(
@@ -56,14 +59,14 @@ public sealed class RedisStandalone : RedisComponent
             scope, config,
             [agent, PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account")),
                 .. RedisStandaloneVolumes.Of(scope)]);
-        var service = ServiceOf(scope, restore is null ? server : Fill(scope, restore, server, host));
+        var served = takeover.Run(ServiceOf(scope, restore is null ? server : Fill(scope, restore, server, host)));
         backups?.Schedule();
         MonitoringWatch.OfServers(
             scope, args, new Monitored(1, IsCluster: false, HasReplicas: false, !spec.Persistence.IsNone),
             RedisExporter.Route(scope, host), server);
 
         Publish(
-            scope, users.Auth, [.. ServiceBinding.Of(users, spec.ServiceName, scope.Credentials.Port)], "", service);
+            scope, users.Auth, [.. ServiceBinding.Of(users, spec.ServiceName, scope.Credentials.Port)], "", served);
         DataLoss = Output.Create(loss);
         ClusterChecks.Last(scope);
         RegisterOutputs();
@@ -78,7 +81,7 @@ public sealed class RedisStandalone : RedisComponent
             scope.Credentials.Ports.OfService(),
             // There is no other server, so clients don't depend on the agent. A Deployment may have two pods.
             isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
-        return new Service(scope.ChildName("service"), args, scope.Child(server));
+        return new Service(scope.ChildName("service"), args, scope.ForClients(server));
     }
 
     /// <summary>

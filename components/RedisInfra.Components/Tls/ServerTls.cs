@@ -38,7 +38,8 @@ internal sealed record ServerTls(
         var names = Output.Tuple(
             scope.Namespace, clusterDomain.ToOutput(), args.Names.ToOutput(),
             others ?? Output.Create(ImmutableArray<string>.Empty)).Apply(parts =>
-            services.SelectMany(service => Names(service, parts.Item1, parts.Item2))
+            services.Concat(scope.Aliases).SelectMany(service => service.Split('/') is [var other, var name]
+                    ? Names(name, other, parts.Item2) : Names(service, parts.Item1, parts.Item2))
                 .Concat(["localhost", "127.0.0.1"]).Concat(parts.Item3).Concat(parts.Item4).Distinct()
                 .ToImmutableArray());
         return args.Issuer is null ? Signed(scope, args, names) : Issued(scope, args, names);

@@ -1,6 +1,8 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
@@ -31,7 +33,14 @@ internal static class ProxyServices
             scope.Args.Service, scope.Meta(scope.Layout.ServiceName, Labels.OfProxy(scope.Name)),
             Labels.ProxySelector(scope.Name),
             scope.Spec.Rings.Select(ring => ServiceBuilder.Port(ring.Name, ring.Port))),
-        scope.Child(dependsOn));
+        scope.ForClients(dependsOn));
+
+    /// <summary>Declares the first step of a takeover, which needs a single pool. Aliases lead to all pools.</summary>
+    public static TakeoverSteps Takeover(TwemproxyScope scope) => new(
+        scope, BackupTopology.Twemproxy, scope.Args.Pools[0], scope.Args.Pools[0].Shards,
+        new(
+            scope.Layout.ServiceName, Labels.ProxySelector(scope.Name),
+            [.. scope.Spec.Rings.Select(ring => new ServicePort(ring.Name, ring.Port, $"{ring.Port}"))], ""));
 
     /// <summary>
     /// The headless Service for the metrics of each proxy. The Service for clients doesn't include them, because it

@@ -32,6 +32,8 @@ public sealed class TwemproxyPool : RedisComponent
         var names = ProxyServices.Shards(scope);
         Resource[] ofPods = [account, AgentFiles.Of(scope, Labels.ProxyComponent)];
         ProxyServices.Protect(scope);
+        var takeover = ProxyServices.Takeover(scope);
+        scope = takeover.After(scope);
         var restores = RingBackups.Restores(scope);
         scope = restores.Values.LastOrDefault()?.After(scope) ?? scope;
         var backups = RingBackups.Of(scope);
@@ -46,7 +48,7 @@ public sealed class TwemproxyPool : RedisComponent
         // it reaches one of them.
         var proxies = ProxyWorkload.Workload(scope, config, [.. ofPods, .. shards]);
         ProxyServices.Stats(scope);
-        var service = ProxyServices.Client(scope, proxies);
+        var service = takeover.Run(ProxyServices.Client(scope, proxies))[0];
         backups?.Schedule();
         if (args.Monitoring is { } monitoring)
             ProxyMonitoring.Declare(scope, monitoring, proxies);

@@ -45,6 +45,7 @@ internal static class TwemproxyValidation
         BackupRules.Check(args.Backups, name, found, args.Pools.Select(pool => ((string?)pool.Name, pool.Config)));
         foreach (var pool in args.Pools)
             RestoreRules.Check(pool.Restore, name, pool.Name, found);
+        TakeOverRules.Check(args, name, args.Pools, found);
         return found;
     }
 

@@ -44,13 +44,16 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
     /// <summary>Whether it is a type of the servers themselves, and not of a module.</summary>
     public static bool Knows(string type) => s_types.ContainsKey(type);
 
+    /// <summary>The name under which a key is built.</summary>
+    public static ReadOnlyMemory<byte> NameFor(ReadOnlyMemory<byte> key) => s_names.Value[KeySlot.Of(key.Span)];
+
     /// <returns>Whether it was added, or the target had such a key; null if it has expired meanwhile.</returns>
     /// <exception cref="IOException">The target has lost a part of it.</exception>
     public async Task<bool?> AddAsync(ReadOnlyMemory<byte> key, string type, long expiry, long bytes)
     {
         if ((await WriteAsync(OfWords("EXISTS", key))).Integer > 0)
             return false;
-        ReadOnlyMemory<byte> name = s_names.Value[KeySlot.Of(key.Span)];
+        var name = NameFor(key);
         var lengthOf = s_types[type].Length;
         var length = (await ReadAsync(OfWords(lengthOf, key))).Integer;
         var step = type == "string" ? PieceBytes : Math.Clamp(PieceBytes * length / (bytes + 1), 1, MostElements);

@@ -36,6 +36,13 @@ internal sealed class ChangedKeys(Func<ReadOnlyMemory<byte>, bool> isWanted)
         Add(push.Items[1].Items.Select(key => key.Bytes));
     }
 
+    /// <summary>Whether a key has changed since the keys were last taken.</summary>
+    public bool Contains(ReadOnlyMemory<byte> key)
+    {
+        lock (_lock)
+            return _isFlushed || _keys.Contains(key);
+    }
+
     /// <summary>Adds keys that must be checked again.</summary>
     public void Add(IEnumerable<ReadOnlyMemory<byte>> keys)
     {

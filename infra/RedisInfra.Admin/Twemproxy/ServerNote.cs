@@ -20,6 +20,9 @@ public sealed record ServerNote(string Library)
     /// <summary>The restore that has found the server empty, and hasn't finished.</summary>
     public static ServerNote Restore { get; } = new("redisinfra_restore");
 
+    /// <summary>The source whose keys the server has taken over.</summary>
+    public static ServerNote Takeover { get; } = new("redisinfra_takeover");
+
     /// <summary>Whether a library is a note, and so says nothing about another deployment.</summary>
     public static bool IsNote(string library) => library.StartsWith("redisinfra_", StringComparison.Ordinal);
 

@@ -3,6 +3,7 @@ using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Observation;
@@ -27,14 +28,7 @@ internal sealed class DeploymentPods(
         KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
     {
         var (pods, port) = await ListAsync(client, @namespace, target, cancellationToken);
-        var files = new Dictionary<string, string>();
-        foreach (var (name, items) in MountedSecrets(pods[0]))
-        {
-            var texts = await ReadAsync(name) ?? throw new IOException($"the Secret {name} is missing");
-            foreach (var item in items)
-                files[(string)item!["path"]!] = texts.GetValueOrDefault((string)item["key"]!, "");
-        }
-
+        var files = await PodAgent.FilesAsync(client, pods[0], cancellationToken);
         IMemberConnector connector = new PodConnector(client, @namespace);
         if (Target.KindOf(pods[0]) == Target.Twemproxy)
         {
@@ -80,13 +74,6 @@ internal sealed class DeploymentPods(
         var pods = await client.ListAsync("v1", "Pod", @namespace, selector, cancellationToken);
         return target.Among(@namespace, [.. pods.Items]);
     }
-
-    private static IEnumerable<(string Name, JsonArray Items)> MountedSecrets(JsonObject pod) =>
-        from volume in pod["spec"]!["volumes"]!.AsArray()
-        where (string?)volume["name"] == PodLayout.Access
-        from source in volume["projected"]?["sources"]?.AsArray().AsEnumerable() ?? [volume]
-        let secret = source["secret"]!
-        select ((string)(secret["secretName"] ?? secret["name"])!, secret["items"]!.AsArray());
 
     private static async Task<T> WithinAsync<T>(
         string pod, Func<CancellationToken, Task<T>> action, CancellationToken cancellationToken)

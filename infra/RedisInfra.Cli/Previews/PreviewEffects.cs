@@ -39,7 +39,10 @@ internal static partial class PreviewEffects
         from message in preview.Messages
         let effect = Effect.In(message.Text)
         where effect is not null && (effect.Kind != EffectKind.Data
-            || preview.StepOf(message.Urn) is not { Op: "create", Type: not "redisinfra:index:RestoreCheck" })
+            || preview.StepOf(message.Urn) is not
+            {
+                Op: "create", Type: not ("redisinfra:index:RestoreCheck" or "redisinfra:index:TakeoverCheck"),
+            })
         select new PreviewEffect(effect.Kind, preview.DeploymentOf(message), effect.Text);
 
     /// <summary>Pods restart when the template of their workload changes.</summary>

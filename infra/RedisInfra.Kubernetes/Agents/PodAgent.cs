@@ -29,6 +29,28 @@ public sealed record PodAgent(string Pod, string Container, string? Secret = nul
         one => one["name"].Text() == PodLayout.Agent && one["command"] is JsonArray words
             && words.Any(word => word.Text().EndsWith(PodLayout.AgentProgram, StringComparison.Ordinal)));
 
+    /// <summary>The passwords and certificates that a pod mounts, by the names of their files.</summary>
+    /// <exception cref="IOException">One of its Secrets is missing.</exception>
+    public static async Task<IReadOnlyDictionary<string, string>> FilesAsync(
+        KubeClient client, JsonObject pod, CancellationToken cancellationToken)
+    {
+        var files = new Dictionary<string, string>();
+        foreach (var mounted in
+            from volume in pod.At("spec", "volumes").Items()
+            where volume["name"].Text() == PodLayout.Access
+            from source in volume["projected"] is { } projected ? projected["sources"].Items() : [volume]
+            select source["secret"]!)
+        {
+            var name = (mounted["secretName"] ?? mounted["name"]).Text();
+            var texts = (await client.GetAsync("v1", "Secret", pod.Namespace(), name, cancellationToken))
+                ?.SecretTexts().ToDictionary() ?? throw new IOException($"the Secret {name} is missing");
+            foreach (var item in mounted["items"].Items())
+                files[item["path"].Text()] = texts.GetValueOrDefault(item["key"].Text(), "");
+        }
+
+        return files;
+    }
+
     /// <summary>Sends a request over an open connection, and reads the reply.</summary>
     /// <exception cref="IOException">There is none.</exception>
     public static async Task<AgentReply> SendAsync(

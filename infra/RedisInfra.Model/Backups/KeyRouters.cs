@@ -28,7 +28,8 @@ public static class KeyRouters
     private static RingPool? Read(string? ring) => ring is null ? null
         : RingFenceText.ReadLines("", ring.Split('\n')) ?? throw new FormatException("the ring can't be read");
 
-    private static KeyRouter OfSlots(string[] shards)
+    /// <summary>Gives the index of the shard with the slot of a key. Each is a list of ranges.</summary>
+    public static KeyRouter OfSlots(string[] shards)
     {
         var owners = Enumerable.Repeat(-1, SlotRange.SlotCount).ToArray();
         foreach (var (index, slots) in shards.Index())
@@ -40,7 +41,8 @@ public static class KeyRouters
         return key => owners[KeySlot.Of(key)];
     }
 
-    private static KeyRouter OfRing(RingPool pool, string[] shards)
+    /// <summary>Gives the index of the name that the ring has for a key.</summary>
+    public static KeyRouter OfRing(RingPool pool, string[] shards)
     {
         var ring = new KeyRing(pool);
         var owners = ring.Servers.Select(server => Array.IndexOf(shards, server.Name)).ToArray();

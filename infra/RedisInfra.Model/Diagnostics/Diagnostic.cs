@@ -3,7 +3,7 @@ namespace RedisInfra.Model.Diagnostics;
 /// <summary>
 /// One finding about a declaration or an observation: code, place, what is wrong, why, and how to fix it.
 /// docs/reference/errors.md lists the codes: RI1 stack files and configuration, RI2 component arguments, RI3 Redis
-/// and its topology, RI4 Kubernetes, RI5 state, RI6 lab and command line, RI7 backups.
+/// and its topology, RI4 Kubernetes, RI5 state, RI6 lab and command line, RI7 backups, RI8 takeovers.
 /// </summary>
 /// <param name="Code">"RI" and four digits; never changes, so that it can be looked up.</param>
 /// <param name="Where">The place as the user knows it: <c>RedisCluster "cache"</c>,

@@ -15,6 +15,9 @@ public readonly record struct DumpFormat(int Version)
     public static DumpFormat Of(ReadOnlySpan<byte> payload) =>
         new(BinaryPrimitives.ReadUInt16LittleEndian(payload[^FooterBytes..]));
 
+    /// <summary>Whether it may be a stream. Types 22 to 25 are hashes; all later ones count.</summary>
+    public static bool MayBeStream(ReadOnlySpan<byte> payload) => payload[0] is 15 or 19 or 21 or > 25;
+
     /// <summary>The same value in this format; null if this format doesn't have its type.</summary>
     public ReadOnlyMemory<byte>? Convert(ReadOnlyMemory<byte> payload)
     {

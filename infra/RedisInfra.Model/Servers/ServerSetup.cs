@@ -15,7 +15,7 @@ public sealed record ServerSetup(
     private static readonly string[] s_ignored =
     [
         "slave", "ziplist", "lua-time-limit", "requirepass", "replicaof", "replica-priority", "min-replicas-",
-        "repl-diskless-sync-delay",
+        "repl-diskless-sync-delay", "bind",
         "proc-title-template", "cluster-node-timeout", "cluster-replica-no-failover", "cluster-allow-replica-migration",
     ];
 

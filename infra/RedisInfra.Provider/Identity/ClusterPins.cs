@@ -25,5 +25,6 @@ internal sealed class ClusterPins
     {
         OpenKubernetes = (settings, token) => environment.OpenKubernetes(Pinned(settings), token),
         OpenObjects = (settings, token) => environment.OpenObjects(Pinned(settings), token),
+        OpenClient = (settings, token) => environment.OpenClient(Pinned(settings), token),
     };
 }

@@ -12,7 +12,7 @@ internal sealed class KubernetesPods : IKubernetesPods
     private readonly KubeClient _client;
     private readonly string _namespace;
 
-    private KubernetesPods(KubeClient client, string @namespace) => (_client, _namespace) = (client, @namespace);
+    public KubernetesPods(KubeClient client, string @namespace) => (_client, _namespace) = (client, @namespace);
 
     public static async Task<IKubernetesPods> OpenAsync(
         KubernetesSettings settings, CancellationToken cancellationToken) =>

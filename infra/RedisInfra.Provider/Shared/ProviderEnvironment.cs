@@ -17,6 +17,10 @@ internal sealed record ProviderEnvironment(
     public Func<KubernetesSettings, CancellationToken, Task<IKubernetesObjects>> OpenObjects { get; init; } =
         KubernetesObjects.OpenAsync;
 
+    /// <summary>Opens the Kubernetes API for work in several namespaces.</summary>
+    public Func<KubernetesSettings, CancellationToken, Task<KubeClient>> OpenClient { get; init; } =
+        (settings, token) => KubeClient.ShareAsync(settings.Target, token);
+
     /// <summary>Reads the identity of a cluster; null in tests whose clusters are fakes without one.</summary>
     public Func<KubeTarget, CancellationToken, Task<ClusterIdentity>>? ReadIdentity { get; init; }
 

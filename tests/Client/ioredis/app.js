@@ -13,9 +13,10 @@ let redis, writing, isStopping;
 function connect(connectionString) {
   const [address, ...rest] = connectionString.split(',');
   const [host, port] = address.split(':');
-  const { password, serviceName: name, proxy } = Object.fromEntries(rest.map(option => option.split('=')));
-  redis = new Redis(name ? { sentinels: [{ host, port }], name, password, sentinelPassword: password }
-    : { host, port, password, ...(proxy && twemproxy) });
+  const { password, serviceName: name, proxy, cluster } = Object.fromEntries(rest.map(option => option.split('=')));
+  redis = cluster ? new Redis.Cluster([{ host, port }], { redisOptions: { password } })
+    : new Redis(name ? { sentinels: [{ host, port }], name, password, sentinelPassword: password }
+      : { host, port, password, ...(proxy && twemproxy) });
   redis.on('error', () => {});
   return redis.get('nothing');
 }

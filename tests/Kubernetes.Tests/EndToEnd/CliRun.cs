@@ -87,6 +87,13 @@ internal sealed class CliRun : IAsyncDisposable
         await _process.WaitForExitAsync();
     }
 
+    /// <summary>The same for the engine and the providers, too, as when the machine fails.</summary>
+    public Task KillAllAsync()
+    {
+        _process.Kill(entireProcessTree: true);
+        return _process.WaitForExitAsync();
+    }
+
     public async ValueTask DisposeAsync()
     {
         await KillAsync();

@@ -60,10 +60,12 @@ internal sealed class ClientApp : IAsyncDisposable
     }
 
     /// <summary>Uses what the stack's outputs say now, as an application does after it was deployed again.</summary>
-    /// <param name="name">The key of the connection string.</param>
+    /// <param name="name">The key of the connection string, or one of servers that aren't in the stack.</param>
     /// <param name="certificate">The own certificate and its key as PEM; null for none.</param>
     public async Task<Report> ConnectAsync(string name, string? certificate = null)
     {
+        if (name.Contains(':'))
+            return await AskAsync($"connect {name}");
         var command = $"connect {await _project.OutputAsync("connectionStrings", name)}";
         var authority = await _project.OutputAsync("caCertificates", name)
             ?? await _project.OutputAsync("caCertificates", CliProject.Deployment);

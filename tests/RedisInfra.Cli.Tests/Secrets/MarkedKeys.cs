@@ -27,7 +27,8 @@ internal static class MarkedKeys
     private static JsonObject? In(Type args, string path, Func<string, JsonNode> valueOf)
     {
         var keys = new JsonObject();
-        foreach (var argument in Keys.ArgumentsOf(args))
+        // A takeover needs a running source, so its own tests look for its passwords.
+        foreach (var argument in Keys.ArgumentsOf(args).Where(argument => argument.Name != "TakeOver"))
         {
             var (key, type) = (Keys.Of(argument), argument.PropertyType);
             var item = type.IsGenericType ? type.GetGenericArguments()[0] : type;

@@ -36,6 +36,10 @@ public sealed class OnChangeTests
         ["Backups.ScratchSize"] = args => args.Backups.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
         ["Restore.ScratchSize"] = args => args.Restore.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
         ["Restore.Files"] = args => args.Restore.Files = (string[])["other.rdb"],
+        ["TakeOver.Service"] = args => args.TakeOver.Service = "third",
+        ["TakeOver.Nodes"] = args => args.TakeOver.Nodes = (string[])["third:6379"],
+        ["TakeOver.NutcrackerFile"] = args => args.TakeOver.NutcrackerFile = "third.yml",
+        ["TakeOver.Deployment"] = args => args.TakeOver.Deployment = "third",
         ["External.Host"] = args => args.External.Host = (Input<string>)"other.example",
         ["External.FirstNodePort"] = args => args.External.FirstNodePort = 30600,
     };
@@ -114,6 +118,11 @@ public sealed class OnChangeTests
             Backups.RestoreTests.Changes.ToDictionary(
                 change => $"Restore.{change.Key}",
                 change => new Action<RedisStandaloneArgs>(args => change.Value(args.Restore!)))),
+        .. Of(
+            () => new RedisStandaloneArgs { TakeOver = new() { Service = "old" } },
+            Takeover.TakeoverTests.Changes.ToDictionary(
+                change => $"TakeOver.{change.Key}",
+                change => new Action<RedisStandaloneArgs>(args => change.Value(args.TakeOver!)))),
     ];
 
     private static TwemproxyPoolArgs Pool(Action<TwemproxyRingArgs> change)

@@ -106,7 +106,15 @@ internal static class ArgsChanges
     public static IEnumerable<KeyValuePair<string, Action<T>>> OfServers<T>()
         where T : RedisServerArgs =>
         s_servers.Select(change => new KeyValuePair<string, Action<T>>(change.Key, change.Value))
-            .Concat(OfTls<T>((args, tls) => args.Tls = tls)).Concat(OfComponents<T>());
+            .Concat(OfTls<T>((args, tls) => args.Tls = tls)).Concat(OfComponents<T>()).Concat(OfTakeover<T>());
+
+    /// <summary>A change of each argument for takeovers.</summary>
+    public static IEnumerable<KeyValuePair<string, Action<T>>> OfTakeover<T>() where T : RedisComponentArgs =>
+    [
+        new("TakeOver", args => args.TakeOver = new() { Service = "old" }),
+        new("Aliases", args => args.Aliases = ["old"]),
+        new("KeepServices", args => (args.KeepServices, args.Aliases) = (true, ["older"])),
+    ];
 
     /// <summary>A change of each TLS setting, by its path.</summary>
     public static IEnumerable<KeyValuePair<string, Action<T>>> OfTls<T>(Action<T, RedisTlsArgs> set) =>
@@ -141,6 +149,7 @@ internal static class ArgsChanges
         .SelectMany(property => property.PropertyType.IsSubclassOf(typeof(ResourceArgs))
             // These have tests of their own.
             && property.PropertyType != typeof(MonitoringArgs) && property.PropertyType != typeof(AffinityArgs)
+            && property.PropertyType != typeof(RedisTakeOverArgs)
             && !property.PropertyType.IsSubclassOf(typeof(RedisJobArgs))
             ? Paths(property.PropertyType, $"{prefix}{property.Name}.")
             : [prefix + property.Name]);

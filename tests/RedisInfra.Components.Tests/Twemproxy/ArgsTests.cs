@@ -11,6 +11,7 @@ public sealed class ArgsTests
     internal static Dictionary<string, Action<TwemproxyPoolArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfComponents<TwemproxyPoolArgs>(),
+        .. ArgsChanges.OfTakeover<TwemproxyPoolArgs>(),
         .. ArgsChanges.OfTls<TwemproxyPoolArgs>((args, tls) => args.Tls = tls),
         .. ArgsChanges.Of("Pool.Resources", (TwemproxyPoolArgs args) => args.Pools[0].Resources),
         .. ArgsChanges.Of("Proxy.Resources", (TwemproxyPoolArgs args) => args.Proxy.Resources),

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Model.Sentinel.Declared;
 
@@ -15,6 +16,12 @@ public static class SentinelSetPlanner
     public static SentinelSetPlan Plan(
         ObservedSet seen, DeclaredSet declared, IReadOnlyCollection<DeclaredMember> leaving)
     {
+        if (seen.Answering.Any(one => WriteFence.IsIn(one.Settings)))
+        {
+            return new SentinelSetPlan.Refused([new Diagnostic("RI8022", declared.Where,
+                "it should take writes", "a takeover has fenced it, so it is left as it is",
+                "When that has finished, remove this deployment")]);
+        }
         var view = new SentinelSetView(seen, declared, leaving);
         var refused = DeclaredRules.Check(declared).AddRange(SentinelSetRefusals.Find(view));
         if (!refused.IsEmpty)

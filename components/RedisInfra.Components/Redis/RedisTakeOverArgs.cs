@@ -1,0 +1,103 @@
+using Pulumi;
+using RedisInfra.Model.Takeover;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// The installation whose keys and clients a new deployment takes over, once. Set one of <see cref="Service"/>,
+/// <see cref="Nodes"/>, <see cref="NutcrackerFile"/> and <see cref="Deployment"/>.
+/// </summary>
+public sealed class RedisTakeOverArgs : ResourceArgs
+{
+    /// <summary>A Service that leads to the old servers or their Sentinels. The others are found from there.</summary>
+    /// <value>Its name; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? Service { get; set; }
+
+    /// <summary>
+    /// Addresses of old servers or Sentinels. The others are found from there. Pods in the namespace are reached by
+    /// tunnels, and other hosts from the machine that runs the update.
+    /// </summary>
+    /// <value>host:port; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public IReadOnlyList<string> Nodes { get; set; } = [];
+
+    /// <summary>A nutcracker.yml with the old servers.</summary>
+    /// <value>A path, relative to the project; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? NutcrackerFile { get; set; }
+
+    /// <summary>Another deployment of RedisInfra. It needs no password and no TLS settings.</summary>
+    /// <value>Its name; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? Deployment { get; set; }
+
+    /// <summary>The namespace of the source.</summary>
+    /// <value>That of this deployment unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? Namespace { get; set; }
+
+    /// <summary>The pool of the file or the deployment.</summary>
+    /// <value>Its name; the only one unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? Pool { get; set; }
+
+    /// <summary>The master that the old Sentinels watch.</summary>
+    /// <value>Its name; the only one unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? MasterName { get; set; }
+
+    /// <summary>The ACL user that reads the source. It needs all keys and commands.</summary>
+    /// <value>The default user unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? User { get; set; }
+
+    /// <summary>The password of that user. It is always treated as a secret.</summary>
+    /// <value>The declared password of this deployment unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public Input<string>? Password { get; set; }
+
+    /// <summary>The password of the old Sentinels, if they have another one.</summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public Input<string>? SentinelPassword { get; set; }
+
+    /// <summary>Whether the source uses TLS with a certificate that the system trusts.</summary>
+    /// <value>false unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public bool Tls { get; set; }
+
+    /// <summary>
+    /// A Secret in the namespace of the source with its certificate authority in ca.crt. If it has tls.crt and tls.key,
+    /// they are presented to servers that ask. It implies TLS.
+    /// </summary>
+    /// <value>Its name; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? TlsSecret { get; set; }
+
+    /// <summary>
+    /// Copies and compares all keys, and then deletes the copies. Nothing changes at the source or for clients. Each
+    /// update repeats it.
+    /// </summary>
+    /// <value>false unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public bool Rehearse { get; set; }
+
+    /// <summary>
+    /// Says that no client writes during the update. A source needs it if it blocks CONFIG, CLIENT PAUSE, CLIENT KILL
+    /// or CLIENT TRACKING.
+    /// </summary>
+    /// <value>false unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public bool WritersStopped { get; set; }
+
+    /// <summary>Allows a takeover after which clients must change. The preview lists the changes.</summary>
+    /// <value>false unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public bool AllowClientChanges { get; set; }
+
+    /// <summary>The longest time for which writers may wait at the switch.</summary>
+    /// <value>1 s to 60 s; 2 s unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public TimeSpan MaxPause { get; set; } = TakeoverRequest.UsualPause;
+}

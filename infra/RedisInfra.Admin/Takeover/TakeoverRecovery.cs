@@ -1,0 +1,192 @@
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Takeover;
+
+namespace RedisInfra.Admin.Takeover;
+
+/// <summary>
+/// Leaves exactly one side writable, whenever a run has ended: the source before the record of the switch, and the
+/// target after it.
+/// </summary>
+internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
+{
+    private const int MostNamed = 6;
+
+    /// <summary>kube-proxy applies changes once a second.</summary>
+    private static readonly TimeSpan s_lateNodes = TimeSpan.FromSeconds(1.2);
+
+    /// <summary>The time at which the clients of the source were disconnected.</summary>
+    public long Closed { get; private set; }
+
+    public Func<Diagnostic, Task> Warn { get; set; } = _ => Task.CompletedTask;
+
+    public async Task<(ServerAccess Access, Installation Found)> TargetAsync(CancellationToken token)
+    {
+        var (access, seeds) = await site.TargetAsync(token);
+        return (access, await InstallationReader.ReadAsync(access, seeds, token));
+    }
+
+    /// <exception cref="DiagnosticException">The deployment has taken over another source.</exception>
+    public async Task<TakeoverRecord?> ReadAsync(CancellationToken token)
+    {
+        var record = await StoredAsync(token);
+        return record is null or { Stage: TakeoverStage.Copying } || record.Source == request.Source ? record
+            : throw new DiagnosticException(new Diagnostic(
+                "RI8013", request.Target.Name, $"takeOver names {request.Source}",
+                $"this deployment has already taken over {record.Source}",
+                "Remove takeOver, or take the other source over into a new deployment"));
+    }
+
+    /// <returns>The record afterwards, and what is to tell about a switch that it has finished.</returns>
+    public async Task<(TakeoverRecord? Record, string? Said)> RunAsync(CancellationToken token)
+    {
+        if (await ReadAsync(token) is not { } record)
+            return (null, null);
+        if (record is { Stage: not TakeoverStage.Switching, Old: [] })
+            return (record, null);
+        await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
+        if (record.Stage == TakeoverStage.Copying)
+            return (await UndoAsync(record, old, token), null);
+        if (record.Stage == TakeoverStage.Done)
+        {
+            await FenceAgainAsync(record, old, token);
+            return (record, null);
+        }
+
+        if (await old.WritableAsync(record.Old, token) is [_, ..] writable)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI8016", request.Target.Name, "the switch was interrupted, and should be finished",
+                $"{Names(writable)} has lost its fence since, so both sides may have new writes",
+                "Decide which side to keep: docs/how-to/take-over.md#if-both-sides-have-writes"));
+        }
+
+        var (access, found) = await TargetAsync(token);
+        await using var target = found.Problems().Any() ? null : new TargetServers(found, time);
+        await (target?.ConnectAsync(access, token) ?? Task.CompletedTask);
+        return (record with { Stage = TakeoverStage.Done }, await FinishAsync(record, old, target, token));
+    }
+
+    public async Task<TakeoverRecord> LiftAsync(TakeoverRecord record, OldServers old, CancellationToken token)
+    {
+        record = record with { Old = await old.LiftAsync(record.Old, token) };
+        if (record.Old.Count > 0)
+        {
+            await Warn(new(
+                "RI8020", request.Target.Name, $"the fence of {Names(record.Old)} should be lifted",
+                "that wasn't possible, so it may refuse writes",
+                $"Run up again, or send it {Lifting(record.Old)}", Severity.Warning));
+        }
+
+        await site.WriteAsync(record, token);
+        return record;
+    }
+
+    /// <summary>Records the switch, and carries it out.</summary>
+    public async Task<string> FinishAsync(
+        TakeoverRecord record, OldServers old, TargetServers? target, CancellationToken token)
+    {
+        IReadOnlyList<OldServer> silent;
+        try
+        {
+            await site.WriteAsync(record, token);
+            await site.SwitchAsync(record, token);
+            silent = await old.CloseAsync(record.Old, token);
+            Closed = time.GetTimestamp();
+            await (target?.NoteAsync(record.Source, token) ?? Task.CompletedTask);
+            // A node that is late with the new endpoints may have led a client to an old server again.
+            await Task.Delay(s_lateNodes, time, token);
+            await old.CloseAsync([.. record.Old.Except(silent)], token);
+            await site.WriteAsync(record with { Stage = TakeoverStage.Done }, token);
+        }
+        catch (Exception failure)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI8015", request.Target.Name, "all keys are copied, and the old servers take no writes",
+                $"the switch has stopped: {failure.Message.TrimEnd('.')}",
+                "Run up again now, because clients may be unable to write until then"));
+        }
+
+        if (silent.Count > 0)
+        {
+            await Warn(new(
+                "RI8019", request.Target.Name, $"the clients of {Names(silent)} should be disconnected",
+                "it doesn't answer", "Make sure that it is stopped", Severity.Warning));
+        }
+
+        return $"Clients now use this deployment. {record.Advice}";
+    }
+
+    /// <summary>The old pods that take writes again after the switch, because they have restarted.</summary>
+    public async Task<IReadOnlyList<OldServer>> RestartedAsync(TakeoverRecord record, CancellationToken token)
+    {
+        var access = await site.SourceAsync(token);
+        await using var old = new OldServers(access, record.Fence);
+        return await old.WritableAsync(StillThere(record, access), token);
+    }
+
+    public async Task<bool> ForgetAsync(CancellationToken token)
+    {
+        var record = await StoredAsync(token);
+        if (record is { Stage: not TakeoverStage.Done })
+        {
+            // If the target is destroyed, only the source is left to write to.
+            var isUndone = record.Stage == TakeoverStage.Copying || (await TargetAsync(token)).Found.Servers is [];
+            await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
+            await (isUndone ? UndoAsync(record, old, token) : Task.CompletedTask);
+            await Warn(new(
+                "RI8017", request.Target.Name, $"the takeover of {record.Source} is removed", "it hasn't finished",
+                (record.Stage, isUndone) switch
+                {
+                    (TakeoverStage.Copying, _) => "The source has all keys. This deployment may lack some",
+                    (_, true) => "The source takes writes again. Check that its Services still exist and lead to it",
+                    _ => "This deployment has all keys, and the source is fenced. Lead the clients here. Only if none "
+                        + $"has written here, you can instead send the old servers {Lifting(record.Old)}",
+                },
+                Severity.Warning));
+        }
+
+        await site.WriteAsync(null, token);
+        return record is not null;
+    }
+
+    /// <summary>The record. The target's servers have a note, too, so a lost or older record causes no copy.</summary>
+    private async Task<TakeoverRecord?> StoredAsync(CancellationToken token)
+    {
+        var record = await site.ReadAsync(token);
+        return record is null or { Stage: TakeoverStage.Copying }
+            && (await TargetAsync(token)).Found.Servers.FirstOrDefault(server => server.Note != "") is { } noted
+            ? new(noted.Note, TakeoverStage.Done, new(WriteFence.Closed, 1), []) : record;
+    }
+
+    /// <summary>The run that has set the fence may only hang. It must not record the switch afterwards.</summary>
+    private async Task<TakeoverRecord> UndoAsync(TakeoverRecord record, OldServers old, CancellationToken token)
+    {
+        await site.WriteAsync(record = record with { Recoveries = record.Recoveries + 1 }, token);
+        return await LiftAsync(record, old, token);
+    }
+
+    /// <summary>Nothing says that a host, or a pod of another workload, is still the old server.</summary>
+    private static List<OldServer> StillThere(TakeoverRecord record, ServerAccess access) =>
+        [.. record.Old.Where(one => one.Owner is not null && one.Owner == access.Directory.OwnerOf(one.Place))];
+
+    private static string Lifting(IEnumerable<OldServer> servers)
+    {
+        var own = servers.Select(server => server.Settings).OfType<WriteFence>().FirstOrDefault() ?? WriteFence.None;
+        return $"CONFIG SET {WriteFence.ReplicasSetting} {own.Replicas} and "
+            + $"CONFIG SET {WriteFence.LagSetting} {own.Lag}";
+    }
+
+    private static string Names(IEnumerable<OldServer> servers) =>
+        Amounts.List(servers.Select(server => $"{server.Place}"), MostNamed);
+
+    private async Task FenceAgainAsync(TakeoverRecord record, OldServers old, CancellationToken token)
+    {
+        if (await RestartedAsync(record, token) is not [_, ..] restarted)
+            return;
+        await old.CloseAsync(StillThere(record, await site.SourceAsync(token)), token);
+        await Warn(new(
+            "RI8018", request.Target.Name, $"the old server {Names(restarted)} should take no writes",
+            "it had lost its fence, and has it again now. Clients that name its pod may have written there",
+            record.Advice.TrimEnd('.'), Severity.Warning));
+    }
+}

@@ -1,0 +1,242 @@
+using System.Security.Cryptography;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Takeover;
+
+namespace RedisInfra.Admin.Takeover;
+
+/// <summary>
+/// Takes over the keys and the clients of an installation (docs/explanation/takeover.md). Each method first reads how
+/// far earlier runs have come.
+/// </summary>
+public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
+{
+    private const int MostCopies = 5, MostNamed = 6;
+
+    /// <summary>The time in which a failover should be over.</summary>
+    private static readonly TimeSpan s_healthy = TimeSpan.FromMinutes(2), s_poll = TimeSpan.FromSeconds(1);
+
+    /// <summary>The errors of servers that restart, fail over or move slots.</summary>
+    private static readonly string[] s_passing =
+        ["MOVED", "ASK", "TRYAGAIN", "CLUSTERDOWN", "LOADING", "READONLY", "NOREPLICAS", "MASTERDOWN", "BUSY"];
+
+    private readonly TakeoverRecovery _recovery = new(site, request, time);
+
+    /// <summary>The time for which an update waits at first until the source is healthy.</summary>
+    public static TimeSpan Patience { get; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>Receives what it is doing, many times a second.</summary>
+    public Action<string> Progress { get; init; } = _ => { };
+
+    /// <summary>Receives what the user must know although it goes on.</summary>
+    public Func<Diagnostic, Task> Warn { get => _recovery.Warn; init => _recovery.Warn = value; }
+
+    /// <summary>Plans it, and changes nothing.</summary>
+    /// <param name="patience">The time for which it waits until the source is healthy.</param>
+    /// <param name="token">Cancels it.</param>
+    /// <returns>Null if the switch has happened.</returns>
+    /// <exception cref="DiagnosticException">The source or the target isn't fit to be planned for.</exception>
+    public async Task<TakeoverPlan?> PlanAsync(TimeSpan patience, CancellationToken token)
+    {
+        var record = await _recovery.ReadAsync(token);
+        return record is { Stage: not TakeoverStage.Copying } ? null
+            : (await LookAsync(record, patience, token)).Plan;
+    }
+
+    /// <summary>Whether <see cref="RunAsync"/> has anything to do.</summary>
+    public async Task<bool> HasWorkAsync(CancellationToken token) =>
+        await _recovery.ReadAsync(token) is not { Stage: TakeoverStage.Done } record
+        || (await _recovery.RestartedAsync(record, token)).Count > 0;
+
+    /// <summary>Gives clients a side to write to, if an earlier run has ended during the switch.</summary>
+    /// <returns>What is left to tell, if it has finished a switch.</returns>
+    public async Task<string?> RecoverAsync(CancellationToken token) => (await _recovery.RunAsync(token)).Said;
+
+    /// <summary>Leaves the source as it was, unless the switch has happened, and deletes the record.</summary>
+    /// <returns>Whether there was one.</returns>
+    public Task<bool> ForgetAsync(CancellationToken token) => _recovery.ForgetAsync(token);
+
+    /// <summary>Does all that is left.</summary>
+    /// <returns>What it has done; null if nothing.</returns>
+    /// <exception cref="DiagnosticException">It is refused, or has stopped.</exception>
+    public async Task<string?> RunAsync(CancellationToken token)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var (record, said) = await _recovery.RunAsync(token);
+            if (record is { Stage: TakeoverStage.Done })
+                return said;
+            try
+            {
+                return await CopyAsync(record, attempt == 1 ? Patience : s_healthy, token);
+            }
+            catch (Exception failure) when (failure is ChangedServersException || ServerAccess.IsSilence(failure))
+            {
+                var isPassing = failure is ChangedServersException or RedisConnectionException
+                    || (failure is RedisErrorException error && s_passing.Contains(error.Code));
+                var stopped = new Diagnostic(
+                    "RI8014", request.Target.Name, $"the keys of {request.Source} should be copied",
+                    failure.Message.TrimEnd('.'), "Clients still use the source. Run up again: it starts a new copy");
+                if (!isPassing || attempt == MostCopies)
+                    throw new DiagnosticException(stopped);
+                await Warn(stopped with { Fix = "The copy starts again", Severity = Severity.Warning });
+            }
+        }
+    }
+
+    private async Task<(ServerAccess Access, Installation Found)> SourceAsync(CancellationToken token)
+    {
+        var access = await site.SourceAsync(token);
+        return (access, await InstallationReader.ReadAsync(access, ServerSeeds.Of(request, access.Directory), token));
+    }
+
+    private async Task<Look> LookAsync(TakeoverRecord? record, TimeSpan patience, CancellationToken token)
+    {
+        var (access, source) = await HealthyAsync(
+            SourceAsync, problems => TakeoverPlanner.Unhealthy(request, problems), patience, token);
+        var survey = await SourceSurveyor.ReadAsync(access, source, time, token);
+        var clients = await site.CheckClientsAsync(access, source, token);
+        var plan = new TakeoverPlanner(request, source, survey).Plan(clients, record?.Fence);
+        var (_, target) = await _recovery.TargetAsync(token);
+        if (target.Servers.IntersectBy(source.Servers.Select(server => server.Id), server => server.Id).Any())
+            throw new DiagnosticException(TakeoverPlanner.Unhealthy(request, ["it leads to this deployment itself"]));
+        Diagnostic[] ofTarget =
+            record is null && target.Keys > 0 ? [NotEmpty($"they have {Amounts.Count(target.Keys, "key")}")] : [];
+        if (record is not null && target.Keys > 0)
+        {
+            var left = $"it first deletes {Amounts.Count(target.Keys, "key")} that an unfinished copy left here";
+            plan = plan with { Warnings = [left, .. plan.Warnings] };
+        }
+
+        return new(plan with { Refusals = [.. ofTarget, .. plan.Refusals] }, access, source, survey, clients);
+    }
+
+    private async Task<string> CopyAsync(TakeoverRecord? record, TimeSpan patience, CancellationToken token)
+    {
+        var (plan, access, source, survey, clients) = await LookAsync(record, patience, token);
+        if (plan.Refusals.Count > 0)
+            throw new DiagnosticException(plan.Refusals);
+        var start = time.GetTimestamp();
+        await using var target = await OpenTargetAsync(token);
+        // A server may have been silent when the plan was made.
+        if (await target.HasDataAsync(isCopy: record is not null, token))
+            throw new DiagnosticException(NotEmpty("they have keys or functions"));
+        var writes = await RefuseClientsAsync(target, record, token);
+        var fence = record is { Old: [_, ..] } ? record.Fence
+            : new(WriteFence.Closed, RandomNumberGenerator.GetInt32(1_000, 1_000_000_000));
+        record = new(request.Source, TakeoverStage.Copying, fence, record?.Old ?? [])
+        {
+            Advice = clients.Advice,
+            Proxies = clients.Proxies,
+            TargetWrites = writes,
+        };
+        await site.WriteAsync(record, token);
+        await target.EmptyAsync(token);
+
+        await using var copy = new InstallationCopy(source, target, time);
+        await copy.StartAsync(access, token);
+        await copy.CopyAllAsync(() => Count("copied"), token);
+        var done = $"copied {Amounts.Count(copy.Listed, "key")} of {request.Source} in "
+            + Amounts.Time(time.GetElapsedTime(start)) + (copy.Strays == 0 ? ""
+                : $", but not {Amounts.Count(copy.Strays, "key")} on shards where no client looks for them");
+        var isLive = copy.IsFollowing && !survey.BlockedForSwitch.Any();
+        if (request.Rehearse || !isLive)
+            await copy.CompareAsync(() => Count("compared"), token);
+        if (!request.Rehearse)
+            return $"{done}. {await SwitchAsync(record, source, target, copy, isLive, token)}";
+        await target.CheckAsync(token);
+        await RefuseClientsAsync(target, record, token);
+        await target.EmptyAsync(token);
+        await site.WriteAsync(record.Old.Count > 0 ? record : null, token);
+        return $"rehearsal: {done}. None differs, and the copies are deleted again";
+
+        void Count(string verb) =>
+            Progress($"{verb} {Amounts.Count(copy.Listed)} of {Amounts.Count(source.Keys, "key")}");
+    }
+
+    private async Task<string> SwitchAsync(
+        TakeoverRecord record, Installation source, TargetServers target, InstallationCopy copy, bool isLive,
+        CancellationToken token)
+    {
+        Progress("waiting until the keys are saved and replicated");
+        await copy.KeepAsync(token);
+        await RefuseClientsAsync(target, record, token);
+        var (access, now) = await SourceAsync(token);
+        if (now.Problems().Any() || !now.HasMastersOf(source))
+            throw new ChangedServersException("it has other masters now");
+        Progress("switching");
+        await using var old = new OldServers(access, record.Fence);
+        var servers = await old.ReadAsync(now, token);
+        record = record with { Old = isLive ? servers : [.. servers.Select(one => one with { Settings = null })] };
+        var stop = new TakeoverSwitch(site, request, old, copy, time);
+        try
+        {
+            await (isLive ? stop.StopWritesAsync(now, record, token) : stop.CheckStoppedAsync(token));
+        }
+        catch
+        {
+            await _recovery.LiftAsync(record, old, CancellationToken.None);
+            throw;
+        }
+
+        // Nobody can write now, so a cancelled run goes on until somebody can.
+        var said = await _recovery.FinishAsync(
+            record with { Stage = TakeoverStage.Switching }, old, target, CancellationToken.None);
+        return isLive ? $"Writers waited {Amounts.Time(time.GetElapsedTime(stop.Paused, _recovery.Closed))}. {said}"
+            : said;
+    }
+
+    private async Task<TargetServers> OpenTargetAsync(CancellationToken token)
+    {
+        var (access, found) = await HealthyAsync(
+            _recovery.TargetAsync,
+            problems => new(
+                "RI8014", request.Target.Name, "all its servers should be ready for keys", string.Join("; ", problems),
+                "Clients still use the source. Run up again"),
+            s_healthy, token);
+        var target = new TargetServers(found, time);
+        try
+        {
+            await target.ConnectAsync(access, token);
+            return target;
+        }
+        catch
+        {
+            await target.DisposeAsync();
+            throw;
+        }
+    }
+
+    private async Task<(ServerAccess, Installation)> HealthyAsync(
+        Func<CancellationToken, Task<(ServerAccess, Installation)>> read, Func<List<string>, Diagnostic> refusal,
+        TimeSpan patience, CancellationToken token)
+    {
+        for (var start = time.GetTimestamp(); ; await Task.Delay(s_poll, time, token))
+        {
+            var (access, found) = await read(token);
+            if (found.Problems().ToList() is not [var first, ..] problems)
+                return (access, found);
+            if (time.GetElapsedTime(start) >= patience)
+                throw new DiagnosticException(refusal(problems));
+            Progress($"waiting, because {first}");
+        }
+    }
+
+    /// <summary>The target's own Service exists during the copy, and what clients write there would be lost.</summary>
+    /// <returns>The number of their writes so far.</returns>
+    private async Task<long> RefuseClientsAsync(TargetServers target, TakeoverRecord? record, CancellationToken token)
+    {
+        if (await target.ClientsAsync(token) is [_, ..] clients)
+            throw new DiagnosticException(NotEmpty($"clients use them, from {Amounts.List(clients, MostNamed)}"));
+        var (writes, hasKeys) = await target.WritesAsync(token);
+        return hasKeys && writes > record?.TargetWrites
+            ? throw new DiagnosticException(NotEmpty("clients have written to them since the copy began")) : writes;
+    }
+
+    private Diagnostic NotEmpty(string why) => new(
+        "RI8011", request.Target.Name, "a takeover needs servers without keys and clients", why,
+        "Take over into a new deployment, or stop its clients and empty its masters if you don't need their keys");
+
+    private sealed record Look(
+        TakeoverPlan Plan, ServerAccess Access, Installation Source, SourceSurvey Survey, ClientFindings Clients);
+}

@@ -1,0 +1,165 @@
+using RedisInfra.Admin.Copying;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Servers;
+using RedisInfra.Model.Takeover;
+using static RedisInfra.Admin.Resp.RespCommand;
+
+namespace RedisInfra.Admin.Takeover;
+
+/// <summary>The masters that get the keys of a takeover.</summary>
+internal sealed class TargetServers(Installation target, TimeProvider time) : IAsyncDisposable
+{
+    /// <summary>The name of a takeover's connections in CLIENT LIST.</summary>
+    public const string Name = "redisinfra-takeover";
+
+    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>What idle clients send. The probe of twemproxy reads a key.</summary>
+    private static readonly string[] s_harmless =
+        "NULL ping auth hello info role echo select client cluster config command get".Split(' ');
+
+    private readonly List<RespConnection> _connections = [];
+    private readonly KeyRouter _route = target.Router();
+
+    public IReadOnlyList<KeyServer> Masters { get; private set; } = [];
+
+    /// <summary>What they read.</summary>
+    public DumpFormat Format { get; private set; }
+
+    /// <summary>The most bytes that are sent at once. A larger key is copied in pieces.</summary>
+    public long Largest { get; } = target.Masters.Select(master => master.Info.Number("maxmemory") / 16)
+        .Where(bytes => bytes > 0).Append(8 << 20).Min();
+
+    /// <summary>Held while a key is built in pieces, because all keys of a slot use the same name for that.</summary>
+    public SemaphoreSlim Rebuilding { get; } = new(1, 1);
+
+    public async Task ConnectAsync(ServerAccess access, CancellationToken token)
+    {
+        foreach (var master in target.Masters)
+            _connections.Add(await access.ConnectAsync(master.Place, token));
+        Masters = [.. _connections.Select(KeyServer.Of)];
+        // A server with little memory would otherwise close the connection for a large stream.
+        await EachAsync(master =>
+            master.ExecuteAsync([Of("CLIENT", "NO-EVICT", "ON"), Of("CLIENT", "SETNAME", Name)], token));
+        Format = DumpFormat.Of((await Masters[0].ExecuteAsync(Of("FUNCTION", "DUMP"), token)).Bytes.Span);
+    }
+
+    public KeyServer For(ReadOnlyMemory<byte> key) => Masters[_route(key.Span)];
+
+    /// <summary>Sends each command to the master of its key, and gives the replies in the same order.</summary>
+    public async Task<RespValue[]> ExecuteAsync(
+        int database, IReadOnlyList<(ReadOnlyMemory<byte> Key, RespCommand Command)> commands, CancellationToken token)
+    {
+        var replies = new RespValue[commands.Count];
+        await Task.WhenAll(Enumerable.Range(0, commands.Count).GroupBy(i => _route(commands[i].Key.Span))
+            .Select(async part =>
+            {
+                var some = await Masters[part.Key].In(database)
+                    .ExecuteAsync([.. part.Select(i => commands[i].Command)], token);
+                foreach (var (index, reply) in part.Zip(some))
+                    replies[index] = reply;
+            }));
+        return replies;
+    }
+
+    /// <summary>Whether they have anything that must not be deleted.</summary>
+    /// <param name="isCopy">Whether the record says that their keys are copies.</param>
+    /// <param name="token">Cancels it.</param>
+    public async Task<bool> HasDataAsync(bool isCopy, CancellationToken token) =>
+        target.Servers.Any(server => server.Note != "") || (!isCopy && (target.Keys > 0
+            || (await EachAsync(master => master.ExecuteAsync(FunctionLibrary.Question, token)))
+                .Any(reply => LibrariesIn(reply).Any())));
+
+    /// <summary>The sum of their <see cref="FoundServer.ClientWrites"/> now.</summary>
+    public async Task<(long Writes, bool HasKeys)> WritesAsync(CancellationToken token)
+    {
+        var now = await EachAsync(master => master.InfoAsync("all", token));
+        return (target.Masters.Zip(now, (master, info) => (master with { Info = info }).ClientWrites).Sum(),
+            now.Any(info => info.KeyCount > 0));
+    }
+
+    /// <summary>The addresses of clients whose last command was another one.</summary>
+    public async Task<IReadOnlyList<string>> ClientsAsync(CancellationToken token) =>
+    [
+        .. from client in (await EachAsync(master => ClientsAsync(master, token))).SelectMany(some => some)
+           where !SourceSurveyor.IsOurs(client.Text("user")) && client.Text("name") != Name
+               && !s_harmless.Contains(client.Text("cmd").Split('|')[0])
+           select client.Text("addr"),
+    ];
+
+    /// <summary>Deletes all keys and functions, and waits until their memory is free.</summary>
+    public Task EmptyAsync(CancellationToken token) => Task.WhenAll(Masters.Select(async master =>
+    {
+        // An earlier run that only hangs must not write when it wakes up.
+        var earlier = (await ClientsAsync(master, token)).Where(client => client.Text("name") == Name);
+        await master.ExecuteAsync(
+            [.. earlier.Select(client => Of("CLIENT", "KILL", "ID", client.Text("id"), "SKIPME", "yes"))], token);
+        await master.ExecuteAsync(Of("FLUSHALL", "ASYNC"), token);
+        await LoadAsync(master, [], token);
+        while ((await master.InfoAsync("memory", token)).Number("lazyfree_pending_objects") > 0)
+            await Task.Delay(s_poll, time, token);
+    }));
+
+    /// <summary>Makes these the only libraries of all masters.</summary>
+    public Task LoadAsync(IReadOnlyList<FunctionLibrary> libraries, CancellationToken token) =>
+        Task.WhenAll(Masters.Select(master => LoadAsync(master, libraries, token)));
+
+    /// <summary>Waits until the keys are on the disks and at the replicas.</summary>
+    public Task KeepAsync(CancellationToken token) => Task.WhenAll(Masters.Select(master =>
+        new DurabilityWait(master, time, why => new IOException($"{master.Name} can't keep the keys: {why}"))
+            .UntilAsync(token)));
+
+    /// <returns>The number of keys that don't expire.</returns>
+    /// <exception cref="ChangedServersException">One is no master any more.</exception>
+    /// <exception cref="IOException">One has evicted keys.</exception>
+    public async Task<long> CheckAsync(CancellationToken token)
+    {
+        var now = await EachAsync(master => master.InfoAsync("default", token));
+        foreach (var (before, info) in target.Masters.Zip(now))
+        {
+            if (info.Text("role") != "master")
+                throw new ChangedServersException($"{before.Place} is no master any more");
+            if (info.Number("evicted_keys") != before.Info.Number("evicted_keys"))
+                throw new IOException($"{before.Place} has evicted keys, so it needs more memory");
+        }
+
+        return now.Sum(info => info.KeyCount - info.ExpiringKeyCount);
+    }
+
+    public Task NoteAsync(string source, CancellationToken token) =>
+        EachAsync(master => master.ExecuteAsync(ServerNote.Takeover.Write(source), token));
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var connection in _connections)
+            await connection.DisposeAsync();
+        Rebuilding.Dispose();
+    }
+
+    /// <summary>The fields of each line of CLIENT LIST.</summary>
+    public static IEnumerable<InfoText> ClientsIn(RespValue reply) =>
+        from line in reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        select InfoText.Parse(line.Replace(' ', '\n').Replace('=', ':'));
+
+    /// <summary>The libraries of a server's users.</summary>
+    public static IEnumerable<FunctionLibrary> LibrariesIn(RespValue reply) =>
+        FunctionLibrary.Read(reply).Where(library => !ServerNote.IsNote(library.Name.Text));
+
+    private static async Task LoadAsync(
+        KeyServer master, IReadOnlyList<FunctionLibrary> libraries, CancellationToken token) =>
+        await master.ExecuteAsync(
+            [
+                .. LibrariesIn(await master.ExecuteAsync(FunctionLibrary.Question, token))
+                    .Select(library => OfWords("FUNCTION", "DELETE", library.Name)),
+                .. libraries.Select(library => OfWords("FUNCTION", "LOAD", library.Code)),
+            ],
+            token);
+
+    private static async Task<IEnumerable<InfoText>> ClientsAsync(KeyServer master, CancellationToken token) =>
+        ClientsIn(await master.ExecuteAsync(Of("CLIENT", "LIST", "TYPE", "normal"), token));
+
+    private Task<T[]> EachAsync<T>(Func<KeyServer, Task<T>> ask) => Task.WhenAll(Masters.Select(ask));
+}

@@ -1,0 +1,20 @@
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>What a takeover means for the way on which clients reach the servers.</summary>
+/// <param name="Refusals">Why Services can't be switched.</param>
+/// <param name="Changes">What clients must change, each as a clause.</param>
+/// <param name="Notes">What else the user should know, each as a clause.</param>
+public sealed record ClientFindings(
+    IReadOnlyList<Diagnostic> Refusals, IReadOnlyList<string> Changes, IReadOnlyList<string> Notes)
+{
+    /// <summary>Nothing to report.</summary>
+    public static ClientFindings None { get; } = new([], [], []);
+
+    /// <inheritdoc cref="TakeoverRecord.Advice"/>
+    public string Advice { get; init; } = "";
+
+    /// <inheritdoc cref="TakeoverRecord.Proxies"/>
+    public IReadOnlyList<string> Proxies { get; init; } = [];
+}

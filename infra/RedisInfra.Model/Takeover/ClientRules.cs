@@ -1,0 +1,98 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>Decides what a takeover means for the Services of the source.</summary>
+/// <param name="Request">The declared takeover.</param>
+/// <param name="Source">The source.</param>
+/// <param name="Directory">Its namespace.</param>
+/// <param name="Aliases">The declared aliases, each with its Service if that exists.</param>
+public sealed record ClientRules(
+    TakeoverRequest Request, Installation Source, PodDirectory Directory, IReadOnlyList<Alias> Aliases)
+{
+    private IEnumerable<ServerPlace> Places => Source.Servers.Select(server => server.Place);
+
+    private IEnumerable<JsonObject> Switched => Aliases.Select(alias => alias.Service).OfType<JsonObject>();
+
+    /// <param name="knowsPassword">Whether the deployment accepts the passwords of the source's clients.</param>
+    /// <param name="isTls">Whether the source uses TLS.</param>
+    public ClientFindings Check(bool knowsPassword, bool isTls)
+    {
+        var existing = Aliases.Where(alias => alias.Service is not null).ToList();
+        List<string> changes = [.. existing.SelectMany(alias => alias.Plan.Changes)];
+        if (existing.Count == 0)
+            changes.Add("they must use a new address, unless you name their Service in aliases");
+        if (!knowsPassword)
+            changes.Add("they must use another password, unless password and sentinelPassword are the old ones");
+        if (isTls && Request.Target.HasOwnAuthority)
+            changes.Add("they must trust a new certificate authority, unless you set tls.secret or tls.issuer");
+        var left = Directory.ServicesOf(Source)
+            .Except(Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name));
+        return new(
+            [
+                .. from alias in existing
+                   let why = alias.Plan.Refusal ?? LeadsElsewhere(alias.Namespace, alias.Service!)
+                   where why is not null
+                   select new Diagnostic(
+                       "RI8010", Request.Target.Name, $"the Service {alias} should be switched", why,
+                       "Remove it from aliases, or see docs/how-to/take-over.md#services"),
+            ],
+            changes,
+            [
+                .. left.Select(name => $"the Service {name} isn't in aliases, so its clients stay at the old servers"),
+                .. Switched.Any(IsSynced)
+                    ? ["Argo CD or Flux manages a Service. Stop its sync first, or it sets the Service back"]
+                    : Array.Empty<string>(),
+            ])
+        {
+            Advice = Advice(),
+            Proxies =
+            [
+                .. from service in Source.Ring is null ? [] : Switched
+                   where Directory.PodsOf(service).Any() && Directory.PodsOf(service).All(IsProxy)
+                       && !Directory.Behind(service).Any(place => Places.Any(one => one.Host == place.Host))
+                   select string.Join(
+                       ',', service["spec"]!["selector"]!.AsObject().Select(label => $"{label.Key}={label.Value}")),
+            ],
+        };
+    }
+
+    private string Advice()
+    {
+        if ((Request.Deployment ?? Directory.DeploymentOf(Source.Masters[0].Place)) is { } old)
+        {
+            return $"To remove {old}, make sure that an update has run with keepServices on it. Then remove it from "
+                + "the program, together with takeOver.";
+        }
+
+        if (Directory.Workloads(Places).ToList() is not [_, ..] workloads)
+            return "Stop the old servers when you no longer need their data. Then remove takeOver.";
+        var kubectl = $"kubectl -n {Directory.Namespace} delete";
+        var release = Switched.Select(one => (string?)one["metadata"]?["annotations"]?["meta.helm.sh/release-name"])
+            .OfType<string>().FirstOrDefault();
+        return "A restart lifts the fence of an old server, so remove them soon. Their claims stay:\n"
+            + $"  {kubectl} {string.Join(' ', workloads)}\n"
+            + (release is null ? "" : "Don't run helm uninstall or helm upgrade: they would delete or reset the "
+                + $"Services. This makes Helm forget the release:\n  {kubectl} secret -l owner=helm,name={release}\n")
+            + "Then remove takeOver, and keep aliases.";
+    }
+
+    private static bool IsSynced(JsonObject service) => $"{service["metadata"]}" is var metadata
+        && (metadata.Contains("argocd.argoproj.io/") || metadata.Contains("toolkit.fluxcd.io/"));
+
+    /// <summary>A wrong name in aliases would take clients away from other servers, whose keys aren't copied.</summary>
+    private string? LeadsElsewhere(string @namespace, JsonObject service)
+    {
+        var pods = Directory.PodsOf(service).Select(pod => (string)pod["metadata"]!["name"]!).ToList();
+        var known = Places.Concat(Source.Silent.Select(silent => silent.Place)).Select(place => place.Host);
+        return service["spec"]?["selector"] is null ? null
+            : @namespace != Directory.Namespace ? "it isn't in the namespace of the source"
+            : pods.Count == 0 || pods.Intersect(known).Any() || Directory.PodsOf(service).All(IsProxy) ? null
+            : $"it leads to {pods[0]}, which is no server of the source and no proxy";
+    }
+
+    private bool IsProxy(JsonObject pod) => Request.Deployment is { } name
+        ? (string?)pod["metadata"]?["labels"]?["app.kubernetes.io/instance"] == name
+        : PodDirectory.IsProxy(pod);
+}

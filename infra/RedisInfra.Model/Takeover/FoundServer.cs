@@ -1,0 +1,47 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>A server or a Sentinel that has answered.</summary>
+/// <param name="Place">Where it is.</param>
+/// <param name="Shard">Its name in a ring; "" elsewhere.</param>
+/// <param name="Info">Its reply to INFO.</param>
+public sealed record FoundServer(ServerPlace Place, string Shard, InfoText Info)
+{
+    /// <summary>The common commands that add data, except those of a copy.</summary>
+    private static readonly string[] s_ofClients =
+    [
+        "set", "setex", "psetex", "setnx", "getset", "mset", "msetnx", "setbit", "setrange", "incr", "incrby",
+        "incrbyfloat", "decr", "decrby", "lpush", "lset", "hmset", "hsetnx", "hsetex", "hincrby", "hincrbyfloat",
+        "zincrby", "geoadd", "pfadd", "json.set",
+    ];
+
+    /// <summary>Those with which a copy also rebuilds large keys. It always asks for the time first.</summary>
+    private static readonly string[] s_ofRebuilding = ["append", "rpush", "sadd", "zadd", "hset", "xadd"];
+
+    /// <summary>The writes since its start that are known not to be those of a takeover.</summary>
+    public long ClientWrites => s_ofClients.Concat(Info.Calls("time") == 0 ? s_ofRebuilding : []).Sum(Info.Calls);
+
+    /// <summary>What it says of itself in a Redis Cluster; null elsewhere.</summary>
+    public NodeRecord? Node { get; init; }
+
+    /// <summary>The name of the master, if it is a Sentinel.</summary>
+    public string? Watches { get; init; }
+
+    /// <summary>The source that it has taken over; "" if none.</summary>
+    public string Note { get; init; } = "";
+
+    /// <summary>The same at each address of one process.</summary>
+    public string Id => Info.Text("run_id") is { Length: > 0 } id ? id : $"{Place}";
+
+    /// <summary>standalone, cluster or sentinel.</summary>
+    public string Mode => Info.Text("redis_mode") + Info.Text("server_mode");
+
+    /// <summary>Whether clients write keys there.</summary>
+    public bool IsMaster => Info.Text("role") == "master" && Node is not { Slots.IsEmpty: true };
+
+    /// <summary>"Redis 7.0.15" or "Valkey 9.1.0".</summary>
+    public string Program => Info.Text("valkey_version") is { Length: > 0 } valkey ? $"Valkey {valkey}"
+        : $"Redis {Info.Text("redis_version")}";
+}

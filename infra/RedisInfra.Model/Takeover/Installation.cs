@@ -1,0 +1,88 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Twemproxy.Ring;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>The servers that share a set of keys, as they are now: the source or the target of a takeover.</summary>
+/// <param name="Servers">All that have answered.</param>
+/// <param name="Silent">The others, each with the reason.</param>
+/// <param name="Ring">Their ring, if they are the servers of twemproxy.</param>
+public sealed record Installation(
+    IReadOnlyList<FoundServer> Servers, IReadOnlyList<SilentServer> Silent, RingPool? Ring = null)
+{
+    private const int MostNamed = 6;
+
+    /// <summary>The masters, in an order that doesn't depend on how they were found.</summary>
+    public IReadOnlyList<FoundServer> Masters { get; } =
+        [.. Servers.Where(server => server.IsMaster).OrderBy(server => server.Id, StringComparer.Ordinal)];
+
+    /// <summary>Its topology. A master with replicas but without Sentinels counts as a single server.</summary>
+    public BackupTopology Topology => Ring is not null ? BackupTopology.Twemproxy
+        : Servers.Any(server => server.Node is not null) ? BackupTopology.Cluster
+        : MasterName is not null ? BackupTopology.Sentinel : BackupTopology.Standalone;
+
+    /// <summary>The name of the master at its Sentinels; null without any.</summary>
+    public string? MasterName => Servers.Select(server => server.Watches).OfType<string>().FirstOrDefault();
+
+    /// <summary>The number of its keys.</summary>
+    public long Keys => Masters.Sum(master => master.Info.KeyCount);
+
+    /// <summary>The memory of its keys.</summary>
+    public long Bytes => Masters.Sum(master => master.Info.DataMemory);
+
+    /// <summary>The databases that have keys.</summary>
+    public IReadOnlyList<int> Databases => [.. Masters.SelectMany(master => master.Info.Databases).Distinct().Order()];
+
+    /// <summary>"a Redis Cluster of 3 shards with Redis 7.0.15".</summary>
+    public string Summary => Topology switch
+    {
+        BackupTopology.Twemproxy => $"a twemproxy pool of {Amounts.Count(Masters.Count, "shard")}",
+        BackupTopology.Cluster => $"a Redis Cluster of {Amounts.Count(Masters.Count, "shard")}",
+        BackupTopology.Sentinel => "a Sentinel set",
+        _ => Servers.Count > 1 ? $"a master and {Amounts.Count(Servers.Count - 1, "replica")}" : "a single server",
+    } + $" with {string.Join(" and ", Masters.Select(master => master.Program).Distinct())}";
+
+    /// <summary>The reasons why it isn't certain which master has a key.</summary>
+    public IEnumerable<string> Problems()
+    {
+        foreach (var silent in Silent.Where(silent => silent.IsNeeded || Servers.Count == 0))
+            yield return $"{silent}";
+        foreach (var master in Masters.Where(master => master.Info.Number("loading") == 1))
+            yield return $"{master.Place} is loading its data";
+        if (Servers.Count == 0 && Silent.Count == 0)
+            yield return "it has no pods";
+        foreach (var problem in Servers.Count == 0 ? [] : Topology == BackupTopology.Cluster ? OfSlots() : OfShards())
+            yield return problem;
+    }
+
+    /// <summary>Whether both have the same processes as masters, with the same slots.</summary>
+    public bool HasMastersOf(Installation other) => Masters.Select(master => (master.Id, master.Node?.Slots))
+        .SequenceEqual(other.Masters.Select(master => (master.Id, master.Node?.Slots)));
+
+    /// <summary>Gives the index in <see cref="Masters"/> at which clients look for a key.</summary>
+    public KeyRouter Router() => Ring is not null ? KeyRouters.OfRing(Ring, [.. Masters.Select(one => one.Shard)])
+        : Topology == BackupTopology.Cluster ? KeyRouters.OfSlots([.. Masters.Select(one => $"{one.Node!.Slots}")])
+        : _ => 0;
+
+    private IEnumerable<string> OfSlots()
+    {
+        SlotSet[] slots = [.. Masters.Select(master => master.Node?.Slots ?? SlotSet.All)];
+        var covered = slots.Aggregate(SlotSet.Empty, (all, one) => all.Union(one));
+        if (covered.Count < SlotRange.SlotCount)
+            yield return $"no master that answers has the slots {SlotSet.All.Except(covered)}";
+        if (slots.Sum(one => one.Count) > covered.Count)
+            yield return "two masters claim the same slots";
+        foreach (var server in Servers.Where(server => server.Node is { OpenSlots: [_, ..] }))
+            yield return $"{server.Place} has open slots";
+    }
+
+    private IEnumerable<string> OfShards() =>
+        from shard in Ring?.Servers.Select(server => server.Name) ?? [""]
+        let masters = Masters.Where(master => master.Shard == shard).Select(master => $"{master.Place}").ToList()
+        where masters.Count != 1
+        let subject = shard == "" ? "it" : $"the shard {shard}"
+        select masters.Count == 0 ? $"{subject} has no master"
+            : $"{subject} has several masters: {Amounts.List(masters, MostNamed)}";
+}

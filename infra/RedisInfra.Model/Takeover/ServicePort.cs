@@ -1,0 +1,32 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>A port of a Service.</summary>
+/// <param name="Name">Its name; "" if it has none.</param>
+/// <param name="Number">The port that clients use.</param>
+/// <param name="Target">The number or the name of the port of the pods.</param>
+public sealed record ServicePort(string Name, int Number, string Target)
+{
+    private static readonly string[] s_otherNames = ["metrics", "exporter", "stats", "bus", "gossip"];
+    private static readonly int[] s_otherNumbers = [9121, 16379, 22222];
+
+    /// <summary>What answers there, by the names and numbers that charts use.</summary>
+    public PortKind Kind => s_otherNames.Any(Name.Split('-').Contains) || s_otherNumbers.Contains(Number)
+        ? PortKind.Other
+        : Name.Contains("sentinel") || Number == PodLayout.SentinelPort ? PortKind.Sentinel : PortKind.Data;
+
+    /// <summary>Whether its name says that it has TLS.</summary>
+    public bool IsTls => Name.Split('-').Contains("tls");
+
+    /// <summary>The ports of a Service that clients use.</summary>
+    public static IReadOnlyList<ServicePort> Of(JsonObject? service) =>
+    [
+        .. from port in service?["spec"]?["ports"]?.AsArray() ?? []
+           let read = new ServicePort(
+               (string?)port["name"] ?? "", (int)port["port"]!, $"{port["targetPort"] ?? port["port"]}")
+           where read.Kind != PortKind.Other
+           select read,
+    ];
+}

@@ -1,0 +1,44 @@
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>What a short look at the masters of a source has shown. It changes nothing there.</summary>
+public sealed record SourceSurvey
+{
+    /// <summary>The commands that a switch needs while clients write.</summary>
+    public const string Tracking = "CLIENT TRACKING", Pause = "CLIENT PAUSE", Kill = "CLIENT KILL", Config = "CONFIG";
+
+    /// <summary>The commands that a master has refused, of all that a takeover uses.</summary>
+    public IReadOnlyList<string> Blocked { get; init; } = [];
+
+    /// <summary>The number of keys that were measured.</summary>
+    public long Sampled { get; init; }
+
+    /// <summary>The largest of them, in this order.</summary>
+    public IReadOnlyList<(string Name, long Bytes)> Largest { get; init; } = [];
+
+    /// <summary>Those of their types that belong to modules.</summary>
+    public IReadOnlyList<string> ModuleTypes { get; init; } = [];
+
+    /// <summary>The keys that clients have changed in a second, and the streams if clients use their groups.</summary>
+    public IReadOnlyList<(string Name, long Bytes)> Busy { get; init; } = [];
+
+    /// <summary>The names of the loaded modules.</summary>
+    public IReadOnlyList<string> Modules { get; init; } = [];
+
+    /// <summary>The names of search indexes.</summary>
+    public IReadOnlyList<string> Indexes { get; init; } = [];
+
+    /// <summary>The names of ACL users, without the default user and those of RedisInfra.</summary>
+    public IReadOnlyList<string> Users { get; init; } = [];
+
+    /// <summary>Those of them that applications are connected as.</summary>
+    public IReadOnlyList<string> ActiveUsers { get; init; } = [];
+
+    /// <summary>The fences that takeovers have set.</summary>
+    public IReadOnlyList<WriteFence> Fences { get; init; } = [];
+
+    /// <summary>The time of a command at the most distant master.</summary>
+    public TimeSpan RoundTrip { get; init; }
+
+    /// <summary>The blocked commands for whose lack writers must stop.</summary>
+    public IEnumerable<string> BlockedForSwitch => Blocked.Intersect([Tracking, Pause, Kill, Config]);
+}

@@ -1,0 +1,11 @@
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>What a takeover would do.</summary>
+/// <param name="Summary">Source, keys, time and pause, as a clause.</param>
+/// <param name="Facts">More of what was found, each as a clause.</param>
+/// <param name="Warnings">What isn't copied, and what clients must change, each as a clause.</param>
+/// <param name="Refusals">All reasons why it can't be done.</param>
+public sealed record TakeoverPlan(
+    string Summary, IReadOnlyList<string> Facts, IReadOnlyList<string> Warnings, IReadOnlyList<Diagnostic> Refusals);

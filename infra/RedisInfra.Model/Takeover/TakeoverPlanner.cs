@@ -1,0 +1,207 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>Decides whether a source can be taken over, and estimates the time and the pause.</summary>
+/// <param name="request">The declared takeover.</param>
+/// <param name="source">The source, without <see cref="Installation.Problems"/>.</param>
+/// <param name="survey">The look at its masters.</param>
+public sealed class TakeoverPlanner(TakeoverRequest request, Installation source, SourceSurvey survey)
+{
+    private const int MostNamed = 3;
+
+    /// <summary>Rounded down from <c>bench takeover</c> and from runs on the lab.</summary>
+    private const double KeysPerSecond = 25_000, BytesPerSecond = 30 << 20;
+
+    /// <summary>The keys in a part of the copy, and the round trips of the last round and of what follows.</summary>
+    private const int PartKeys = 1000, TripsInRound = 8, TripsAfter = 12;
+
+    /// <summary>The part of the target's memory that the keys may take. Shards are never equally full.</summary>
+    private const double MostFull = 0.9;
+
+    private TakeoverTarget Target => request.Target;
+
+    private bool IsLive => !survey.BlockedForSwitch.Any();
+
+    private TimeSpan Time => TimeOf(source.Keys, source.Bytes) * (request.Rehearse || !IsLive ? 2 : 1);
+
+    private TimeSpan LastRound =>
+        (survey.RoundTrip * TripsInRound) + TimeOf(survey.Busy.Count, survey.Busy.Sum(key => key.Bytes));
+
+    private TimeSpan Pause => LastRound + (survey.RoundTrip * TripsAfter) + TimeSpan.FromSeconds(0.35)
+        + WaitForNodes(source.Topology == BackupTopology.Sentinel);
+
+    /// <summary>
+    /// The time that kube-proxy gets for new endpoints. It applies changes once a second at most. A Service with
+    /// Sentinels changes twice, and a client that comes too early stays at an old Sentinel.
+    /// </summary>
+    public static TimeSpan WaitForNodes(bool hasSentinels) => TimeSpan.FromSeconds(hasSentinels ? 1.05 : 0.25);
+
+    /// <param name="clients">What was found about the Services and passwords.</param>
+    /// <param name="own">The fence of an earlier run of this takeover.</param>
+    public TakeoverPlan Plan(ClientFindings clients, WriteFence? own)
+    {
+        string[] changes = [.. ClientChanges(), .. clients.Changes];
+        Diagnostic[] ofSwitch = [.. OfSwitch(changes), .. clients.Refusals];
+        var pause = IsLive ? $"writers wait about {Amounts.Time(Pause)}"
+            : $"the writers must be stopped, because it blocks {string.Join(", ", survey.BlockedForSwitch)}";
+        return new(
+            $"{(request.Rehearse ? "rehearses the takeover of" : "takes over")} {request.Source}, {source.Summary}: "
+            + $"{Amounts.Count(source.Keys, "key")} and {Amounts.Bytes(source.Bytes)} in about {Amounts.About(Time)}. "
+            + $"At the switch, {pause}",
+            [.. Facts()],
+            [
+                .. Warnings(), .. changes.Select(change => $"clients must change: {change}"), .. clients.Notes,
+                .. request.Rehearse ? ofSwitch.Select(refusal => $"the switch would be refused: {refusal}") : [],
+            ],
+            [.. OfSource(own), .. OfKeys(), .. request.Rehearse ? [] : ofSwitch]);
+    }
+
+    /// <summary>The refusal of a source that has <see cref="Installation.Problems"/>.</summary>
+    public static Diagnostic Unhealthy(TakeoverRequest request, IEnumerable<string> problems) => new(
+        "RI8001", request.Target.Name, $"all keys of {request.Source} should be found", string.Join("; ", problems),
+        "Repair it, or correct takeOver. Name the servers or their Sentinels, not a proxy");
+
+    /// <summary>The refusal of a pause that would be too long.</summary>
+    public static Diagnostic TooBusy(TakeoverRequest request, TimeSpan round, IEnumerable<(string, long)> keys) => new(
+        "RI8008", request.Target.Name,
+        $"the last changes must be copied in {Amounts.Time(request.CopyTime)}, half of maxPause",
+        $"that would take {Amounts.Time(round)}. Changed keys and streams with busy groups are copied whole, and the "
+        + $"largest are: {Sizes(keys)}",
+        "Raise takeOver.maxPause, trim these keys, or run up closer to the servers");
+
+    private static string Sizes(IEnumerable<(string Name, long Bytes)> keys) => string.Join(
+        ", ",
+        keys.OrderByDescending(key => key.Bytes).Take(MostNamed)
+            .Select(key => $"{key.Name} ({Amounts.Bytes(key.Bytes)})").DefaultIfEmpty("none"));
+
+    private TimeSpan TimeOf(long keys, long bytes) =>
+        TimeSpan.FromSeconds((keys / KeysPerSecond) + (bytes / BytesPerSecond))
+        + (survey.RoundTrip * (keys / PartKeys / source.Masters.Count * 2));
+
+    private IEnumerable<string> Facts()
+    {
+        yield return $"databases with keys: {Names(source.Databases.Select(number => $"{number}"))}";
+        yield return $"modules: {Names(survey.Modules)}";
+        yield return $"largest of {Amounts.Count(survey.Sampled, "measured key")}: {Sizes(survey.Largest)}";
+        yield return $"blocked commands that a takeover uses: {Names(survey.Blocked)}";
+        yield return "not copied: settings, ACL users, scripts of SCRIPT LOAD, and subscriptions of Pub/Sub";
+
+        static string Names(IEnumerable<string> names) => string.Join(", ", names.DefaultIfEmpty("none"));
+    }
+
+    private IEnumerable<string> Warnings()
+    {
+        if (survey.Users.Except(Target.Users).ToList() is [_, ..] users)
+            yield return $"the source has the users {string.Join(", ", users)}. Declare those that clients use";
+        if (source.Masters[0].Info.Text("maxmemory_policy") is { Length: > 0 } policy && policy != Target.Policy)
+            yield return $"the source has the maxmemory-policy {policy}, and this deployment has {Target.Policy}";
+        if (IsLive && Pause > request.MaxPause && LastRound <= request.CopyTime)
+            yield return "writers may wait longer than maxPause. Run up closer to the Kubernetes cluster to avoid that";
+        foreach (var silent in source.Silent)
+            yield return $"{silent}, so it gets no fence. Make sure that it doesn't come back as a master";
+    }
+
+    private IEnumerable<string> ClientChanges()
+    {
+        if (Target.Topology != source.Topology)
+        {
+            if (Target.Topology == BackupTopology.Cluster)
+                yield return "they need support for Redis Cluster, and commands with keys of several slots fail";
+            else if (source.Topology == BackupTopology.Cluster)
+                yield return "they can't use the mode for Redis Cluster any more";
+            if (Target.Topology == BackupTopology.Twemproxy)
+                yield return "twemproxy has no transactions, blocking commands, streams, functions or Pub/Sub";
+        }
+
+        if (source.Topology == BackupTopology.Sentinel && Target.MasterName is { } name && name != source.MasterName)
+            yield return $"they must ask Sentinels for {name}, unless you set masterName to {source.MasterName}";
+        if (survey.ActiveUsers.Except(Target.Users).ToList() is [_, ..] users)
+            yield return $"they can't sign in as {string.Join(", ", users)}, unless you declare that in users";
+        if (survey.Indexes is [_, ..] indexes)
+            yield return $"they must create the search indexes {Amounts.List(indexes, MostNamed)} again";
+    }
+
+    private IEnumerable<Diagnostic> OfSource(WriteFence? own)
+    {
+        if (source.Masters.FirstOrDefault(master =>
+            Version.TryParse(master.Info.Text("redis_version"), out var version) && version < new Version(6, 2))
+            is { } old)
+        {
+            yield return Refuse(
+                "RI8002", $"{old.Place} has {old.Program}", "a takeover needs Redis 6.2 or newer",
+                "Update it first, or restore its RDB file");
+        }
+        else if (survey.Blocked.Except(survey.BlockedForSwitch).ToList() is [_, ..] blocked)
+        {
+            yield return Refuse(
+                "RI8003", $"the source blocks {string.Join(", ", blocked)}", "its keys can't be read without that",
+                "Name a user that may run it, or restore an RDB file of the source");
+        }
+
+        if (survey.Fences.Any(fence => fence != own))
+        {
+            yield return Refuse(
+                "RI8012", $"the source has min-replicas-to-write {WriteFence.Closed}",
+                "that is the fence of another takeover, whose target may have newer keys",
+                "Take over that target instead. If no takeover has switched the clients, set it back, usually to 0");
+        }
+    }
+
+    private IEnumerable<Diagnostic> OfKeys()
+    {
+        if (Target.Memory > 0 && source.Bytes > Target.Memory * MostFull)
+        {
+            yield return Refuse(
+                "RI8005", $"the keys take {Amounts.Bytes(source.Bytes)}",
+                $"they may only fill {MostFull * 100:0} % of its {Amounts.Bytes(Target.Memory)} of maxmemory",
+                "Give the servers more memory, or declare more shards");
+        }
+
+        if (source.Databases.Where(number => number >= Target.Databases).ToList() is [_, ..] databases)
+        {
+            yield return Refuse(
+                "RI8006", $"the source has keys in database {string.Join(", ", databases)}",
+                $"this deployment has {Amounts.Count(Target.Databases, "database")}",
+                "Use a single server or a Sentinel set with enough databases");
+        }
+
+        if (!Target.ExpiresFields && source.Masters.Any(master => master.Info.ExpiringHashCount > 0))
+        {
+            yield return Refuse(
+                "RI8007", "the source has hash fields that expire", "the declared version can't do that",
+                "Use Redis 7.4, Valkey 9, or a newer version");
+        }
+
+        if (!Target.HasModules && survey.ModuleTypes is [_, ..] types)
+        {
+            yield return Refuse(
+                "RI8007", $"the source has keys of the type {string.Join(", ", types)}",
+                "this deployment loads no module", "Declare the modules of the source");
+        }
+    }
+
+    private IEnumerable<Diagnostic> OfSwitch(string[] changes)
+    {
+        if (!IsLive && !request.WritersStopped)
+        {
+            yield return Refuse(
+                "RI8004", $"the source blocks {string.Join(", ", survey.BlockedForSwitch)}",
+                "without that, writes during the switch would be lost",
+                "Stop all writers, and set takeOver.writersStopped");
+        }
+
+        if (IsLive && LastRound > request.CopyTime)
+            yield return TooBusy(request, LastRound, survey.Busy);
+        if (changes.Length > 0 && !request.AllowClientChanges)
+        {
+            yield return Refuse(
+                "RI8009", "clients should go on unchanged", string.Join("; ", changes),
+                "Correct the declaration, or prepare the clients and set takeOver.allowClientChanges");
+        }
+    }
+
+    private Diagnostic Refuse(string code, string what, string why, string fix) =>
+        new(code, Target.Name, what, why, fix);
+}

@@ -1,0 +1,21 @@
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>What a later run must know of a takeover.</summary>
+/// <param name="Source">As <see cref="TakeoverRequest.Source"/>.</param>
+/// <param name="Stage">How far it has come.</param>
+/// <param name="Fence">Its fence.</param>
+/// <param name="Old">The servers that may have this fence, and their Sentinels.</param>
+public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFence Fence, IReadOnlyList<OldServer> Old)
+{
+    /// <summary>How to remove the old installation, but not the Services that clients still use.</summary>
+    public string Advice { get; set; } = "";
+
+    /// <summary>The <see cref="FoundServer.ClientWrites"/> of the target's masters when they were emptied.</summary>
+    public long TargetWrites { get; set; }
+
+    /// <summary>How often a run has cleaned up after another. Counting it keeps that one from writing again.</summary>
+    public int Recoveries { get; set; }
+
+    /// <summary>The label selectors of the old twemproxy pods. Their clients stay connected until they end.</summary>
+    public IReadOnlyList<string> Proxies { get; set; } = [];
+}

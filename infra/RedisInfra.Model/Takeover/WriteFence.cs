@@ -1,0 +1,26 @@
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>
+/// The two settings with which a master refuses writes while it has too few replicas. A takeover asks for more replicas
+/// than anybody has. Unlike a pause, this outlasts the run that has set it.
+/// </summary>
+/// <param name="Replicas">min-replicas-to-write.</param>
+/// <param name="Lag">min-replicas-max-lag. Each takeover has another one, so none lifts the fence of another.</param>
+public sealed record WriteFence(int Replicas, int Lag)
+{
+    /// <summary>The value of <see cref="Replicas"/> that stops all writes.</summary>
+    public const int Closed = 99;
+
+    /// <summary>The names of both settings.</summary>
+    public const string ReplicasSetting = "min-replicas-to-write", LagSetting = "min-replicas-max-lag";
+
+    /// <summary>The defaults of redis.conf.</summary>
+    public static WriteFence None { get; } = new(0, 10);
+
+    /// <summary>Whether a takeover has set it.</summary>
+    public bool IsClosed => Replicas == Closed;
+
+    /// <summary>Whether the settings of a server have a fence. Only its takeover may set them back.</summary>
+    public static bool IsIn(IReadOnlyDictionary<string, string> settings) =>
+        settings.GetValueOrDefault(ReplicasSetting) == $"{Closed}";
+}

@@ -1,0 +1,77 @@
+using Pulumi;
+using RedisInfra.Admin.Takeover;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Takeover;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Takeover;
+
+/// <summary>
+/// redisinfra:index:TakeoverCheck: comes before the servers, and refuses a takeover that can't be done. It also cleans
+/// up after one that was interrupted, which isn't in the state, as early as possible: the source may be fenced.
+/// </summary>
+internal sealed class TakeoverCheckResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.TakeoverCheck, TakeoverInputs>
+{
+    private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(2);
+
+    protected override IAsyncEnumerable<Drift> WatchAsync(TakeoverInputs inputs, CancellationToken cancellationToken) =>
+        inputs.WatchAsync(environment, log, cancellationToken);
+
+    protected override Task PreviewUnknownAsync(Urn urn) => UncheckedAsync(urn, "some arguments aren't known yet");
+
+    protected override Task PreviewAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
+        environment.TryAsync(
+            s_previewWithin,
+            token => change.Inputs.RunAsync(
+                environment, log, change.Urn, (run, limit) => PreviewAsync(change.Urn, run, limit), token),
+            why => UncheckedAsync(change.Urn, why), cancellationToken);
+
+    protected override Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
+        change.Inputs.RunAsync(
+            environment, log, change.Urn,
+            async (run, token) =>
+            {
+                if (await run.RecoverAsync(token) is { } said)
+                    await log.InfoAsync(change.Urn, $"finished the interrupted switch. {said}");
+                return await ReportAsync(change.Urn, await run.PlanAsync(TakeoverRun.Patience, token));
+            },
+            cancellationToken);
+
+    protected override Task RemoveAsync(Urn urn, TakeoverInputs inputs, CancellationToken cancellationToken) =>
+        environment.CleanUpAsync(
+            inputs.Aliases.Kubernetes,
+            _ => inputs.RunAsync(environment, log, urn, (run, token) => run.ForgetAsync(token), cancellationToken),
+            why => log.UncheckedAsync(urn, new Unchecked("what is left of the takeover", why)), cancellationToken);
+
+    private async Task<bool> PreviewAsync(Urn urn, TakeoverRun run, CancellationToken token)
+    {
+        try
+        {
+            if (!await ReportAsync(urn, await run.PlanAsync(TimeSpan.Zero, token)) && await run.HasWorkAsync(token))
+                await log.InfoAsync(urn, EffectKind.Data, "finishes the switch, or fences an old server again");
+            return true;
+        }
+        catch (DiagnosticException refusal) when (refusal.Diagnostics[0].Code is [_, _, '3' or '8', ..])
+        {
+            // Those about Redis and takeovers. A DiagnosticException would count as a cluster that can't be reached.
+            throw new InvalidOperationException(refusal.Message);
+        }
+    }
+
+    /// <returns>Whether there is a plan.</returns>
+    private async Task<bool> ReportAsync(Urn urn, TakeoverPlan? plan)
+    {
+        if (plan is null)
+            return false;
+        await log.InfoAsync(urn, EffectKind.Data, plan.Summary);
+        await log.InfoAsync(urn, string.Join('\n', plan.Facts));
+        foreach (var warning in plan.Warnings)
+            await log.WarnAsync(urn, EffectKind.Data, warning.TrimEnd('.'));
+        return plan.Refusals.Count == 0 ? true : throw new DiagnosticException(plan.Refusals);
+    }
+
+    private Task UncheckedAsync(Urn urn, string why) => log.UncheckedAsync(
+        urn, new Unchecked("the takeover", why) { Fix = "up checks it again before it creates a server" });
+}

@@ -1,0 +1,19 @@
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Takeover;
+
+/// <summary>redisinfra:index:Takeover: copies the keys and switches the clients, when the servers work.</summary>
+internal sealed class TakeoverResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.Takeover, TakeoverInputs>
+{
+    protected override IAsyncEnumerable<Drift> WatchAsync(TakeoverInputs inputs, CancellationToken cancellationToken) =>
+        inputs.WatchAsync(environment, log, cancellationToken);
+
+    protected override async Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken)
+    {
+        var said = await change.Inputs.RunAsync(
+            environment, log, change.Urn, (run, token) => run.RunAsync(token), cancellationToken);
+        if (said is not null)
+            await log.InfoAsync(change.Urn, said);
+    }
+}

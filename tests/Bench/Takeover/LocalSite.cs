@@ -1,0 +1,52 @@
+using RedisInfra.Admin.Takeover;
+using RedisInfra.Model.Takeover;
+
+namespace RedisInfra.Bench.Takeover;
+
+/// <summary>A takeover between servers on loopback, for benchmarks and tests. Its record is in memory.</summary>
+/// <param name="target">Names the servers of the target as if they were a source.</param>
+public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
+{
+    /// <summary>The access to the source.</summary>
+    public ServerAccess Source { get; set; } = new();
+
+    /// <summary>The access to the target.</summary>
+    public ServerAccess Target { get; set; } = new();
+
+    /// <summary>The stored record.</summary>
+    public TakeoverRecord? Record { get; set; }
+
+    /// <summary>Whether new connections of clients go to the target.</summary>
+    public bool IsSwitched { get; private set; }
+
+    /// <summary>Called before each change.</summary>
+    public Func<TakeoverRecord?, Task> Changing { get; set; } = _ => Task.CompletedTask;
+
+    /// <inheritdoc/>
+    public Task<ServerAccess> SourceAsync(CancellationToken token) => Task.FromResult(Source);
+
+    /// <inheritdoc/>
+    public Task<(ServerAccess Access, ServerSeeds Seeds)> TargetAsync(CancellationToken token) =>
+        Task.FromResult((Target, ServerSeeds.Of(target, PodDirectory.Empty)));
+
+    /// <inheritdoc/>
+    public Task<TakeoverRecord?> ReadAsync(CancellationToken token) => Task.FromResult(Record);
+
+    /// <inheritdoc/>
+    public async Task WriteAsync(TakeoverRecord? record, CancellationToken token)
+    {
+        await Changing(record);
+        Record = record;
+    }
+
+    /// <inheritdoc/>
+    public Task<ClientFindings> CheckClientsAsync(ServerAccess access, Installation source, CancellationToken token) =>
+        Task.FromResult(ClientFindings.None);
+
+    /// <inheritdoc/>
+    public async Task SwitchAsync(TakeoverRecord record, CancellationToken token)
+    {
+        await Changing(record);
+        IsSwitched = true;
+    }
+}

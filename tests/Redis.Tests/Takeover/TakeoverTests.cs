@@ -1,0 +1,262 @@
+using System.Text.RegularExpressions;
+using Redis.Tests.Backups;
+using Redis.Tests.Servers;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Takeover;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Takeover;
+using static RedisInfra.Model.Backups.BackupTopology;
+
+namespace Redis.Tests.Takeover;
+
+/// <summary>A takeover ends with all keys and one writable side, or leaves the source as it was.</summary>
+public sealed class TakeoverTests : IDisposable
+{
+    private const string Valkey = "valkey-9.1.0", Oldest = NewerServers.System;
+
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(8));
+
+    private CancellationToken Token => _deadline.Token;
+
+    public void Dispose() => _deadline.Dispose();
+
+    [NewerServersTheory(Valkey)]
+    [InlineData(Oldest, Standalone, "8.6", Cluster, false)]
+    [InlineData("8.6", Cluster, Oldest, Standalone, false)]
+    [InlineData("8.6", Cluster, Valkey, Twemproxy, true)]
+    [InlineData(Valkey, Cluster, "8.0", Cluster, true)]
+    public async Task AnyShapeAndVersion_AfterARehearsal_HasEqualContents(
+        string from, BackupTopology shape, string to, BackupTopology topology, bool inPieces)
+    {
+        await using var old = await StartAsync(shape, from);
+        await using var desired = await StartAsync(topology, to);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await SampleData.FillAsync(old, expiresFields: from != Oldest && to != Oldest);
+        for (var shard = 0; inPieces && shard < desired.Shards; shard++)
+            await desired.SendAsync(shard, "CONFIG SET maxmemory 7mb");
+        var (before, settings) = (await DigestAsync(old), await SettingsAsync(old));
+        var keys = (await old.InfoAsync(0)).KeyCount;
+
+        scene.Request = scene.Request with { Rehearse = true };
+        Assert.Contains("None differs", await scene.Run.RunAsync(Token));
+        Assert.Equal((0, null), ((await desired.InfoAsync(0)).KeyCount, scene.Site.Record));
+        Assert.Equal(settings, await SettingsAsync(old));
+        scene.Request = scene.Request with { Rehearse = false };
+        Assert.Contains("Clients now use", await scene.Run.RunAsync(Token));
+
+        Assert.Equal(before, await DigestAsync(desired));
+        Assert.Equal(keys, (await ReconnectedAsync(old, "DBSIZE")).Integer);
+        Assert.False(await scene.Run.HasWorkAsync(Token));
+    }
+
+    [Fact]
+    [Trait("Category", "Default")]
+    public async Task ChangesThatTrackingMisses_AndOtherDatabases_AreCopiedInThePause()
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await SampleData.FillAsync(old);
+        scene.BeforeTheFence(async () => Assert.DoesNotContain(
+            await old.SendAsync(0,
+            [
+                .. ("XACK stream:small work 1-1;XGROUP CREATE stream:small late 0;XGROUP CREATE newer g $ MKSTREAM;"
+                    + "FUNCTION DELETE shop;MOVE key:1 3;DEL key:2;RENAME set:small set:other;PERSIST key:3")
+                    .Split(';').Select(line => RespCommand.Of(line.Split(' '))),
+            ]),
+            reply => reply.IsError));
+        await using var client = Client(scene, old, desired);
+
+        await scene.Run.RunAsync(Token);
+
+        await client.FinishAsync(Token);
+        Assert.Equal(await DigestAsync(old), await DigestAsync(desired));
+        Assert.Equal("NOREPLICAS", await WriteAsync(old));
+    }
+
+    [Theory]
+    [InlineData("FLUSHALL")]
+    [InlineData("SWAPDB 0 1")]
+    [InlineData("FAILOVER")]
+    public async Task SourceChangesAltogether_TheCopyStartsAgain(string command)
+    {
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await SampleData.FillAsync(old);
+        var master = command == "FAILOVER" ? 1 : 0;
+        scene.BeforeTheFence(async () =>
+        {
+            await old.SendAsync(0, command);
+            await old.UntilAsync(1 - master, info => info.Text("master_link_status") == "up");
+            await old.SendAsync(master, "SET later 1");
+        });
+
+        await scene.Run.RunAsync(Token);
+
+        Assert.Equal("RI8014", Assert.Single(scene.Warnings).Code);
+        Assert.Equal(await DigestAsync(old, master), await DigestAsync(desired));
+        Assert.Equal("NOREPLICAS", await WriteAsync(old, master));
+    }
+
+    [Theory]
+    [InlineData(Standalone, 1)]
+    [InlineData(Cluster, 5)]
+    public async Task KilledAtEachStepOfTheSwitch_TheNextRunFinishes_AndNoWriteIsLost(BackupTopology shape, int stride)
+    {
+        for (var (steps, isKilled) = (0, true); isKilled; steps += stride)
+        {
+            await using var old = await StartAsync(shape);
+            await using var desired = await StartAsync(Standalone);
+            using var scene = new TakeoverScene(old, desired, Token);
+            await using var client = Client(scene, old, desired);
+
+            isKilled = await scene.KillAsync(steps);
+            await scene.Run.RunAsync(Token);
+
+            await client.FinishAsync(Token);
+            Assert.Equal(TakeoverStage.Done, scene.Site.Record!.Stage);
+            Assert.Contains("min-replicas-to-write 99", await SettingsAsync(old));
+        }
+    }
+
+    [Fact]
+    public async Task GivenUpWhileFenced_TheSourceIsAsItWas()
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        var settings = await SettingsAsync(old);
+        for (var steps = 1; await SettingsAsync(old) == settings; steps++)
+            Assert.True(await scene.KillAsync(steps));
+
+        await scene.Run.ForgetAsync(Token);
+
+        Assert.Equal((settings, "", null), (await SettingsAsync(old), await WriteAsync(old), scene.Site.Record));
+    }
+
+    [Fact]
+    public async Task ClientWritesToTheTargetAfterAKilledCopy_ItsKeyIsNotDeleted()
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await old.SendAsync(0, "SET a 1");
+        Assert.True(await scene.KillAsync(0));
+        await ReconnectedAsync(desired, "HSET precious a 1");
+
+        Assert.Contains("clients have written", await scene.RefusalAsync());
+
+        Assert.Equal(1, (await ReconnectedAsync(desired, "EXISTS precious")).Integer);
+        await ReconnectedAsync(desired, "FLUSHALL");
+        Assert.Contains("Clients now use", await scene.Run.RunAsync(Token));
+    }
+
+    [Fact]
+    public async Task AfterTheSwitch_NothingIsCopiedAgain_EvenWithoutTheRecord()
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        await using var third = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        using var second = new TakeoverScene(old, third, Token);
+        await old.SendAsync(0, "SET a old");
+        await scene.Run.RunAsync(Token);
+        await desired.SendAsync(0, "SET a new");
+        var done = scene.Site.Record!;
+
+        Assert.Contains("RI8012", await second.RefusalAsync());
+        foreach (var record in new[] { null, done with { Stage = TakeoverStage.Copying } })
+        {
+            scene.Site.Record = record;
+            Assert.Null(await scene.Run.RunAsync(Token));
+            await scene.Run.ForgetAsync(Token);
+            Assert.Equal("NOREPLICAS", await WriteAsync(old));
+        }
+
+        await ReconnectedAsync(old, "CONFIG SET min-replicas-to-write 0");
+        scene.Site.Record = done with { Stage = TakeoverStage.Switching };
+        Assert.Contains("RI8016", await scene.RefusalAsync());
+        scene.Request = scene.Request with { Nodes = [$"127.0.0.1:{third[0].Port}"] };
+        Assert.Contains("RI8013", await scene.RefusalAsync());
+        Assert.Equal("new", (await desired.SendAsync(0, "GET a")).Text);
+    }
+
+    [Theory]
+    [InlineData("-config -sync -psync -migrate")]
+    [InlineData("-config -client -hello")]
+    public async Task ManagedSource_NeedsStoppedWriters_AndChecksThat(string blocked)
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Cluster);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await SampleData.FillAsync(old);
+        await old.SendAsync(0, $"ACL SETUSER cloud on >secret ~* &* +@all {blocked}");
+        scene.Site.Source = new() { Login = new("cloud", "secret") };
+
+        Assert.Contains("RI8004", await scene.RefusalAsync());
+        scene.Request = scene.Request with { WritersStopped = true };
+        await using (Client(scene, old, desired))
+            Assert.Contains("RI8014", await scene.RefusalAsync());
+        await scene.Run.RunAsync(Token);
+
+        Assert.Equal(await DigestAsync(old), await DigestAsync(desired));
+    }
+
+    [Fact]
+    public async Task TargetHasKeysOrTooLittleMemory_OrTheSourceHasOpenSlots_NothingIsSwitched()
+    {
+        await using var old = await StartAsync(Cluster);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await SampleData.FillAsync(old);
+        await desired.SendAsync(0, "SET mine 1");
+        Assert.Contains("RI8011", await scene.RefusalAsync());
+        await desired.SendAsync(0, "DEL mine");
+        Assert.Contains("clients use them", await scene.RefusalAsync());
+        await desired.SendAsync(0, "CONFIG SET maxmemory 3mb maxmemory-policy allkeys-random");
+        Assert.Contains("RI8014", await scene.RefusalAsync());
+        await old.SendAsync(0, $"CLUSTER SETSLOT 0 MIGRATING {(await old.SendAsync(1, "CLUSTER MYID")).Text}");
+        Assert.Contains("has open slots", await scene.RefusalAsync());
+
+        Assert.False(scene.Site.IsSwitched);
+        Assert.Contains("min-replicas-to-write 0", await SettingsAsync(old));
+    }
+
+    private static CountingClient Client(TakeoverScene scene, BackedUpServers old, BackedUpServers desired) =>
+        new(scene.Site, CountingClient.PortsOf(old), CountingClient.PortsOf(desired));
+
+    private Task<BackedUpServers> StartAsync(BackupTopology topology, string version = Oldest) =>
+        BackedUpServers.StartAsync(topology, topology == Standalone ? 1 : 3, 0, Token, version);
+
+    /// <summary>Without the counters of a client, the note, and the few milliseconds that expiries gain.</summary>
+    private async Task<List<string>> DigestAsync(BackedUpServers servers, params int[] masters)
+    {
+        for (var shard = 0; shard < servers.Declared.Count; shard++)
+        {
+            await Xunit.Record.ExceptionAsync(() => servers.SendAsync(shard, "PING"));
+            await ReconnectedAsync(servers, "FUNCTION DELETE redisinfra_takeover", shard);
+        }
+
+        return
+        [
+            .. (await SampleData.DigestAsync(servers, masters)).Where(line => !line.Contains(" counter:"))
+                .Select(line => Regex.Replace(line, @" 40000000\d{5} ", " later ")),
+        ];
+    }
+
+    private async Task<string> SettingsAsync(BackedUpServers servers) => string.Join(
+        '\n',
+        (await ReconnectedAsync(servers, "CONFIG GET *")).Items.Chunk(2)
+            .Select(pair => $"{pair[0].Text} {pair[1].Text}").Order());
+
+    private async Task<string> WriteAsync(BackedUpServers servers, int server = 0) =>
+        (await ReconnectedAsync(servers, "DEL nothing", server)).ErrorCode;
+
+    private async Task<RespValue> ReconnectedAsync(BackedUpServers servers, string command, int server = 0)
+    {
+        var place = new ServerPlace("127.0.0.1", servers[server].Port);
+        await using var connection = await new ServerAccess().ConnectAsync(place, Token);
+        return (await connection.ExecuteManyAsync([RespCommand.Of(command.Split(' '))], Token))[0];
+    }
+}

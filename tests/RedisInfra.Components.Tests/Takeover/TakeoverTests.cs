@@ -1,0 +1,73 @@
+using Pulumi;
+using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Components.Tests.Standalone;
+
+namespace RedisInfra.Components.Tests.Takeover;
+
+public sealed class TakeoverTests
+{
+    internal static Dictionary<string, Action<RedisTakeOverArgs>> Changes { get; } = new()
+    {
+        ["Service"] = args => args.Service = "other",
+        ["Nodes"] = args => (args.Service, args.Nodes) = (null, ["other:6379"]),
+        ["NutcrackerFile"] = args => (args.Service, args.NutcrackerFile) = (null, "other.yml"),
+        ["Deployment"] = args => (args.Service, args.Deployment) = (null, "other"),
+        ["Namespace"] = args => args.Namespace = "other",
+        ["Pool"] = args => args.Pool = "other",
+        ["MasterName"] = args => args.MasterName = "other",
+        ["User"] = args => args.User = "other",
+        ["Password"] = args => args.Password = "other",
+        ["SentinelPassword"] = args => args.SentinelPassword = "other",
+        ["Tls"] = args => args.Tls = true,
+        ["TlsSecret"] = args => args.TlsSecret = "other",
+        ["Rehearse"] = args => args.Rehearse = true,
+        ["WritersStopped"] = args => args.WritersStopped = true,
+        ["AllowClientChanges"] = args => args.AllowClientChanges = true,
+        ["MaxPause"] = args => args.MaxPause = TimeSpan.FromSeconds(9),
+    };
+
+    [Fact]
+    public async Task Args_EachChanged_ChangesWhatIsDeclared()
+    {
+        Assert.Equal(ArgsChanges.Paths(typeof(RedisTakeOverArgs)).Order(), Changes.Keys.Order());
+        HashSet<string> declared = [];
+
+        foreach (var (name, change) in Changes.Append(new("none", _ => { })))
+        {
+            var args = new RedisTakeOverArgs { Service = "old" };
+            change(args);
+            Assert.True(declared.Add(ArgsChanges.Declared(await ServerRun.OfAsync(new() { TakeOver = args }))), name);
+        }
+    }
+
+    [Fact]
+    public async Task Check_EverythingWrong_FindsAllAtOnce_AndShowsNoPassword()
+    {
+        var found = await RedisStandaloneValidation.Check("cache", new()
+        {
+            Aliases = ["cache", "a/b/c"],
+            Restore = Backups.RestoreTests.Usual(),
+            TakeOver = new() { Service = "old", Nodes = ["redis://:hidden@old:6379"], MaxPause = TimeSpan.Zero },
+        }).AllAsync();
+
+        Assert.Equal("RI2712 RI2712 RI2713 RI2713 RI2713 RI2714", string.Join(' ', found.Select(one => one.Code)));
+        Assert.DoesNotContain("hidden", string.Concat(found));
+    }
+
+    [Fact]
+    public async Task KeepServices_OnlyKeepsThoseForClients()
+    {
+        List<string> kept = [];
+        var options = new ComponentResourceOptions();
+        options.ResourceTransformations.Add(seen =>
+        {
+            if (seen.Options.RetainOnDelete is true && seen.Options.IgnoreChanges.Contains("spec"))
+                kept.Add(seen.Resource.GetResourceName());
+            return null;
+        });
+
+        await ClusterRun.OfAsync(() => _ = new RedisSentinel("cache", new() { KeepServices = true }, options));
+
+        Assert.Equal(["cache-sentinel-service", "cache-service", "cache-read-service"], kept);
+    }
+}

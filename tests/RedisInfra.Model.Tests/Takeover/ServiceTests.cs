@@ -1,0 +1,99 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Takeover;
+
+namespace RedisInfra.Model.Tests.Takeover;
+
+public class ServiceTests
+{
+    private const string Redis = """{ "name": "tcp-redis", "port": 7000, "targetPort": "redis", "nodePort": 30001 }""";
+    private const string Sentinel = """{ "name": "tcp-sentinel", "port": 26379 }""";
+
+    private static readonly AliasRoutes s_routes = new(
+        ["old"], "shop", "cluster.local", Route("new", "haproxy", 6379, "write"),
+        Route("new-sentinel", "sentinel", 26379, "sentinel"));
+
+    private static readonly PodDirectory s_directory = new(
+        "shop", [Pod("old-0", "old", "10.0.0.1"), Pod("other-0", "other", "10.0.0.2")],
+        [Service(Redis), Service(Redis, name: "other")]);
+
+    [Fact]
+    public void Spec_DataPort_KeepsItsNumbers_AndLosesTheOldSelectorAndMetrics() => Assert.Equal(
+        """{"selector":{"instance":"new","name":"haproxy","app":null},"ports":[{"name":"tcp-redis","port":7000,"""
+        + """ "targetPort":6379,"nodePort":30001}],"publishNotReadyAddresses":null}""".TrimStart(),
+        Plan(Service($$"""{{Redis}}, { "name": "http-metrics", "port": 9000 }""")).Spec().ToJsonString());
+
+    [Fact]
+    public void Spec_DataAndSentinels_SelectsBothByNamedPorts_AndIsThenDone()
+    {
+        var service = Service($"{Redis}, {Sentinel}");
+
+        var spec = Plan(service).Spec();
+        spec["selector"]!.AsObject().Remove("app");
+        service["spec"] = spec;
+
+        Assert.Equal(["sentinel", "write"], ServicePort.Of(service).Select(port => port.Target));
+        Assert.True(Plan(service, isTls: null).IsDone);
+    }
+
+    [Fact]
+    public void Changes_TlsOrSentinelsThatTheDeploymentLacks_AreNamed() => Assert.Equal(
+        ["shop/old loses its port 26379", "they can't use TLS at shop/old:7000"],
+        new AliasPlan(s_routes with { Sentinels = null }, ("shop", "old"), Service($"{Redis}, {Sentinel}"), true)
+            .Changes);
+
+    [Fact]
+    public void Spec_InAnotherNamespace_IsADnsAlias() => Assert.Equal(
+        "new.shop.svc.cluster.local",
+        (string?)new AliasPlan(s_routes, ("far", "old"), Service(Redis), false).Spec()["externalName"]);
+
+    [Theory]
+    [InlineData("""{ "port": 22121 }, { "port": 22122 }""", "", "several pools")]
+    [InlineData(Redis, """, "ownerReferences": [ { "kind": "Redis", "name": "shop" } ]""", "the Redis shop")]
+    public void Refusal_SeveralPoolsOrAnOperator_SaysSo(string ports, string metadata, string why) =>
+        Assert.Contains(why, Plan(Service(ports, metadata)).Refusal);
+
+    [Theory]
+    [InlineData("10.0.0.1", 6379, "old-0:6379")]
+    [InlineData("old-0.nodes.shop.svc.cluster.local.", 6379, "old-0:6379")]
+    [InlineData("old.shop.svc", 7000, "old-0:6379")]
+    [InlineData("old-0.nodes.far.svc", 6379, "")]
+    [InlineData("old.example.org", 7000, "")]
+    public void Locate_AnAddress_GivesItsPodInThisNamespace(string host, int port, string pods) =>
+        Assert.Equal(pods, string.Join(' ', s_directory.Locate(new(host, port))));
+
+    [Fact]
+    public void Check_AnAliasOfOtherServers_IsRefused_AndTheForgottenServiceIsNamed()
+    {
+        var other = s_directory.Service("other");
+        var rules = new ClientRules(
+            new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), s_directory,
+            [new("shop", "other", other, IsForeign: true, Plan(other!))]);
+
+        var found = rules.Check(knowsPassword: false, isTls: false);
+
+        Assert.Contains("it leads to other-0", Assert.Single(found.Refusals).Why);
+        Assert.Contains("another password", Assert.Single(found.Changes));
+        Assert.Contains("the Service old isn't in aliases", Assert.Single(found.Notes));
+        Assert.Contains("kubectl -n shop delete statefulset/old\n", found.Advice);
+    }
+
+    private static AliasPlan Plan(JsonObject service, bool? isTls = false) =>
+        new(s_routes, ("shop", "old"), service, isTls);
+
+    private static AliasRoute Route(string service, string name, int port, string podPort) => new(
+        service, new SortedDictionary<string, string> { ["instance"] = "new", ["name"] = name },
+        [new(podPort, port, $"{port}")], podPort);
+
+    private static JsonObject Service(string ports, string metadata = "", string name = "old") => JsonNode.Parse($$"""
+        { "metadata": { "name": "{{name}}"{{metadata}} },
+          "spec": { "selector": { "app": "{{name}}" }, "ports": [ {{ports}} ] } }
+        """)!.AsObject();
+
+    private static JsonObject Pod(string name, string app, string ip) => JsonNode.Parse($$"""
+        { "metadata": { "name": "{{name}}", "labels": { "app": "{{app}}" },
+            "ownerReferences": [ { "kind": "StatefulSet", "name": "{{app}}" } ] },
+          "spec": { "hostname": "{{name}}", "subdomain": "nodes",
+            "containers": [ { "ports": [ { "name": "redis", "containerPort": 6379 } ] } ] },
+          "status": { "podIP": "{{ip}}" } }
+        """)!.AsObject();
+}

@@ -1,0 +1,81 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Servers;
+using RedisInfra.Model.Takeover;
+
+namespace RedisInfra.Model.Tests.Takeover;
+
+public class TakeoverPlannerTests
+{
+    private static readonly TakeoverRequest s_request = new("shop")
+    {
+        Service = "old",
+        Target = new() { Name = "new", Topology = BackupTopology.Standalone, Memory = 1 << 30, Databases = 16 },
+    };
+
+    [Fact]
+    public void Plan_AFittingSource_SaysWhatAndHowLong()
+    {
+        var plan = Plan(s_request, new());
+
+        Assert.Empty(plan.Refusals);
+        Assert.Equal(
+            "takes over the Service shop/old, a single server with Redis 7.0.1: 50,000 keys and 30.0 MiB in about 3 s. "
+            + "At the switch, writers wait about 0.6 s",
+            plan.Summary);
+    }
+
+    [Fact]
+    public void Plan_EverythingWrong_RefusesAllAtOnce()
+    {
+        var target = new TakeoverTarget { Topology = BackupTopology.Cluster, Memory = 1 << 20, ExpiresFields = false };
+        var survey = new SourceSurvey
+        {
+            Blocked = ["DUMP", SourceSurvey.Config],
+            ModuleTypes = ["ReJSON-RL"],
+            Fences = [new(WriteFence.Closed, 1234)],
+        };
+
+        var plan = Plan(s_request with { Target = target }, survey, "db3:keys=1,subexpiry=1");
+
+        Assert.Equal(
+            ["RI8003", "RI8012", "RI8005", "RI8006", "RI8007", "RI8007", "RI8004", "RI8009"],
+            plan.Refusals.Select(refusal => refusal.Code));
+    }
+
+    [Fact]
+    public void Plan_RedisBeforeTracking_IsRefused() =>
+        Assert.Equal("RI8002", Assert.Single(Plan(s_request, new(), "redis_version:6.0.16").Refusals).Code);
+
+    [Fact]
+    public void Plan_AConnectedUserThatIsNotDeclared_IsRefused() =>
+        Assert.Contains("as app", Assert.Single(Plan(s_request, new() { ActiveUsers = ["app"] }).Refusals).Why);
+
+    [Fact]
+    public void Plan_ALargeBusyKey_IsRefused_ButOnlyAWarningInARehearsal()
+    {
+        var survey = new SourceSurvey { Busy = [("queue", 200 << 20)] };
+
+        var rehearsal = Plan(s_request with { Rehearse = true }, survey);
+
+        Assert.Contains("queue (200.0 MiB)", Assert.Single(Plan(s_request, survey).Refusals).Why);
+        Assert.Empty(rehearsal.Refusals);
+        Assert.Contains("RI8008", Assert.Single(rehearsal.Warnings));
+        Assert.Empty(Plan(s_request with { MaxPause = TimeSpan.FromSeconds(15) }, survey).Refusals);
+    }
+
+    [Fact]
+    public void Problems_TwoMastersOrASilentOne_AreNamed()
+    {
+        var source = new Installation(
+            [Master("a"), Master("b")], [new(new("c", 1), "refused", true), new(new("d", 1), "refused", false)]);
+
+        Assert.Equal(["c:1 can't be asked (refused)", "it has several masters: a:6379, b:6379"], source.Problems());
+    }
+
+    internal static FoundServer Master(string pod, string more = "") => new(
+        new(pod, 6379, IsPod: true), "",
+        InfoText.Parse($"redis_version:7.0.1\nrole:master\nused_memory:{30 << 20}\ndb0:keys=50000\n{more}"));
+
+    private static TakeoverPlan Plan(TakeoverRequest request, SourceSurvey survey, string info = "") =>
+        new TakeoverPlanner(request, new([Master("a", info)], []), survey).Plan(ClientFindings.None, own: null);
+}
