@@ -33,7 +33,8 @@ internal static class Removals
             "RI6052", NameOf(removed), $"it is removed while {NameOf(created)} is created",
             $"data doesn't follow a new name: {NameOf(created)} would start empty",
             $"Nothing was changed. Keep the old name. To replace {NameOf(removed)} on purpose, first add the new one "
-            + "beside it, and remove the old one in a later up");
+            + "beside it, and remove the old one in a later up. With takeOver, the new one gets its keys and clients: "
+            + "docs/how-to/change-topology.md");
 
     /// <summary>"cache" for a deployment, "cache/alpha" for a pool.</summary>
     private static string NameOf(PlannedStep step) =>

@@ -66,7 +66,8 @@ internal static class LostState
             return new Diagnostic(
                 "RI4703", needs.Subject, "it isn't in the state of this stack",
                 $"it exists in the cluster: {string.Join(", ", found.Keys.Select(place => place.Words))}",
-                "Use the stack and the backend that deployed it, or choose another name. If its state is lost, follow "
+                "Use the stack and the backend that deployed it, or choose another name. For another topology, follow "
+                + "docs/how-to/change-topology.md. If its state is lost, follow "
                 + $"docs/how-to/lost-state.md: run up once with what was deployed last, and with {Variable}={id} and "
                 + "PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed");
         }

@@ -50,7 +50,8 @@ internal sealed record ExpansionPlan(
                 yield return new Diagnostic(
                     "RI4620", inputs.Where, $"the size of \"{claim.Name}\" changes from {was.Size} to {claim.Size}",
                     "volumes can't shrink",
-                    $"Leave it at {was.Size}, or declare another deployment with the smaller size and copy the data");
+                    $"Leave it at {was.Size}, or declare another deployment with the smaller size and takeOver: "
+                    + "docs/how-to/change-topology.md");
             }
 
             if (claim.StorageClass != was.StorageClass && OtherClass(inputs, claim, facts) is { } other)
@@ -60,7 +61,8 @@ internal sealed record ExpansionPlan(
                     $"the storage class of \"{claim.Name}\" changes from {Words(was.StorageClass)} to "
                     + Words(claim.StorageClass),
                     $"{other.Name} is of class \"{other.StorageClass}\", and a claim keeps its class",
-                    $"Declare \"{other.StorageClass}\", or another deployment with the other class and copy the data");
+                    $"Declare \"{other.StorageClass}\", or another deployment with the other class and takeOver: "
+                    + "docs/how-to/change-topology.md");
             }
         }
     }

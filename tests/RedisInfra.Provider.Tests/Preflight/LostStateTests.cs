@@ -30,7 +30,8 @@ public sealed class LostStateTests
 
         Assert.Equal(
             "RI4703 RedisCluster \"cache\": it isn't in the state of this stack, but it exists in the cluster: "
-            + $"{kind} prod/{name}. Use the stack and the backend that deployed it, or choose another name. If its "
+            + $"{kind} prod/{name}. Use the stack and the backend that deployed it, or choose another name. For "
+            + "another topology, follow docs/how-to/change-topology.md. If its "
             + "state is lost, follow docs/how-to/lost-state.md: run up once with what was deployed last, and with "
             + "REDISINFRA_ADOPT=prod/cache and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed.",
             failure);
