@@ -10,6 +10,7 @@ namespace RedisInfra.Admin.Takeover;
 internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
 {
     private const int MostNamed = 6;
+    private const string GoingBack = "docs/how-to/take-over.md#back-to-the-old-servers";
 
     /// <summary>kube-proxy applies changes once a second.</summary>
     private static readonly TimeSpan s_lateNodes = TimeSpan.FromSeconds(1.2);
@@ -124,13 +125,14 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         return await old.WritableAsync(StillThere(record, access), token);
     }
 
-    public async Task<bool> ForgetAsync(CancellationToken token)
+    public async Task ForgetAsync(CancellationToken token)
     {
         var record = await StoredAsync(token);
         if (record is { Stage: not TakeoverStage.Done })
         {
-            // If the target is destroyed, only the source is left to write to.
-            var isUndone = record.Stage == TakeoverStage.Copying || (await TargetAsync(token)).Found.Servers is [];
+            // If the target is destroyed, only the source is left to write to. A silent server may come back.
+            var isUndone = record.Stage == TakeoverStage.Copying
+                || (await TargetAsync(token)).Found is { Servers: [], Silent: [] };
             await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
             await (isUndone ? UndoAsync(record, old, token) : Task.CompletedTask);
             await Warn(new(
@@ -138,15 +140,15 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
                 (record.Stage, isUndone) switch
                 {
                     (TakeoverStage.Copying, _) => "The source has all keys. This deployment may lack some",
-                    (_, true) => "The source takes writes again. Check that its Services still exist and lead to it",
+                    (_, true) => "The source has no fence any more, and lacks all that clients have written here. "
+                        + $"It may not serve yet: {GoingBack}",
                     _ => "This deployment has all keys, and the source is fenced. Lead the clients here. Only if none "
-                        + $"has written here, you can instead send the old servers {Lifting(record.Old)}",
+                        + $"has written here, you can go back instead: {GoingBack}",
                 },
                 Severity.Warning));
         }
 
         await site.WriteAsync(null, token);
-        return record is not null;
     }
 
     /// <summary>The record. The target's servers have a note, too, so a lost or older record causes no copy.</summary>

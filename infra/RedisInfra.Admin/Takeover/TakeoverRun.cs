@@ -53,8 +53,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     public async Task<string?> RecoverAsync(CancellationToken token) => (await _recovery.RunAsync(token)).Said;
 
     /// <summary>Leaves the source as it was, unless the switch has happened, and deletes the record.</summary>
-    /// <returns>Whether there was one.</returns>
-    public Task<bool> ForgetAsync(CancellationToken token) => _recovery.ForgetAsync(token);
+    public Task ForgetAsync(CancellationToken token) => _recovery.ForgetAsync(token);
 
     /// <summary>Does all that is left.</summary>
     /// <returns>What it has done; null if nothing.</returns>

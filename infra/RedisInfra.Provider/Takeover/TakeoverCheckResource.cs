@@ -35,7 +35,8 @@ internal sealed class TakeoverCheckResource(ProviderEnvironment environment, Eng
             {
                 if (await run.RecoverAsync(token) is { } said)
                     await log.InfoAsync(change.Urn, $"finished the interrupted switch. {said}");
-                return await ReportAsync(change.Urn, await run.PlanAsync(TakeoverRun.Patience, token));
+                if (await run.PlanAsync(TakeoverRun.Patience, token) is { } plan)
+                    await ReportAsync(change.Urn, plan);
             },
             cancellationToken);
 
@@ -45,13 +46,14 @@ internal sealed class TakeoverCheckResource(ProviderEnvironment environment, Eng
             _ => inputs.RunAsync(environment, log, urn, (run, token) => run.ForgetAsync(token), cancellationToken),
             why => log.UncheckedAsync(urn, new Unchecked("what is left of the takeover", why)), cancellationToken);
 
-    private async Task<bool> PreviewAsync(Urn urn, TakeoverRun run, CancellationToken token)
+    private async Task PreviewAsync(Urn urn, TakeoverRun run, CancellationToken token)
     {
         try
         {
-            if (!await ReportAsync(urn, await run.PlanAsync(TimeSpan.Zero, token)) && await run.HasWorkAsync(token))
+            if (await run.PlanAsync(TimeSpan.Zero, token) is { } plan)
+                await ReportAsync(urn, plan);
+            else if (await run.HasWorkAsync(token))
                 await log.InfoAsync(urn, EffectKind.Data, "finishes the switch, or fences an old server again");
-            return true;
         }
         catch (DiagnosticException refusal) when (refusal.Diagnostics[0].Code is [_, _, '3' or '8', ..])
         {
@@ -60,16 +62,14 @@ internal sealed class TakeoverCheckResource(ProviderEnvironment environment, Eng
         }
     }
 
-    /// <returns>Whether there is a plan.</returns>
-    private async Task<bool> ReportAsync(Urn urn, TakeoverPlan? plan)
+    private async Task ReportAsync(Urn urn, TakeoverPlan plan)
     {
-        if (plan is null)
-            return false;
         await log.InfoAsync(urn, EffectKind.Data, plan.Summary);
         await log.InfoAsync(urn, string.Join('\n', plan.Facts));
         foreach (var warning in plan.Warnings)
             await log.WarnAsync(urn, EffectKind.Data, warning.TrimEnd('.'));
-        return plan.Refusals.Count == 0 ? true : throw new DiagnosticException(plan.Refusals);
+        if (plan.Refusals.Count > 0)
+            throw new DiagnosticException(plan.Refusals);
     }
 
     private Task UncheckedAsync(Urn urn, string why) => log.UncheckedAsync(

@@ -40,8 +40,8 @@ internal sealed class TakeoverInputs(AliasInputs aliases, TakeoverRequest reques
     }
 
     /// <summary>Does a part of the takeover. It stops when the engine ends.</summary>
-    public async Task<T> RunAsync<T>(
-        ProviderEnvironment environment, EngineLog log, Urn? urn, Func<TakeoverRun, CancellationToken, Task<T>> act,
+    public async Task RunAsync(
+        ProviderEnvironment environment, EngineLog log, Urn? urn, Func<TakeoverRun, CancellationToken, Task> act,
         CancellationToken token)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(token, environment.EngineGone);
@@ -51,14 +51,15 @@ internal sealed class TakeoverInputs(AliasInputs aliases, TakeoverRequest reques
             Progress = urn is { } at ? ProgressPace.Of<string>(text => log.Progress(at, text)) : _ => { },
             Warn = warning => urn is { } own ? log.WarnAsync(own, $"{warning}") : Task.CompletedTask,
         };
-        return await act(run, either.Token);
+        await act(run, either.Token);
     }
 
     /// <summary>Both steps have work until the switch is done, so each update repeats a rehearsal.</summary>
     public async IAsyncEnumerable<Drift> WatchAsync(
         ProviderEnvironment environment, EngineLog log, [EnumeratorCancellation] CancellationToken token)
     {
-        yield return await RunAsync(environment, log, null, (run, limit) => run.HasWorkAsync(limit), token)
-            ? Drift.Work : Drift.None;
+        var hasWork = false;
+        await RunAsync(environment, log, null, async (run, limit) => hasWork = await run.HasWorkAsync(limit), token);
+        yield return hasWork ? Drift.Work : Drift.None;
     }
 }

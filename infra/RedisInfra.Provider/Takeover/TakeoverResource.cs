@@ -9,11 +9,13 @@ internal sealed class TakeoverResource(ProviderEnvironment environment, EngineLo
     protected override IAsyncEnumerable<Drift> WatchAsync(TakeoverInputs inputs, CancellationToken cancellationToken) =>
         inputs.WatchAsync(environment, log, cancellationToken);
 
-    protected override async Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken)
-    {
-        var said = await change.Inputs.RunAsync(
-            environment, log, change.Urn, (run, token) => run.RunAsync(token), cancellationToken);
-        if (said is not null)
-            await log.InfoAsync(change.Urn, said);
-    }
+    protected override Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
+        change.Inputs.RunAsync(
+            environment, log, change.Urn,
+            async (run, token) =>
+            {
+                if (await run.RunAsync(token) is { } said)
+                    await log.InfoAsync(change.Urn, said);
+            },
+            cancellationToken);
 }

@@ -13,6 +13,9 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
     /// <summary>The access to the target.</summary>
     public ServerAccess Target { get; set; } = new();
 
+    /// <summary>Whether the target's servers no longer exist.</summary>
+    public bool IsDestroyed { get; set; }
+
     /// <summary>The stored record.</summary>
     public TakeoverRecord? Record { get; set; }
 
@@ -27,7 +30,8 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
 
     /// <inheritdoc/>
     public Task<(ServerAccess Access, ServerSeeds Seeds)> TargetAsync(CancellationToken token) =>
-        Task.FromResult((Target, ServerSeeds.Of(target, PodDirectory.Empty)));
+        Task.FromResult((Target, IsDestroyed
+            ? ServerSeeds.OfDeployment(PodDirectory.Empty, "") : ServerSeeds.Of(target, PodDirectory.Empty)));
 
     /// <inheritdoc/>
     public Task<TakeoverRecord?> ReadAsync(CancellationToken token) => Task.FromResult(Record);

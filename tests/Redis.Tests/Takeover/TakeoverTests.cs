@@ -135,6 +135,24 @@ public sealed class TakeoverTests : IDisposable
         Assert.Equal((settings, "", null), (await SettingsAsync(old), await WriteAsync(old), scene.Site.Record));
     }
 
+    [Theory]
+    [InlineData(false, "NOREPLICAS")]
+    [InlineData(true, "")]
+    public async Task RemovedDuringTheSwitch_TheFenceIsOnlyLiftedIfTheTargetIsGone(bool isDestroyed, string error)
+    {
+        await using var old = await StartAsync(Standalone);
+        var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await using (desired)
+            await scene.Run.RunAsync(Token);
+        scene.Site.Record = scene.Site.Record! with { Stage = TakeoverStage.Switching };
+        scene.Site.IsDestroyed = isDestroyed;
+
+        await scene.Run.ForgetAsync(Token);
+
+        Assert.Equal((error, "RI8017"), (await WriteAsync(old), Assert.Single(scene.Warnings).Code));
+    }
+
     [Fact]
     public async Task ClientWritesToTheTargetAfterAKilledCopy_ItsKeyIsNotDeleted()
     {
