@@ -17,6 +17,11 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     /// <summary>Clients should have reached the new Sentinels when they lose the master.</summary>
     private static readonly TimeSpan s_reconnecting = TimeSpan.FromMilliseconds(100);
 
+    private static readonly RespCommand s_unpause = Of("CLIENT", "UNPAUSE");
+
+    private static readonly RespCommand[] s_kill =
+        [Of("CLIENT", "KILL", "TYPE", "normal"), Of("CLIENT", "KILL", "TYPE", "pubsub")];
+
     private readonly Dictionary<ServerPlace, Task<RespConnection>> _connections = [];
 
     private static RespCommand[] Question => [Of("CONFIG", "GET", ReplicasSetting), Of("CONFIG", "GET", LagSetting)];
@@ -34,7 +39,12 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
                 server.Place,
                 // That of another takeover is refused before. Ours is only left if it couldn't be lifted.
                 settings == fence ? WriteFence.None : settings,
-                server.Watches, access.Directory.OwnerOf(server.Place), server.Note, server.Node is not null);
+                server.Watches, access.Directory.OwnerOf(server.Place), server.Note)
+            {
+                IsMember = server.Node is not null,
+                IsMaster = server.IsMaster,
+                Hides = source.MasterName is not null && access.Directory.MayClose(server.Place),
+            };
         }));
 
     /// <summary>Lets writers wait. The fence would give them errors, also during a pause.</summary>
@@ -63,7 +73,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             RespCommand[] commands =
             [
                 .. found?.Lag == fence.Lag ? Set(server.Settings!).Reverse() : [],
-                .. found is { IsClosed: true } && found != fence ? [] : new[] { Of("CLIENT", "UNPAUSE") },
+                .. found is { IsClosed: true } && found != fence ? [] : new[] { s_unpause },
             ];
             return await ExecuteAsync(server.Place, commands, token) is not null;
         });
@@ -83,31 +93,41 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         return [.. asked.Except(others)];
     }
 
+    /// <summary>Sends the clients of Sentinels away. These forget the master, so they start no failover.</summary>
+    /// <returns>Those that can't be asked.</returns>
+    public async Task<List<OldServer>> CloseSentinelsAsync(IEnumerable<OldServer> servers, CancellationToken token)
+    {
+        var sentinels = servers.Where(one => one.Watches is not null).ToList();
+        var silent = await TryAsync(sentinels, one => [Of("SENTINEL", "REMOVE", one.Watches!), .. s_kill], token);
+        await Task.Delay(sentinels is [] ? TimeSpan.Zero : s_reconnecting, token);
+        return silent;
+    }
+
+    /// <summary>Makes the writers of masters ask Sentinels again. They can still connect, and get errors.</summary>
+    /// <returns>The masters that can't be asked.</returns>
+    public Task<List<OldServer>> DisconnectWritersAsync(IEnumerable<OldServer> servers, CancellationToken token) =>
+        TryAsync(servers.Where(one => one.IsMaster), _ => [s_kill[0], s_unpause], token);
+
     /// <summary>
-    /// Sends the clients away, as far as the servers allow it, also those that remember the address of a server.
-    /// Sentinels forget the master first, so that they start no failover. Members of a cluster forget all slots, so
-    /// that clients ask their first address again. Other pods only listen on loopback from now on.
+    /// Sends all clients away, as far as the servers allow it, also those that remember the address of a server.
+    /// Members of a cluster forget all slots, so that clients ask their first address again.
     /// </summary>
     /// <returns>The servers that can't be asked.</returns>
-    public async Task<IReadOnlyList<OldServer>> CloseAsync(IReadOnlyList<OldServer> servers, CancellationToken token)
+    public async Task<List<OldServer>> CloseAsync(IReadOnlyList<OldServer> servers, CancellationToken token)
     {
-        RespCommand[] kill = [Of("CLIENT", "KILL", "TYPE", "normal"), Of("CLIENT", "KILL", "TYPE", "pubsub")];
-        var silent = await TryAsync(
-            one => one.Watches is not null, one => [Of("SENTINEL", "REMOVE", one.Watches!), .. kill]);
-        await Task.Delay(servers.Any(one => one.Watches is not null) ? s_reconnecting : TimeSpan.Zero, token);
+        var silent = await CloseSentinelsAsync(servers, token);
         // A message that is on its way can give a member some slots back.
         for (var round = 0; round < 2; round++)
             silent.AddRange(await FailedAsync(servers.Except(silent).Where(one => one.IsMember), DropSlotsAsync));
-        silent.AddRange(await TryAsync(one => one.Watches is null && !silent.Contains(one), one =>
-        [
-            .. Set(fence), Of("CONFIG", "REWRITE"),
-            one is { Place.IsPod: true, IsMember: false } ? Of("CONFIG", "SET", "bind", "127.0.0.1") : Of("PING"),
-            .. kill, Of("CLIENT", "UNPAUSE"),
-        ]));
+        silent.AddRange(await TryAsync(
+            servers.Except(silent).Where(one => one.Watches is null),
+            one =>
+            [
+                .. Set(fence), Of("CONFIG", "REWRITE"),
+                one.Hides ? Of("CONFIG", "SET", "bind", "127.0.0.1") : Of("PING"), .. s_kill, s_unpause,
+            ],
+            token));
         return silent;
-
-        Task<List<OldServer>> TryAsync(Func<OldServer, bool> which, Func<OldServer, RespCommand[]> commands) =>
-            FailedAsync(servers.Where(which), async one => await SendAsync(one.Place, commands(one), token) is [_, ..]);
 
         async Task<bool> DropSlotsAsync(OldServer member)
         {
@@ -156,6 +176,11 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         }));
         return [.. results.OfType<OldServer>()];
     }
+
+    /// <summary>Sends commands that a server may refuse.</summary>
+    private Task<List<OldServer>> TryAsync(
+        IEnumerable<OldServer> servers, Func<OldServer, RespCommand[]> commands, CancellationToken token) =>
+        FailedAsync(servers, async one => await SendAsync(one.Place, commands(one), token) is [_, ..]);
 
     private Task<RespValue[]> ExecuteAsync(ServerPlace place, RespCommand[] commands, CancellationToken token) =>
         new KeyServer($"{place}", (_, limit) => SendAsync(place, commands, limit)).ExecuteAsync(commands, token);

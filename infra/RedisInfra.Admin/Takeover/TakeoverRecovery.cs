@@ -15,6 +15,9 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     /// <summary>kube-proxy applies changes once a second.</summary>
     private static readonly TimeSpan s_lateNodes = TimeSpan.FromSeconds(1.2);
 
+    /// <summary>A client needs this time to connect again. Less made StackExchange.Redis slower.</summary>
+    private static readonly TimeSpan s_betweenDisconnects = TimeSpan.FromMilliseconds(200);
+
     /// <summary>The time at which the clients of the source were disconnected.</summary>
     public long Closed { get; private set; }
 
@@ -91,12 +94,9 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         {
             await site.WriteAsync(record, token);
             await site.SwitchAsync(record, token);
-            silent = await old.CloseAsync(record.Old, token);
-            Closed = time.GetTimestamp();
-            await (target?.NoteAsync(record.Source, token) ?? Task.CompletedTask);
-            // A node that is late with the new endpoints may have led a client to an old server again.
-            await Task.Delay(s_lateNodes, time, token);
-            await old.CloseAsync([.. record.Old.Except(silent)], token);
+            var noting = target?.NoteAsync(record.Source, token) ?? Task.CompletedTask;
+            silent = await SendAwayAsync(record.Old, old, token);
+            await noting;
             await site.WriteAsync(record with { Stage = TakeoverStage.Done }, token);
         }
         catch (Exception failure)
@@ -180,6 +180,24 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
 
     private static string Names(IEnumerable<OldServer> servers) =>
         Amounts.List(servers.Select(server => $"{server.Place}"), MostNamed);
+
+    /// <summary>See docs/explanation/takeover.md#clients-that-remember-servers.</summary>
+    /// <returns>The servers that can't be asked.</returns>
+    private async Task<List<OldServer>> SendAwayAsync(
+        IReadOnlyList<OldServer> servers, OldServers old, CancellationToken token)
+    {
+        var hasSentinels = servers.Any(one => one.Watches is not null);
+        var silent = await (hasSentinels ? old.CloseSentinelsAsync(servers, token) : old.CloseAsync(servers, token));
+        for (Closed = time.GetTimestamp(); time.GetElapsedTime(Closed) < s_lateNodes;)
+        {
+            if (hasSentinels)
+                silent.AddRange(await old.DisconnectWritersAsync(servers.Except(silent), token));
+            await Task.Delay(s_betweenDisconnects, time, token);
+        }
+
+        // A node that is late with the new endpoints may have led a client to an old server again.
+        return [.. silent, .. await old.CloseAsync([.. servers.Except(silent)], token)];
+    }
 
     private async Task FenceAgainAsync(TakeoverRecord record, OldServers old, CancellationToken token)
     {

@@ -6,7 +6,15 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Watches">The name of the master, if it is a Sentinel.</param>
 /// <param name="Owner">The uid of the workload of its pod. A pod of the same name may later belong to another.</param>
 /// <param name="Note">The source that it had taken over itself, if any.</param>
-/// <param name="IsMember">Whether it is a member of a Redis Cluster.</param>
 public sealed record OldServer(
-    ServerPlace Place, WriteFence? Settings = null, string? Watches = null, string? Owner = null, string Note = "",
-    bool IsMember = false);
+    ServerPlace Place, WriteFence? Settings = null, string? Watches = null, string? Owner = null, string Note = "")
+{
+    /// <summary>Whether it is a member of a Redis Cluster.</summary>
+    public bool IsMember { get; set; }
+
+    /// <summary>Whether clients wrote keys there.</summary>
+    public bool IsMaster { get; set; }
+
+    /// <summary>Whether it closes its port after the switch, so that clients keep asking Sentinels.</summary>
+    public bool Hides { get; set; }
+}

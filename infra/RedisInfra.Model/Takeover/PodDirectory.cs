@@ -50,6 +50,10 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
                 .SelectMany(service => Behind(service, address.Port)));
     }
 
+    /// <summary>Whether a place is in a pod that Kubernetes doesn't restart when its port is closed.</summary>
+    public bool MayClose(ServerPlace place) => Pod(place) is { } pod
+        && Items(pod["spec"]?["containers"]).All(container => container?["livenessProbe"]?["tcpSocket"] is null);
+
     /// <summary>The uid of the workload that has the pod of a place; null if there is none.</summary>
     public string? OwnerOf(ServerPlace place) => (string?)Owner(Pod(place))?["uid"];
 

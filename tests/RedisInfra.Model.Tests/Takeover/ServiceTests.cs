@@ -62,6 +62,17 @@ public class ServiceTests
         Assert.Equal(pods, string.Join(' ', s_directory.Locate(new(host, port))));
 
     [Fact]
+    public void MayClose_NotAHost_NorAPodWhoseProbeNeedsThePort()
+    {
+        var probed = Pod("old-1", "old", "10.0.0.3");
+        probed["spec"]!["containers"]![0]!["livenessProbe"] = new JsonObject { ["tcpSocket"] = new JsonObject() };
+        var directory = s_directory with { Pods = [.. s_directory.Pods, probed] };
+        ServerPlace[] places = [new("old-0", 6379, IsPod: true), new("old-1", 6379, IsPod: true), new("old-0", 6379)];
+
+        Assert.Equal([true, false, false], places.Select(directory.MayClose));
+    }
+
+    [Fact]
     public void Check_AnAliasOfOtherServers_IsRefused_AndTheForgottenServiceIsNamed()
     {
         var other = s_directory.Service("other");
