@@ -25,6 +25,21 @@ internal sealed class DataFolder(string path)
     /// <summary>Its time is when the append-only file was switched off by hand, on the clock of the volume.</summary>
     private string LogEnded => $"{path}/redisinfra-log-ended";
 
+    private string FenceFile => $"{path}/redisinfra-fence";
+
+    /// <summary>The fence of a takeover that the server last had; null if it had none.</summary>
+    public WriteFence? Fence
+    {
+        get => WriteFence.In(ConfigText.Settings(Pod.Read(FenceFile) ?? ""));
+        set
+        {
+            if (value is not null)
+                Pod.Write(FenceFile, value.Config);
+            else if (File.Exists(FenceFile))
+                File.Delete(FenceFile);
+        }
+    }
+
     /// <summary>Differs when a file has changed.</summary>
     public string Fingerprint =>
         string.Join('\n', All().Select(file => $"{file.Name} {file.Length} {file.LastWriteTimeUtc.Ticks}").Order());

@@ -10,6 +10,9 @@ internal class ServerSupervisor : RedisSupervisor
     private ServerDecision _decision;
     private (FileCheck Result, string Fingerprint)? _check;
 
+    /// <summary>The fence on the volume. At first it is a value that no look finds, so the volume is updated.</summary>
+    private WriteFence? _keptFence = WriteFence.None;
+
     public ServerSupervisor(Pod pod, ServerPlanner planner) : base(pod)
     {
         _planner = planner;
@@ -74,6 +77,8 @@ internal class ServerSupervisor : RedisSupervisor
             await DoAsync(decision.Step, server);
         }
 
+        if (decision.Step == ServerStep.Serve)
+            await KeepFenceAsync();
         return decision.Step switch
         {
             ServerStep.Prepare or ServerStep.Open => TimeSpan.Zero,
@@ -132,6 +137,14 @@ internal class ServerSupervisor : RedisSupervisor
         }
     }
 
+    /// <summary>A server that was taken over must not take writes after a restart.</summary>
+    private async Task KeepFenceAsync()
+    {
+        var fence = WriteFence.In(await Server.SettingsAsync(WriteFence.ReplicasSetting, WriteFence.LagSetting));
+        if (fence != _keptFence)
+            _keptFence = Pod.Data.Fence = fence;
+    }
+
     private void Prepare(ServerProcess process)
     {
         Pod.Data.DeleteTemporaryFiles();
@@ -142,7 +155,14 @@ internal class ServerSupervisor : RedisSupervisor
             Pod.Configure(ServerPlanner.Prepared(Pod.State, process, files, Declared("appendonly") == "yes"));
         Pod.Data.Note(configuration.State.Conversion);
         Pod.Write(configuration.TlsFiles);
-        Pod.Write(Pod.PathOf(PodLayout.NodeConfig), configuration.Render(Processes.ModulesOf(process.Id)));
+        var config = configuration.Render(Processes.ModulesOf(process.Id));
+        if (Pod.Data.Fence is { } fence)
+        {
+            Log.Write("fence", "a takeover has fenced this server, so it takes no writes");
+            config += fence.Config;
+        }
+
+        Pod.Write(Pod.PathOf(PodLayout.NodeConfig), config);
         Pod.Save(configuration.State with { Given = configuration.Wanted });
         _check = null;
     }

@@ -5,7 +5,7 @@ using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using static RedisInfra.Admin.Resp.RespCommand;
-using static RedisInfra.Model.Takeover.WriteFence;
+using static RedisInfra.Model.Servers.WriteFence;
 
 namespace RedisInfra.Admin.Takeover;
 

@@ -2,6 +2,7 @@ using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tracking;
 using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using static RedisInfra.Admin.Resp.RespCommand;
 

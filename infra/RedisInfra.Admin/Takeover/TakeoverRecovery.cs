@@ -1,4 +1,5 @@
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Admin.Takeover;

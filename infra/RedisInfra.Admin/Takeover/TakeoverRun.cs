@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Admin.Takeover;

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Servers;
+
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>A server or a Sentinel of the source, as it was before the fence.</summary>

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Servers;
+
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>What a short look at the masters of a source has shown. It changes nothing there.</summary>

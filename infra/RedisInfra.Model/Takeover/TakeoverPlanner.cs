@@ -1,5 +1,6 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Takeover;
 

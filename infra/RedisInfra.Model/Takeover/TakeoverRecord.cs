@@ -1,3 +1,5 @@
+using RedisInfra.Model.Servers;
+
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>What a later run must know of a takeover.</summary>

@@ -62,6 +62,31 @@ public sealed class OwnDeploymentTests(LabCluster lab, ITestOutputHelper output)
     }
 
     [LabFact]
+    public async Task Cluster_GetsAnotherName_AndItsOldPodsTakeNoWritesAfterARestart()
+    {
+        var cluster = $"{LinesOf("cluster")}\nreplicasPerShard: 0";
+        var old = $"{cluster}\nkeepServices: true";
+        Write(("old", old));
+        await UpAsync();
+        await Keys.FillAsync(Theirs, 50_000);
+        var before = await Keys.DigestAsync(Theirs);
+        await StartClientsAsync($"old:6379,password={Password}", ",cluster=yes");
+
+        var desired = $"{cluster}\naliases: [ old ]";
+        Write(("old", old), ("orders", $"{desired}\ntakeOver: {{ deployment: old }}"));
+        await UpAsync();
+        string[] pods = [.. (await Project.PodsAsync(Theirs)).Select(pod => pod.Name)];
+        await Project.DeletePodsAsync(pods);
+        foreach (var pod in pods)
+            Assert.EndsWith("99", await FenceOfAsync(pod));
+        Write(("orders", desired));
+        await UpAsync();
+
+        await ClientsWentOnAsync();
+        Assert.Equal(before, await Keys.DigestAsync(Ours));
+    }
+
+    [LabFact]
     public async Task SentinelSet_BecomesASingleServerInAnotherNamespace()
     {
         var old = $"{LinesOf("sentinel")}\nreplicasPerShard: 1\nkeepServices: true";
@@ -81,6 +106,17 @@ public sealed class OwnDeploymentTests(LabCluster lab, ITestOutputHelper output)
         await UpAsync();
 
         await ClientsWentOnAsync();
+    }
+
+    private async Task<string> FenceOfAsync(string pod)
+    {
+        var command = $"REDISCLI_AUTH={Password} redis-cli CONFIG GET min-replicas-to-write";
+        var answer = "";
+        await Poll.UntilAsync(
+            async () => await Record.ExceptionAsync(AskAsync) is null, Poll.Healing, () => $"the server of {pod}");
+        return answer;
+
+        async Task AskAsync() => answer = await Project.ShellAsync(pod, command);
     }
 
     private void Write(params (string Name, string Lines)[] deployments) => Project.WriteDeployments(string.Join(

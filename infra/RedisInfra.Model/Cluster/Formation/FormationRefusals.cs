@@ -80,7 +80,8 @@ internal static class FormationRefusals
                 : "some slots have no owner, so the cluster is incomplete, and forming one could lose these keys";
             yield return new Diagnostic("RI3013", $"{Where(situation)}, member {view.Member.Name}",
                 $"it holds {view.KeyCount} key(s)", why,
-                "Move the data away and empty the member, or repair its cluster first");
+                "If another deployment has taken this one over, remove this one. Otherwise, move the data away and "
+                + "empty the member, or repair its cluster first");
         }
     }
 

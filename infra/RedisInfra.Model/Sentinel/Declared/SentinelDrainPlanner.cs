@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Sentinel.Declared;
 
@@ -77,7 +77,7 @@ public static class SentinelDrainPlanner
         // Settings that fewer members can't fulfil are lowered before members leave.
         foreach (var one in view.Watching.Where(one => one.Quorum > view.Declared.Quorum))
             yield return new SentinelSetStep.Set(one.Endpoint, "quorum", $"{view.Declared.Quorum}", $"{one.Quorum}");
-        foreach (var one in seen.Answering.Where(one => !WriteFence.IsIn(one.Settings)))
+        foreach (var one in seen.Answering.Where(one => WriteFence.In(one.Settings) is null))
         {
             var was = one.Settings.GetValueOrDefault("min-replicas-to-write", "");
             if (view.Declared.MinReplicas is { } least && int.TryParse(was, out var now) && now > least)

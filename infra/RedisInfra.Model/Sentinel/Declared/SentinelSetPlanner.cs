@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Sentinel.Declared;
 
@@ -16,7 +16,7 @@ public static class SentinelSetPlanner
     public static SentinelSetPlan Plan(
         ObservedSet seen, DeclaredSet declared, IReadOnlyCollection<DeclaredMember> leaving)
     {
-        if (seen.Answering.Any(one => WriteFence.IsIn(one.Settings)))
+        if (seen.Answering.Any(one => WriteFence.In(one.Settings) is not null))
         {
             return new SentinelSetPlan.Refused([new Diagnostic("RI8022", declared.Where,
                 "it should take writes", "a takeover has fenced it, so it is left as it is",

@@ -1,4 +1,6 @@
-namespace RedisInfra.Model.Takeover;
+using System.Globalization;
+
+namespace RedisInfra.Model.Servers;
 
 /// <summary>
 /// The two settings with which a master refuses writes while it has too few replicas. A takeover asks for more replicas
@@ -20,7 +22,12 @@ public sealed record WriteFence(int Replicas, int Lag)
     /// <summary>Whether a takeover has set it.</summary>
     public bool IsClosed => Replicas == Closed;
 
-    /// <summary>Whether the settings of a server have a fence. Only its takeover may set them back.</summary>
-    public static bool IsIn(IReadOnlyDictionary<string, string> settings) =>
-        settings.GetValueOrDefault(ReplicasSetting) == $"{Closed}";
+    /// <summary>Its lines in redis.conf.</summary>
+    public string Config => $"{ReplicasSetting} {Replicas}\n{LagSetting} {Lag}\n";
+
+    /// <summary>The fence in the settings of a server, or null. Only its takeover may set them back.</summary>
+    public static WriteFence? In(IReadOnlyDictionary<string, string> settings) =>
+        settings.GetValueOrDefault(ReplicasSetting) == $"{Closed}"
+        && int.TryParse(settings.GetValueOrDefault(LagSetting), CultureInfo.InvariantCulture, out var lag)
+            ? new(Closed, lag) : null;
 }
