@@ -23,4 +23,8 @@ public interface ITakeoverSite
 
     /// <summary>Leads new connections to the target, and closes those to proxies. It can be repeated.</summary>
     Task SwitchAsync(TakeoverRecord record, CancellationToken token);
+
+    /// <summary>Keeps an old StatefulSet from starting pods. It can be repeated.</summary>
+    /// <exception cref="IOException">It can't be changed.</exception>
+    Task HoldAsync(string statefulSet, CancellationToken token);
 }

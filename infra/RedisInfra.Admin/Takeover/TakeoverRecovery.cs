@@ -98,6 +98,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
             var noting = target?.NoteAsync(record.Source, token) ?? Task.CompletedTask;
             silent = await SendAwayAsync(record.Old, old, token);
             await noting;
+            await Task.WhenAll(record.StatefulSets.Select(name => HoldAsync(name, token)));
             await site.WriteAsync(record with { Stage = TakeoverStage.Done }, token);
         }
         catch (Exception failure)
@@ -198,6 +199,20 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
 
         // A node that is late with the new endpoints may have led a client to an old server again.
         return [.. silent, .. await old.CloseAsync([.. servers.Except(silent)], token)];
+    }
+
+    private async Task HoldAsync(string statefulSet, CancellationToken token)
+    {
+        try
+        {
+            await site.HoldAsync(statefulSet, token);
+        }
+        catch (IOException failure)
+        {
+            await Warn(new(
+                "RI8023", request.Target.Name, $"the StatefulSet {statefulSet} should start no more pods",
+                failure.Message.TrimEnd('.'), "Remove it soon, because a new pod has no fence", Severity.Warning));
+        }
     }
 
     private async Task FenceAgainAsync(TakeoverRecord record, OldServers old, CancellationToken token)

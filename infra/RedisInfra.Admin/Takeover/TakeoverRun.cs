@@ -128,6 +128,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         {
             Advice = clients.Advice,
             Proxies = clients.Proxies,
+            StatefulSets = clients.StatefulSets,
             TargetWrites = writes,
         };
         await site.WriteAsync(record, token);

@@ -17,4 +17,7 @@ public sealed record ClientFindings(
 
     /// <inheritdoc cref="TakeoverRecord.Proxies"/>
     public IReadOnlyList<string> Proxies { get; init; } = [];
+
+    /// <inheritdoc cref="TakeoverRecord.StatefulSets"/>
+    public IReadOnlyList<string> StatefulSets { get; init; } = [];
 }

@@ -29,6 +29,7 @@ public sealed record ClientRules(
             changes.Add("they must trust a new certificate authority, unless you set tls.secret or tls.issuer");
         var left = Directory.ServicesOf(Source)
             .Except(Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name));
+        var sets = Directory.StatefulSetsOf(Source).ToList();
         return new(
             [
                 .. from alias in existing
@@ -41,12 +42,14 @@ public sealed record ClientRules(
             changes,
             [
                 .. left.Select(name => $"the Service {name} isn't in aliases, so its clients stay at the old servers"),
+                .. sets.Select(name => $"after the switch, the StatefulSet {name} keeps its pods, but starts none"),
                 .. Switched.Any(IsSynced)
                     ? ["Argo CD or Flux manages a Service. Stop its sync first, or it sets the Service back"]
                     : Array.Empty<string>(),
             ])
         {
             Advice = Advice(),
+            StatefulSets = sets,
             Proxies =
             [
                 .. from service in Source.Ring is null ? [] : Switched
@@ -71,7 +74,7 @@ public sealed record ClientRules(
         var kubectl = $"kubectl -n {Directory.Namespace} delete";
         var release = Switched.Select(one => (string?)one["metadata"]?["annotations"]?["meta.helm.sh/release-name"])
             .OfType<string>().FirstOrDefault();
-        return "A restart lifts the fence of an old server, so remove them soon. Their claims stay:\n"
+        return "An old server whose container restarts loses its fence, so remove them soon. Their claims stay:\n"
             + $"  {kubectl} {string.Join(' ', workloads)}\n"
             + (release is null ? "" : "Don't run helm uninstall or helm upgrade: they would delete or reset the "
                 + $"Services. This makes Helm forget the release:\n  {kubectl} secret -l owner=helm,name={release}\n")

@@ -72,6 +72,27 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
             var kind => $"{kind.ToLowerInvariant()}/{name}",
         }).Distinct().Order(StringComparer.Ordinal);
 
+    /// <summary>
+    /// The StatefulSets of others that only run servers and Sentinels of an installation. The pods of other workloads
+    /// come back with new names, which no client knows.
+    /// </summary>
+    public IEnumerable<string> StatefulSetsOf(Installation source)
+    {
+        var places = source.Servers.Select(one => one.Place).Concat(source.Silent.Select(one => one.Place)).ToHashSet();
+        var sentinels = source.Servers.Where(one => one.Watches is not null).Select(one => one.Place);
+        return from pod in Living
+               where (string?)Owner(pod)?["kind"] == "StatefulSet"
+               group pod by (string)Owner(pod)!["name"]! into set
+               where set.All(pod => App(pod, "managed-by") != "redisinfra" && RunsOnlyThem(pod))
+               select set.Key;
+
+        // A pod with only a Sentinel may watch other masters, too.
+        bool RunsOnlyThem(JsonObject pod) =>
+            places.Except(sentinels).Any(place => place.IsPod && place.Host == NameOf(pod))
+            && PortsOf(pod).All(port =>
+                port.Kind == PortKind.Other || places.Contains(new(NameOf(pod), port.Number, IsPod: true)));
+    }
+
     /// <summary>The Services for clients that lead to an installation, or to the port of its twemproxy pool.</summary>
     public IEnumerable<string> ServicesOf(Installation source) =>
         from service in Services
@@ -124,8 +145,11 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
 
     private static int PortOf(JsonObject pod, string target) =>
         int.TryParse(target, CultureInfo.InvariantCulture, out var number) ? number
-            : (int?)Items(pod["spec"]?["containers"]).SelectMany(container => Items(container?["ports"]))
-                .FirstOrDefault(port => (string?)port?["name"] == target)?["containerPort"] ?? 0;
+            : PortsOf(pod).FirstOrDefault(port => port.Name == target)?.Number ?? 0;
+
+    private static IEnumerable<ServicePort> PortsOf(JsonObject pod) =>
+        from port in Items(pod["spec"]?["containers"]).SelectMany(container => Items(container?["ports"]))
+        select new ServicePort((string?)port["name"] ?? "", (int)port["containerPort"]!, "");
 
     /// <summary>Whether the labels after the name of a Service mean this namespace.</summary>
     private bool IsHere(string[] labels) => labels is [] || (labels is [_] or [_, "svc", ..] && labels[0] == Namespace);

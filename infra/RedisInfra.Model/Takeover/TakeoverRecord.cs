@@ -20,4 +20,7 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
 
     /// <summary>The label selectors of the old twemproxy pods. Their clients stay connected until they end.</summary>
     public IReadOnlyList<string> Proxies { get; set; } = [];
+
+    /// <summary>The old StatefulSets that start no pods after the switch. A new pod would have no fence.</summary>
+    public IReadOnlyList<string> StatefulSets { get; set; } = [];
 }

@@ -18,6 +18,13 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 {
     private const string Entry = "record";
 
+    /// <summary>Running pods stay, and new ones are never scheduled.</summary>
+    private const string Held = """
+        { "spec": {
+            "updateStrategy": { "type": "OnDelete", "rollingUpdate": null },
+            "template": { "spec": { "schedulingGates": [ { "name": "redisinfra.io/taken-over" } ] } } } }
+        """;
+
     private readonly AliasServices _aliases = new(client, inputs.Aliases);
 
     /// <summary>The record as this run knows it. The API server refuses to replace another version.</summary>
@@ -127,6 +134,9 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
                     "v1", "Pod", Request.Namespace, pod.Name(), new() { GracePeriodSeconds = 1 }, token));
         }
     }
+
+    public Task HoldAsync(string statefulSet, CancellationToken token) => AskAsync(() => client.PatchAsync(
+        "apps/v1", "StatefulSet", Request.Namespace, statefulSet, JsonNode.Parse(Held)!.AsObject(), new(), token));
 
     private static async Task<T> AskAsync<T>(Func<Task<T>> ask)
     {

@@ -53,4 +53,7 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
         await Changing(record);
         IsSwitched = true;
     }
+
+    /// <inheritdoc/>
+    public Task HoldAsync(string statefulSet, CancellationToken token) => Task.CompletedTask;
 }

@@ -112,9 +112,15 @@ public sealed class ChartTests(LabCluster lab, ITestOutputHelper output) : Takeo
             (await run.EndAsync(Limit)).Succeeded().Says("The copy starts again");
         }
 
-        await Project.DeletePodsAsync("r-redis-node-0");
-        await Poll.UntilAsync(
-            async () => (await Project.PodsAsync(Charts.Selector)).Count(pod => pod.Ready) == 3, Limit, () => "pods");
+        await Project.DeletePodsAsync("r-redis-node-2");
+        await Project.KubectlAsync("wait", "pod/r-redis-node-2", "--for=create");
+        await Project.KubectlAsync(
+            "wait", "pod/r-redis-node-2", "--for=jsonpath={.status.conditions[0].reason}=SchedulingGated");
+        // The shell may end with its container.
+        await Record.ExceptionAsync(() => Old.CliAsync("r-redis-node-0", "SHUTDOWN NOSAVE"));
+        await Project.KubectlAsync(
+            "wait", "pod/r-redis-node-0", "--for=jsonpath={.status.containerStatuses[0].restartCount}=1");
+        await Project.KubectlAsync("wait", "pod/r-redis-node-0", "--for=condition=Ready");
         Assert.Equal("OK", await Old.CliAsync("r-redis-node-0", "SET k:0 old"));
         (await UpAsync()).Says("RI8018");
 

@@ -72,6 +72,21 @@ public class ServiceTests
         Assert.Equal([true, false, false], places.Select(directory.MayClose));
     }
 
+    [Theory]
+    [InlineData("old-0", "metrics", "old")]
+    [InlineData("old-0", "http", "")]
+    [InlineData("old-0 old-1", "metrics", "")]
+    public void StatefulSetsOf_OneWithOtherPortsOrOtherPods_IsLeftAlone(string names, string port, string sets)
+    {
+        List<JsonObject> pods = [.. names.Split(' ').Select(name => Pod(name, "old", ""))];
+        pods[0]["spec"]!["containers"]![0]!["ports"]!.AsArray()
+            .Add(new JsonObject { ["name"] = port, ["containerPort"] = 8080 });
+
+        var found = new PodDirectory("shop", pods, []).StatefulSetsOf(new([TakeoverPlannerTests.Master("old-0")], []));
+
+        Assert.Equal(sets, string.Join(' ', found));
+    }
+
     [Fact]
     public void Check_AnAliasOfOtherServers_IsRefused_AndTheForgottenServiceIsNamed()
     {
@@ -84,7 +99,9 @@ public class ServiceTests
 
         Assert.Contains("it leads to other-0", Assert.Single(found.Refusals).Why);
         Assert.Contains("another password", Assert.Single(found.Changes));
-        Assert.Contains("the Service old isn't in aliases", Assert.Single(found.Notes));
+        Assert.Collection(
+            found.Notes, note => Assert.Contains("the Service old isn't in aliases", note),
+            note => Assert.Contains("the StatefulSet old keeps its pods", note));
         Assert.Contains("kubectl -n shop delete statefulset/old\n", found.Advice);
     }
 
