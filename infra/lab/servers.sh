@@ -1,8 +1,9 @@
 #!/bin/bash
 # servers.sh: unpacks and runs newer servers with their own libc, without changing the system.
 #   servers.sh get                       downloads Redis 8.0 and Valkey 9 (sid), Redis 8.6 (experimental): 20 MB, once
-#                                        With micromamba, also Valkey 9.1.0, whose atomic migrations may fail
-#   servers.sh run VERSION PROGRAM ...   VERSION: system, 8.0, 8.6, valkey, valkey-9.1.0; PROGRAM: redis-server, ...
+#                                        With micromamba, also Redis 6.2.6, the oldest source of a takeover, and
+#                                        Valkey 9.1.0, whose atomic migrations may fail
+#   servers.sh run VERSION PROGRAM ...   VERSION: system, 8.0, 8.6, valkey, redis-6.2.6, valkey-9.1.0
 # Debian's newer suites contain the exact versions: see `run VERSION redis-server --version`.
 set -eu
 . "$(dirname "$0")/common.sh"
@@ -43,8 +44,11 @@ get() {
   apt_get update
   unpack sid "${libraries[@]}" valkey-server valkey-tools redis-server/sid redis-tools/sid
   unpack experimental redis-server/experimental redis-tools/experimental
-  ! command -v micromamba > /dev/null || micromamba create -y -q -p "$S/valkey-9.1.0" -c conda-forge \
-    valkey-server=9.1.0 > /dev/null || rm -rf "$S/valkey-9.1.0"
+  local version
+  for version in redis-6.2.6 valkey-9.1.0; do
+    ! command -v micromamba > /dev/null || micromamba create -y -q -p "$S/$version" -c conda-forge \
+      "${version/-/-server=}" > /dev/null || rm -rf "${S:?}/$version"
+  done
   touch "$S/whole"
 }
 
@@ -56,8 +60,8 @@ run() {
     8.0) ;;
     8.6) root=$S/experimental ;;
     valkey) program=${program/redis/valkey} ;;
-    valkey-9.1.0) exec "$S/$version/bin/${program/redis/valkey}" "$@" ;;
-    *) refuse RI6005 2 "the version is $version, but only system, 8.0, 8.6, valkey and valkey-9.1.0 exist. Use one." ;;
+    redis-6.2.6 | valkey-9.1.0) exec "$S/$version/bin/${program/redis/${version%-*}}" "$@" ;;
+    *) refuse RI6005 2 "the version is $version, which doesn't exist. Use one that servers.sh lists." ;;
   esac
   exec "$S/sid/usr/lib64/ld-linux-x86-64.so.2" --library-path "$S/sid/usr/lib/x86_64-linux-gnu" --argv0 "$program" \
     "$root/usr/bin/$program" "$@"
@@ -66,5 +70,5 @@ run() {
 case ${1:-} in
   get) get ;;
   run) shift; run "$@" ;;
-  *) sed -n 2,6p "$0" >&2; exit 2 ;;
+  *) sed -n 2,7p "$0" >&2; exit 2 ;;
 esac

@@ -44,7 +44,8 @@ internal sealed class BackedUpServers(
         string[] extra =
         [
             "--cluster-enabled", topology == BackupTopology.Cluster ? "yes" : "no", "--repl-diskless-sync-delay", "0",
-            "--enable-debug-command", "yes", "--enable-module-command", "yes", .. User,
+            .. version == NewerServers.Redis6 ? Array.Empty<string>()
+                : ["--enable-debug-command", "yes", "--enable-module-command", "yes", .. User],
         ];
         var started = new BackedUpServers(
             await (hasTls ? RedisServers.StartWithTlsAsync(shards, replicas, "", extra)

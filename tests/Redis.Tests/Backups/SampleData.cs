@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
 
 namespace Redis.Tests.Backups;
@@ -16,7 +17,8 @@ internal static class SampleData
     {
         RespCommand[] commands =
         [
-            RespCommand.Of("FUNCTION", "LOAD", Library),
+            servers.Version == NewerServers.Redis6
+                ? RespCommand.Of("PING") : RespCommand.Of("FUNCTION", "LOAD", Library),
             RespCommand.OfBinary(["SET"], [new byte[] { 0, 255, 13, 10, (byte)'{' }, new byte[] { 0, 200 }]),
             RespCommand.Of("SET", "", ""),
             .. Lines(expiresFields).Select(line => RespCommand.Of(line.Split(' '))),

@@ -6,6 +6,9 @@ public static class NewerServers
     /// <summary>The version that is on the PATH.</summary>
     public const string System = "system";
 
+    /// <summary>Too old for a deployment, but a takeover reads it.</summary>
+    public const string Redis6 = "redis-6.2.6";
+
     public static string Script { get; } = Path.Combine(Root(), "infra", "lab", "servers.sh");
 
     /// <summary>Why they can't be run here, or null.</summary>

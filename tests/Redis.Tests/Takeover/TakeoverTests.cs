@@ -49,6 +49,32 @@ public sealed class TakeoverTests : IDisposable
         Assert.False(await scene.Run.HasWorkAsync(Token));
     }
 
+    /// <summary>It lacks commands of the digest, so a twin has the same keys. Its streams lack counters.</summary>
+    [NewerServersTheory(NewerServers.Redis6)]
+    [InlineData(Standalone, Cluster)]
+    [InlineData(Cluster, Standalone)]
+    public async Task Redis6_UnderLoad_HasEqualContents(BackupTopology shape, BackupTopology topology)
+    {
+        await using var old = await StartAsync(shape, NewerServers.Redis6);
+        await using var twin = await StartAsync(Standalone);
+        await using var desired = await StartAsync(topology, "8.6");
+        using var scene = new TakeoverScene(old, desired, Token);
+        await Task.WhenAll(SampleData.FillAsync(old), SampleData.FillAsync(twin));
+        await twin.SendAsync(0, "FUNCTION FLUSH");
+        await using var client = Client(scene, old, desired);
+
+        scene.Request = scene.Request with { Rehearse = true };
+        Assert.Contains("None differs", await scene.Run.RunAsync(Token));
+        scene.Request = scene.Request with { Rehearse = false };
+        await scene.Run.RunAsync(Token);
+
+        await client.FinishAsync(Token);
+        Assert.Equal((await DigestAsync(twin)).Select(Known), (await DigestAsync(desired)).Select(Known));
+        Assert.Contains("min-replicas-to-write 99", await SettingsAsync(old));
+
+        static string Known(string line) => line.Split(" stream ")[0];
+    }
+
     [Fact]
     [Trait("Category", "Default")]
     public async Task ChangesThatTrackingMisses_AndOtherDatabases_AreCopiedInThePause()
