@@ -57,6 +57,6 @@ internal static class TakeOverRules
         }
     }
 
-    private static bool IsAlias(string alias) => alias.Split('/') is [var place, var service]
-        ? Naming.IsLabel(place) && Naming.IsServiceName(service) : Naming.IsServiceName(alias);
+    private static bool IsAlias(string alias) => AliasRoutes.PlaceOf(alias, "default") is var (place, service)
+        && Naming.IsLabel(place) && Naming.IsServiceName(service);
 }

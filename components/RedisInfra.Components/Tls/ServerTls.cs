@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
@@ -38,8 +39,8 @@ internal sealed record ServerTls(
         var names = Output.Tuple(
             scope.Namespace, clusterDomain.ToOutput(), args.Names.ToOutput(),
             others ?? Output.Create(ImmutableArray<string>.Empty)).Apply(parts =>
-            services.Concat(scope.Aliases).SelectMany(service => service.Split('/') is [var other, var name]
-                    ? Names(name, other, parts.Item2) : Names(service, parts.Item1, parts.Item2))
+            services.Concat(scope.Aliases).Select(service => AliasRoutes.PlaceOf(service, parts.Item1))
+                .SelectMany(place => Names(place.Name, place.Namespace, parts.Item2))
                 .Concat(["localhost", "127.0.0.1"]).Concat(parts.Item3).Concat(parts.Item4).Distinct()
                 .ToImmutableArray());
         return args.Issuer is null ? Signed(scope, args, names) : Issued(scope, args, names);

@@ -48,15 +48,15 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
             return (null, null);
         if (record is { Stage: not TakeoverStage.Switching, Old: [] })
             return (record, null);
-        await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
-        if (record.Stage == TakeoverStage.Copying)
-            return (await UndoAsync(record, old, token), null);
         if (record.Stage == TakeoverStage.Done)
         {
-            await FenceAgainAsync(record, old, token);
+            await FenceAgainAsync(record, token);
             return (record, null);
         }
 
+        await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
+        if (record.Stage == TakeoverStage.Copying)
+            return (await UndoAsync(record, old, token), null);
         if (await old.WritableAsync(record.Old, token) is [_, ..] writable)
         {
             throw new DiagnosticException(new Diagnostic(
@@ -215,11 +215,13 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         }
     }
 
-    private async Task FenceAgainAsync(TakeoverRecord record, OldServers old, CancellationToken token)
+    private async Task FenceAgainAsync(TakeoverRecord record, CancellationToken token)
     {
-        if (await RestartedAsync(record, token) is not [_, ..] restarted)
+        var access = await site.SourceAsync(token);
+        await using var old = new OldServers(access, record.Fence);
+        if (await old.WritableAsync(StillThere(record, access), token) is not [_, ..] restarted)
             return;
-        await old.CloseAsync(StillThere(record, await site.SourceAsync(token)), token);
+        await old.CloseAsync(StillThere(record, access), token);
         await Warn(new(
             "RI8018", request.Target.Name, $"the old server {Names(restarted)} should take no writes",
             "it had lost its fence, and has it again now. Clients that name its pod may have written there",

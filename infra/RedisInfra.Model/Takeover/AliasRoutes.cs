@@ -14,6 +14,9 @@ public sealed record AliasRoutes(
     public bool IsRehearsal { get; set; }
 
     /// <summary>The namespace and the name of each alias.</summary>
-    public IEnumerable<(string Namespace, string Name)> Places =>
-        Aliases.Select(alias => alias.Split('/') is [var other, var name] ? (other, name) : (Namespace, alias));
+    public IEnumerable<(string Namespace, string Name)> Places => Aliases.Select(alias => PlaceOf(alias, Namespace));
+
+    /// <summary>The same for one alias of a deployment in this namespace.</summary>
+    public static (string Namespace, string Name) PlaceOf(string alias, string @namespace) =>
+        alias.Split('/') is [var other, var name] ? (other, name) : (@namespace, alias);
 }
