@@ -128,6 +128,39 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await cluster.Keys.AssertAllAsync();
     }
 
+    /// <summary>Hazard 20. The servers' own pause is 0.2 s here. A pause that stays so is like a longer hang.</summary>
+    [NewerServersTheory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task RunAsync_TheDestinationTakesOverLate_WritersWait_OrTheLossIsReported(bool isLengthened)
+    {
+        const string Pause = "cluster-manual-failover-timeout";
+        await using var cluster = await MoveCluster.StartAsync(version: "valkey", extra: [$"--{Pause}", "100"]);
+        await cluster.Keys.FillAsync(400);
+        var nodes = cluster.Watch();
+        await HoldTakeOverAsync(cluster, true);
+        Task? hanging = null;
+        nodes.Before = batch => isLengthened || !batch.Any(IsStart) ? Task.CompletedTask
+            : cluster.SendAsync(batch[0].Member, "CONFIG", "SET", Pause, "100");
+        nodes.After = (batch, replies) =>
+        {
+            if (replies.Any(reply => States(reply).Contains("failover-granted")))
+                LazyInitializer.EnsureInitialized(ref hanging, HangAsync);
+            return Task.FromResult(replies);
+        };
+
+        var failure = await Record.ExceptionAsync(() => cluster.MoveAsync(cluster.Some, nodes: nodes));
+
+        await hanging!;
+        Assert.True(isLengthened ? failure is null : $"{failure}".Contains("RI3258"), $"{failure}");
+        Assert.Equal("100", (await cluster.SendAsync(cluster.Master(0), "CONFIG", "GET", Pause)).Items[1].Text);
+
+        Task HangAsync() => cluster.Nodes.ExecuteAsync(
+            cluster.Master(3),
+            [RespCommand.Of("DEBUG", "SLEEP", "2"), RespCommand.Of("DEBUG", "SLOTMIGRATION", "PREVENT-FAILOVER", "0")],
+            cluster.Token);
+    }
+
     /// <summary>Before that nothing is lost by giving up, and the server does it.</summary>
     [NewerServersTheory]
     [InlineData("valkey")]

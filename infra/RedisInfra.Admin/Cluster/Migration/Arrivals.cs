@@ -52,8 +52,8 @@ internal sealed class Arrivals(MoveContext context)
     }
 
     /// <summary>Counts the keys that were on their way to masters that have failed. No slot may be moving.</summary>
-    /// <exception cref="DiagnosticException">There are fewer than before.</exception>
-    public async Task CheckAsync(ObservedCluster observed)
+    /// <returns>The slots that have fewer than before.</returns>
+    public async Task<IEnumerable<Diagnostic>> CheckAsync(ObservedCluster observed)
     {
         var lost = new List<Diagnostic>();
         foreach (var same in _unconfirmed.Where(one => one.IsInDoubt(observed)).GroupBy(one => one.To.Member.Name))
@@ -75,8 +75,7 @@ internal sealed class Arrivals(MoveContext context)
         }
         _unconfirmed.Clear();
         _followed.Clear();
-        if (lost.Count > 0)
-            throw new DiagnosticException(lost);
+        return lost;
     }
 
     private async Task CatchUpAsync(ClusterMasters masters, Member master)

@@ -17,11 +17,13 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
     private readonly ClusterMasters _masters = new(context, observed);
 
     /// <summary>Carries moves out in order, each as soon as both nodes are free.</summary>
-    public Task RunAsync(ImmutableArray<SlotMove> moves, MigrationMethod method)
+    public async Task RunAsync(ImmutableArray<SlotMove> moves, MigrationMethod method)
     {
         var dialect = SlotTaskDialect.Of(method);
         var imports = context.Options is { Gentle: false, LatencyLimit: null } ? dialect.MaxImports : 1;
-        return SideBySide.RunAsync(
+        await Task.WhenAll(moves.Select(move => move.From).Distinct()
+            .Select(from => context.Handoffs.LengthenPauseAsync(from, dialect)));
+        await SideBySide.RunAsync(
             moves,
             (move, running) => running.Count(other => other.To == move.To) < imports
                 && running.Count(other => other.From.Host == move.From.Host) < SourcesOnAHost

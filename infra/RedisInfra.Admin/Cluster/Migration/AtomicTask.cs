@@ -31,6 +31,7 @@ internal sealed class AtomicTask(
         var keys = await LookAsync();
         var arrival = context.Arrivals.Begin(masters, window, keys);
         var id = await StartAsync();
+        context.Handoffs.Started(window, dialect, id);
         try
         {
             await FollowAsync(id, keys);

@@ -9,6 +9,7 @@ internal sealed class MoveContext(
     INodes nodes, MoveOptions options, MoveTally tally, CancellationToken stop, CancellationToken abort)
 {
     private Arrivals? _arrivals;
+    private Handoffs? _handoffs;
 
     public INodes Nodes { get; } = nodes;
 
@@ -24,6 +25,9 @@ internal sealed class MoveContext(
 
     /// <summary>Moved keys that replicas may not have yet.</summary>
     public Arrivals Arrivals => LazyInitializer.EnsureInitialized(ref _arrivals, () => new Arrivals(this));
+
+    /// <summary>The ends of atomic migrations.</summary>
+    public Handoffs Handoffs => LazyInitializer.EnsureInitialized(ref _handoffs, () => new Handoffs(this));
 
     /// <summary>Allows one commit at a time.</summary>
     public CommitGate Commits { get; } = new();

@@ -76,6 +76,18 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             pulse.End();
             await beating;
             await context.Latency.DisposeAsync();
+            await LeaveAsync(context);
+        }
+    }
+
+    private async Task LeaveAsync(MoveContext context)
+    {
+        try
+        {
+            await context.Handoffs.RestoreAsync();
+        }
+        finally
+        {
             if (_nodes != _given)
                 await _nodes.LeaveAsync();
         }
@@ -99,7 +111,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                     throw MoveFormatter.Killed(killed);
                 var look = await LookAsync(observed, context.Stop);
                 if (look.Result is not RebalanceResult.NotReady)
-                    await context.Arrivals.CheckAsync(observed);
+                    await ReportLossesAsync(context, observed);
                 var isDone = _options.OnlyOpenSlots && !OpenSlotPlan.IsOpen(observed);
                 if (isDone || look.Result is RebalanceResult.Balanced)
                 {
@@ -150,6 +162,23 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                 throw new MoveTroubleException($"no slot moved in {rounds} tries ({trouble})", isFinal: true);
             await Task.Delay(s_retryPause, _nodes.Time, context.Stop);
         }
+    }
+
+    /// <summary>Stops the run if a fault may have cost keys or writes.</summary>
+    private static async Task ReportLossesAsync(MoveContext context, ObservedCluster observed)
+    {
+        List<Diagnostic> losses = [];
+        try
+        {
+            losses.AddRange(await context.Arrivals.CheckAsync(observed));
+            losses.AddRange(await context.Handoffs.CheckAsync(observed));
+        }
+        catch (Exception exception) when (losses.Count > 0 && IsTrouble(exception))
+        {
+            // What is known mustn't get lost with the next try.
+        }
+        if (losses.Count > 0)
+            throw new DiagnosticException(losses);
     }
 
     private async Task<(RebalanceResult Result, ClusterLoad Load)> LookAsync(

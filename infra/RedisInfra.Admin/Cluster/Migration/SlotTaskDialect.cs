@@ -23,6 +23,9 @@ internal abstract class SlotTaskDialect
     /// <summary>Most keys in one migration, unless a single slot has more.</summary>
     public virtual long MaxKeys => long.MaxValue;
 
+    /// <summary>The setting and the value with which a source pauses writes for up to a minute at the end.</summary>
+    public abstract (string Setting, long Value) LongPause { get; }
+
     /// <summary>The member that receives the commands.</summary>
     public abstract Member Asked(SlotWindow window);
 
@@ -59,6 +62,9 @@ internal abstract class SlotTaskDialect
     private sealed class RedisImport : SlotTaskDialect
     {
         public override RespCommand List { get; } = RespCommand.Of("CLUSTER", "MIGRATION", "STATUS", "ALL");
+
+        public override (string Setting, long Value) LongPause =>
+            ("cluster-slot-migration-write-pause-timeout", 60_000);
 
         public override Member Asked(SlotWindow window) => window.To;
 
@@ -114,6 +120,9 @@ internal abstract class SlotTaskDialect
         public override long MaxKeys => 100_000;
 
         public override RespCommand List { get; } = RespCommand.Of("CLUSTER", "GETSLOTMIGRATIONS");
+
+        /// <summary>It pauses for twice this time.</summary>
+        public override (string Setting, long Value) LongPause => ("cluster-manual-failover-timeout", 30_000);
 
         public override Member Asked(SlotWindow window) => window.From;
 
