@@ -44,7 +44,7 @@ public sealed class HazardTests
     /// the source's meanwhile.
     /// </summary>
     [Fact]
-    public async Task RunAsync_MigrateTimesOutAndHasCopied_TheSourcesValueArrives()
+    public async Task RunAsync_MigrateTimesOut_AWriteArrives_AndADeletedKeyIsNamed()
     {
         await using var cluster = await MoveCluster.StartAsync();
         foreach (var member in cluster.Members)
@@ -56,13 +56,13 @@ public sealed class HazardTests
         var tag = await cluster.UnusedTagAsync(cluster.Master(0));
         await cluster.Keys.FillTagAsync(tag, 20);
         var nodes = cluster.Watch();
-        string? written = null;
+        string? written = null, deleted = null;
         nodes.Before = batch =>
         {
             var migrate = batch.FirstOrDefault(sent => sent.Is("MIGRATE"));
             if (written is null && migrate is not null)
             {
-                written = migrate.Words[^1];
+                (written, deleted) = (migrate.Words[^1], migrate.Words[^2]);
                 cluster.Servers.Of(Destination(cluster, migrate)).Suspend();
             }
             return Task.CompletedTask;
@@ -77,6 +77,7 @@ public sealed class HazardTests
             if (errors.Count > 1)
                 return replies;
             await cluster.SendAsync(migrate.Member, "SET", written!, "the latest");
+            await cluster.SendAsync(migrate.Member, "DEL", deleted!);
             var destination = Destination(cluster, migrate);
             cluster.Servers.Of(destination).Continue();
             while ((await cluster.AskingAsync(destination, "EXISTS", written!)).Integer == 0)
@@ -86,8 +87,12 @@ public sealed class HazardTests
 
         // All slots of the first master, so that the tag's is among them.
         var request = new RebalanceRequest(cluster.Desired(4).WithWeights([0, 1, 1, 1]));
-        await cluster.MoveAsync(request, new MoveOptions { MaxSources = 1 }, nodes);
+        var stopped = await Assert.ThrowsAsync<MoveStoppedException>(
+            () => cluster.MoveAsync(request, new MoveOptions { MaxSources = 1 }, nodes));
+        await cluster.MoveAsync(request);
 
+        Assert.Contains("RI3259 1 key:", stopped.Message);
+        Assert.Contains($"afterwards: {deleted}", stopped.Message);
         Assert.Contains("IOERR", errors[0]);
         var owner = await cluster.OwnerAsync(KeySlot.Of(tag));
         Assert.Equal("the latest", (await cluster.SendAsync(owner, "GET", written!)).Text);

@@ -68,6 +68,8 @@ internal sealed class KeyMover(
         var took = context.Nodes.Time.GetElapsedTime(start);
         var keys = batch.Sum(group => group.Keys.Count);
         source.Pace.Took(keys, took, source.RoundTrip);
+        foreach (var (group, reply) in batch.Zip(replies))
+            Note(group, group.Keys, reply);
         var failed = Failed(batch, replies, isRetry: false);
         Count(keys - failed.Sum(group => group.Keys.Count));
         if (failed.Count > 0)
@@ -102,13 +104,29 @@ internal sealed class KeyMover(
             var replies = new List<RespValue>();
             foreach (var group in failed)
             {
-                replies.AddRange(await context.SendAsync(
-                    window.From, [Migrate(group, inBatch: 1, replaces: true)], source.Limits.ReplyTimeout));
+                var answers = await context.SendAsync(
+                    window.From,
+                    [.. group.Keys.Select(key => SlotCommands.Exists(key.Bytes)), Migrate(group, 1, replaces: true)],
+                    source.Limits.ReplyTimeout);
+                Note(group, group.Keys.Where((_, i) => answers[i] is { IsError: false, Integer: 1 }), answers[^1]);
+                replies.Add(answers[^1]);
             }
             var keys = failed.Sum(group => group.Keys.Count);
             failed = Failed(failed, [.. replies], isRetry: true);
             Count(keys - failed.Sum(group => group.Keys.Count));
         }
+    }
+
+    /// <summary>Keeps track of the keys that may be at both nodes.</summary>
+    /// <param name="group">The keys of a MIGRATE.</param>
+    /// <param name="present">Those that the source had just before.</param>
+    /// <param name="reply">Its reply.</param>
+    private void Note(KeyGroup group, IEnumerable<RespValue> present, RespValue reply)
+    {
+        if (MigrateReplies.Judge(reply) == MigrateVerdict.Ambiguous)
+            context.TimedOut.Add(group, window.To);
+        else if (MigrateReplies.Judge(reply) is MigrateVerdict.Done or MigrateVerdict.Busy)
+            context.TimedOut.Remove(present);
     }
 
     /// <summary>Returns the groups to repeat; throws for errors that repeating can't fix.</summary>

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Cluster.Migration;
@@ -82,7 +81,7 @@ internal static class Leftovers
         foreach (var some in keys.Chunk(AtOnce))
         {
             var replies = await nodes.SendAsync(owner,
-                [.. some.Select(key => RespCommand.OfBinary(["EXISTS"], key.Name))], default, cancellationToken);
+                [.. some.Select(key => SlotCommands.Exists(key.Name))], default, cancellationToken);
             missing.AddRange(some.Where((_, i) => replies[i].IsError || replies[i].Integer == 0));
         }
         return missing;

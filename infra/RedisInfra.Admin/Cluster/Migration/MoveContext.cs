@@ -10,6 +10,7 @@ internal sealed class MoveContext(
 {
     private Arrivals? _arrivals;
     private Handoffs? _handoffs;
+    private TimedOutKeys? _timedOut;
 
     public INodes Nodes { get; } = nodes;
 
@@ -28,6 +29,9 @@ internal sealed class MoveContext(
 
     /// <summary>The ends of atomic migrations.</summary>
     public Handoffs Handoffs => LazyInitializer.EnsureInitialized(ref _handoffs, () => new Handoffs(this));
+
+    /// <summary>Keys of which a destination may have an outdated copy.</summary>
+    public TimedOutKeys TimedOut => LazyInitializer.EnsureInitialized(ref _timedOut, () => new TimedOutKeys(this));
 
     /// <summary>Allows one commit at a time.</summary>
     public CommitGate Commits { get; } = new();

@@ -172,6 +172,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         {
             losses.AddRange(await context.Arrivals.CheckAsync(observed));
             losses.AddRange(await context.Handoffs.CheckAsync(observed));
+            losses.AddRange(await context.TimedOut.CheckAsync(observed));
         }
         catch (Exception exception) when (losses.Count > 0 && IsTrouble(exception))
         {

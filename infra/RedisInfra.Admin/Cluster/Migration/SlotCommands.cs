@@ -49,6 +49,8 @@ internal static class SlotCommands
     /// <summary>Deletes a key of a slot that is being imported.</summary>
     public static RespCommand[] Drop(ReadOnlyMemory<byte> key) => [Asking, RespCommand.OfBinary(["UNLINK"], key)];
 
+    public static RespCommand Exists(ReadOnlyMemory<byte> key) => RespCommand.OfBinary(["EXISTS"], key);
+
     public static RespCommand MemoryUsage(ReadOnlyMemory<byte> key) => RespCommand.OfBinary(["MEMORY", "USAGE"], key);
 
     /// <summary>MIGRATE for keys of one slot. It contains the destination's password (hazard 12).</summary>

@@ -1,0 +1,62 @@
+using System.Collections.Concurrent;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Tracking;
+using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Model.Cluster.Migration;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Admin.Cluster.Migration;
+
+/// <summary>
+/// A MIGRATE that times out may leave copies at the destination. If a client deletes such a key at the source before it
+/// is sent again, the copy takes its place (hazard 21). It can't be told from a key that a client has written anew, so
+/// it isn't deleted, but named.
+/// </summary>
+internal sealed class TimedOutKeys(MoveContext context)
+{
+    private const int MostNamed = 1000;
+    private readonly ConcurrentDictionary<ReadOnlyMemory<byte>, (int Slot, Member To)> _keys = new(KeyBytes.Instance);
+
+    public void Add(KeyGroup group, Member destination)
+    {
+        foreach (var key in group.Keys)
+            _keys[key.Bytes] = (group.Slot, destination);
+    }
+
+    /// <summary>Forgets keys that the source still had when they were sent again.</summary>
+    public void Remove(IEnumerable<RespValue> keys)
+    {
+        foreach (var key in _keys.IsEmpty ? [] : keys)
+            _keys.TryRemove(key.Bytes, out _);
+    }
+
+    /// <summary>Finds those of the others that exist at their destination, once no slot is open.</summary>
+    public async Task<IEnumerable<Diagnostic>> CheckAsync(ObservedCluster observed)
+    {
+        if (_keys.IsEmpty || OpenSlotPlan.IsOpen(observed))
+            return [];
+        var names = new List<string>();
+        foreach (var owner in observed.Live.Where(view => view.Self.IsMaster))
+        {
+            List<HeldKey> keys =
+            [
+                .. from one in _keys
+                   where one.Value.To.Shard == owner.Member.Shard && owner.Self.Slots.Contains(one.Value.Slot)
+                   orderby RingKeyText.Of(one.Key.Span)
+                   select new HeldKey(one.Value.Slot, one.Key),
+            ];
+            var missing = await Leftovers.MissingAsync(context.Nodes, owner.Member, keys, context.Abort);
+            names.AddRange(keys.Except(missing).Select(key => RingKeyText.Of(key.Name.Span)));
+        }
+        _keys.Clear();
+        return names is [] ? [] :
+        [
+            new Diagnostic("RI3259", Amounts.Count(names.Count, "key"),
+                $"a MIGRATE timed out, and the source no longer had these afterwards: {Amounts.List(names, MostNamed)}",
+                "they exist at the destination. If a client has deleted one meanwhile, its old value is back",
+                "Delete those that your applications had deleted, and keep the others"),
+        ];
+    }
+}
