@@ -15,7 +15,8 @@ internal sealed class NodeActions(NodeFiles files, NodePeers peers)
 
     /// <param name="decision">What is done.</param>
     /// <param name="isLogged">False if the caller logs it.</param>
-    public async Task DoAsync(NodeDecision decision, bool isLogged = true)
+    /// <param name="self">The server's own line, if it runs. A successor must know its open slots.</param>
+    public async Task DoAsync(NodeDecision decision, bool isLogged = true, NodeLine? self = null)
     {
         if (isLogged && decision.Reason != _reason)
             Log.Write($"{decision.Step}", decision.Reason);
@@ -24,7 +25,7 @@ internal sealed class NodeActions(NodeFiles files, NodePeers peers)
             files.WriteNodes(nodes);
         if (decision.Replica is { } replica)
         {
-            await peers.OrderAsync(replica, decision.Step);
+            await peers.OrderAsync(replica, decision.Step, self?.Migrating ?? []);
             _order = (decision, TimeProvider.System.GetTimestamp());
         }
     }

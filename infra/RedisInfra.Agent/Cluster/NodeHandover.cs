@@ -1,6 +1,8 @@
 using System.Runtime.InteropServices;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
@@ -12,6 +14,9 @@ internal sealed class NodeHandover(Pod pod, LocalServer server, NodePeers peers,
     private const string Title = "proc-title-template", Note = "{title} {listen-addr} redisinfra:stopping";
 
     private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(1), s_endsWithin = TimeSpan.FromSeconds(15);
+
+    /// <summary>Until a new master has opened the slots, it reports keys as missing.</summary>
+    private static readonly TimeSpan s_promotionPoll = TimeSpan.FromMilliseconds(1);
 
     private readonly TaskCompletionSource _mayStop = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly NodeFiles _files = new(pod);
@@ -66,10 +71,41 @@ internal sealed class NodeHandover(Pod pod, LocalServer server, NodePeers peers,
             Order = actions.Order,
         };
         var decision = HandoverPlanner.Next(turn, await peers.AskAsync(online, s_answerWithin));
-        await actions.DoAsync(decision);
+        await actions.DoAsync(decision, self: self);
         if (decision.Step == NodeStep.Stop)
             _mayStop.TrySetResult();
         return isLeaving || turn.Waited < NodeOrder.Lasts;
+    }
+
+    /// <summary>At a replica that takes over: opens the slots that its master had open, as soon as it may.</summary>
+    /// <param name="migrating">See <see cref="NodeMessage.Migrating"/>.</param>
+    public async Task OpenAgainAsync(Dictionary<string, string> migrating)
+    {
+        try
+        {
+            // Replicas of Valkey 8 know them.
+            if (migrating.Count == 0 || (await new NodeLinks(pod, server).NodesAsync()).Self is { HasOpenSlots: true })
+                return;
+            RespCommand[] commands =
+            [
+                .. from destination in migrating
+                   from slot in SlotSet.Parse(destination.Value)
+                   select RespCommand.Of("CLUSTER", "SETSLOT", $"{slot}", "MIGRATING", destination.Key),
+            ];
+            for (var start = Time.GetTimestamp(); (await server.SendManyAsync(commands[..1]))[0].IsError;)
+            {
+                if (Time.GetElapsedTime(start) > NodeOrder.Lasts)
+                    return;
+                await Task.Delay(s_promotionPoll, Time);
+            }
+
+            await server.SendManyAsync(commands);
+            Log.Write("open", $"its master was moving the slots {string.Join(',', migrating.Values)}");
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
+        {
+            Log.Write("open", $"the slots that its master was moving can't be opened: {exception.Message}");
+        }
     }
 
     /// <summary>

@@ -29,6 +29,9 @@ internal sealed partial record NodeMessage
     /// <summary>In a question: how the receiver should take over.</summary>
     public NodeStep? Order { get; init; }
 
+    /// <summary>With an order: by the id of a destination, the slots of which it has some keys already.</summary>
+    public Dictionary<string, string>? Migrating { get; init; }
+
     /// <summary>What the server says; null if it doesn't, or loads its data.</summary>
     public string? Info { get; init; }
 

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Slots;
 
 namespace RedisInfra.Agent;
 
@@ -31,10 +32,14 @@ internal sealed class NodePeers(Pod pod)
     }
 
     /// <summary>Tells a replica that has just answered to take over. Its next answer shows whether it has.</summary>
-    public Task OrderAsync(string host, NodeStep order) => Network.OrNullAsync(s_orderWithin, token =>
-        _tickets.GetValueOrDefault(host) is { } ticket
-            ? AskAgentAsync(host, new() { Order = order, Ticket = ticket }, token)
+    public Task OrderAsync(string host, NodeStep order, IEnumerable<(int Slot, string To)> migrating)
+    {
+        var slots = migrating.GroupBy(one => one.To, one => one.Slot)
+            .ToDictionary(same => same.Key, same => $"{SlotSet.OfSlots(same)}");
+        return Network.OrNullAsync(s_orderWithin, token => _tickets.GetValueOrDefault(host) is { } ticket
+            ? AskAgentAsync(host, new() { Order = order, Ticket = ticket, Migrating = slots }, token)
             : AskServerAsync(host, order, token));
+    }
 
     private async Task<NodeReport?> AskAsync(string host, TimeSpan within)
     {

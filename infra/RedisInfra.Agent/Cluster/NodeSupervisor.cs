@@ -8,7 +8,7 @@ namespace RedisInfra.Agent;
 /// <summary>Supervises a member of a Redis Cluster. While all is well, it asks no other member.</summary>
 internal sealed class NodeSupervisor : ServerSupervisor
 {
-    private const int MaxQuestionBytes = 1024;
+    private const int MaxQuestionBytes = 16 * 1024;
 
     private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(1), s_recallWithin = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_readyWithoutLink = TimeSpan.FromSeconds(5);
@@ -213,6 +213,7 @@ internal sealed class NodeSupervisor : ServerSupervisor
                 _ticket = NewTicket();
                 Log.Write($"{order}", "the agent of its master asks for it");
                 await Server.SendAsync(NodeMessage.CommandFor(order));
+                _ = _handover.OpenAgainAsync(question.Migrating ?? []);
                 Wake();
             }
 

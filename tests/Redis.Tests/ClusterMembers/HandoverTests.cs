@@ -71,6 +71,27 @@ public sealed class HandoverTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task AMasterWhoseSlotsStayOpen_PassesThemOn_AndTheNextRunFinishes()
+    {
+        var destination = _pods.Of(1, 0);
+        var (from, to) = (await IdAsync(Master), await IdAsync(destination));
+        var slot = await _pods.CliAsync(Master, "CLUSTER", "KEYSLOT", "{b}moved");
+        await _pods.CliAsync(destination, "CLUSTER", "SETSLOT", slot, "IMPORTING", from);
+        Assert.Equal("OK", await _pods.CliAsync(Master, "CLUSTER", "SETSLOT", slot, "MIGRATING", to));
+        Assert.Equal("OK", await _pods.CliAsync(Master, "SET", "{b}moved", "1"));
+
+        await Master.LeaveAsync(_pods.Deadline);
+
+        Assert.True(await _pods.IsMasterAsync(Replica));
+        Assert.Contains($"[{slot}->-{to}]", await _pods.CliAsync(Replica, "CLUSTER", "NODES"));
+        await new Rebalancer(_pods.Connections, new(_pods.Desired), new() { OnlyOpenSlots = true })
+            .RunAsync(_pods.Deadline);
+        Assert.Equal("1", await _pods.CliAsync(destination, "GET", "{b}moved"));
+
+        Task<string> IdAsync(LocalPod pod) => _pods.CliAsync(pod, "CLUSTER", "MYID");
+    }
+
+    [Fact]
     public async Task AReplicaThatLeavesToo_IsNoCandidateAndTheMasterDoesNotWait()
     {
         await LeaveAsync(Replica);

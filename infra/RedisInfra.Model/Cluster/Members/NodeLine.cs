@@ -17,8 +17,18 @@ public sealed record NodeLine(string Id, string Address, string Flags, string? M
     /// <summary>Whether there is a link to it, or an attempt.</summary>
     public bool IsConnected { get; init; } = true;
 
-    /// <summary>Whether slots are being moved from or to it. Its replicas don't know that.</summary>
-    public bool HasOpenSlots { get; init; }
+    /// <summary>The slots that are being moved from or to it, as Redis prints them.</summary>
+    public string OpenSlots { get; init; } = "";
+
+    /// <summary>Whether there are any. Its replicas don't know that.</summary>
+    public bool HasOpenSlots => OpenSlots != "";
+
+    /// <summary>Those that are being moved from it, each with the id of its destination.</summary>
+    public IEnumerable<(int Slot, string To)> Migrating =>
+        from open in OpenSlots.Split(' ')
+        let parts = open.Trim('[', ']').Split("->-")
+        where parts.Length == 2
+        select ((int)Number(parts[0]), parts[1]);
 
     /// <summary>Whether this is the node that has written the line.</summary>
     public bool IsSelf => Has("myself");
@@ -49,7 +59,7 @@ public sealed record NodeLine(string Id, string Address, string Flags, string? M
         {
             Pong = Number(pong),
             IsConnected = link == "connected",
-            HasOpenSlots = slots.Any(slot => slot[0] == '['),
+            OpenSlots = string.Join(' ', slots.Where(slot => slot[0] == '[')),
         }
         : null;
 

@@ -40,7 +40,7 @@ public sealed record NodeTable(IReadOnlyList<NodeLine> Lines, long CurrentEpoch 
                 .. Lines.Select(line => line.Id == self.Id ? self : line with
                 {
                     Flags = line.Flags.Replace("myself,", "", StringComparison.Ordinal),
-                    HasOpenSlots = false,
+                    OpenSlots = "",
                 }),
             ],
         };
