@@ -44,19 +44,23 @@ internal sealed class RolloutPods : IAsyncDisposable
         await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
 
     /// <summary>The pods that have another template than their StatefulSet, in the order of their workloads.</summary>
-    /// <param name="changed">StatefulSets whose template will change.</param>
+    /// <param name="changed">In a preview, the StatefulSets whose declared template has changed; else null.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task<ImmutableArray<RolloutPod>> OutdatedAsync(
-        IReadOnlyCollection<string> changed, CancellationToken cancellationToken)
+        IReadOnlyCollection<string>? changed, CancellationToken cancellationToken)
     {
         var sets = await SetsAsync(cancellationToken);
         var pods = (await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken)).ToLookup(StuckPods.SetOf);
         var outdated = new List<RolloutPod>();
         foreach (var (place, set) in sets.Index())
         {
+            // An update that was interrupted may have applied a template that the state doesn't know.
+            var applied = (string?)set["metadata"]?["annotations"]?[TemplateAnnotation.Key];
+            var willChange = changed is not null
+                && (changed.Contains(set.Name()) || (applied is not null && !_inputs.Digests.Contains(applied)));
             outdated.AddRange(
                 from pod in pods[set.Name()]
-                where changed.Contains(set.Name()) || StuckPods.IsOutdated(pod, set)
+                where willChange || StuckPods.IsOutdated(pod, set)
                 select new RolloutPod(pod.Name(), place, PodDiagnosis.IsReady(pod), IsMaster: false));
         }
 

@@ -17,7 +17,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         RolloutInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
-        yield return (await pods.OutdatedAsync([], cancellationToken)).Length > 0 ? Drift.Work : Drift.None;
+        yield return (await pods.OutdatedAsync(null, cancellationToken)).Length > 0 ? Drift.Work : Drift.None;
     }
 
     protected override Task PreviewAsync(Change<RolloutInputs> change, CancellationToken cancellationToken)

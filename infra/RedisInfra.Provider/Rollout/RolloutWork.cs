@@ -41,7 +41,7 @@ internal sealed class RolloutWork(
         var broken = await pods.UnreadyAsync(cancellationToken);
         var (progressed, most) = (start, 0);
         Diagnostic? refusal = null;
-        while (await pods.OutdatedAsync([], cancellationToken) is [_, ..] left)
+        while (await pods.OutdatedAsync(null, cancellationToken) is [_, ..] left)
         {
             _deleted.Clear();
             var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.MaxUnavailable;

@@ -5,6 +5,7 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -166,6 +167,18 @@ public sealed partial class RolloutTests
         Assert.Contains(_engine.Lines, line => line.Message == "restart order: cache-1-1, cache-1-0 (master); "
             + "one after another, in about 42 s plus the time to load the data [effect: restart]");
         Assert.Empty(_restarted);
+    }
+
+    [Fact]
+    public async Task Preview_AnInterruptedChangeIsSetBack_NamesThePodsThatHaveIt()
+    {
+        PutSet("cache-0", "old");
+        _cluster.Standing["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
+            new JsonObject { [TemplateAnnotation.Key] = "cache-0@interrupted" };
+
+        await UpdateAsync(preview: true);
+
+        Assert.Contains(_engine.Lines, line => line.Message.StartsWith("restart order: cache-0-0, cache-0-1 (master)"));
     }
 
     [Fact]
