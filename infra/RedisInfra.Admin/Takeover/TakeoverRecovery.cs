@@ -130,23 +130,25 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     public async Task ForgetAsync(CancellationToken token)
     {
         var record = await StoredAsync(token);
+        var removed = $"the takeover of {record?.Source} is removed";
+        // If the target is destroyed, only the source is left to write to. A silent server may come back.
+        if (record?.Stage == TakeoverStage.Switching
+            && (await TargetAsync(token)).Found is not { Servers: [], Silent: [] })
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI8024", request.Target.Name, removed, "its switch was interrupted, so clients may be unable to write",
+                $"Declare takeOver again, and run up: it finishes the switch. Or go back: {GoingBack}"));
+        }
+
         if (record is { Stage: not TakeoverStage.Done })
         {
-            // If the target is destroyed, only the source is left to write to. A silent server may come back.
-            var isUndone = record.Stage == TakeoverStage.Copying
-                || (await TargetAsync(token)).Found is { Servers: [], Silent: [] };
             await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
-            await (isUndone ? UndoAsync(record, old, token) : Task.CompletedTask);
+            await UndoAsync(record, old, token);
             await Warn(new(
-                "RI8017", request.Target.Name, $"the takeover of {record.Source} is removed", "it hasn't finished",
-                (record.Stage, isUndone) switch
-                {
-                    (TakeoverStage.Copying, _) => "The source has all keys. This deployment may lack some",
-                    (_, true) => "The source has no fence any more, and lacks all that clients have written here. "
-                        + $"It may not serve yet: {GoingBack}",
-                    _ => "This deployment has all keys, and the source is fenced. Lead the clients here. Only if none "
-                        + $"has written here, you can go back instead: {GoingBack}",
-                },
+                "RI8017", request.Target.Name, removed, "it hasn't finished",
+                record.Stage == TakeoverStage.Copying ? "The source has all keys. This deployment may lack some"
+                    : "The source has no fence any more, and lacks all that clients have written here. It may not "
+                        + $"serve yet: {GoingBack}",
                 Severity.Warning));
         }
 

@@ -54,6 +54,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     public async Task<string?> RecoverAsync(CancellationToken token) => (await _recovery.RunAsync(token)).Said;
 
     /// <summary>Leaves the source as it was, unless the switch has happened, and deletes the record.</summary>
+    /// <exception cref="DiagnosticException">The switch was interrupted, and the target still exists.</exception>
     public Task ForgetAsync(CancellationToken token) => _recovery.ForgetAsync(token);
 
     /// <summary>Does all that is left.</summary>

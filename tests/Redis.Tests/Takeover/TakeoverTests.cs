@@ -162,9 +162,10 @@ public sealed class TakeoverTests : IDisposable
     }
 
     [Theory]
-    [InlineData(false, "NOREPLICAS")]
-    [InlineData(true, "")]
-    public async Task RemovedDuringTheSwitch_TheFenceIsOnlyLiftedIfTheTargetIsGone(bool isDestroyed, string error)
+    [InlineData(false, "NOREPLICAS", "RI8024")]
+    [InlineData(true, "", "RI8017")]
+    public async Task RemovedDuringTheSwitch_IsRefused_UnlessTheTargetIsGone(
+        bool isDestroyed, string error, string code)
     {
         await using var old = await StartAsync(Standalone);
         var desired = await StartAsync(Standalone);
@@ -174,9 +175,10 @@ public sealed class TakeoverTests : IDisposable
         scene.Site.Record = scene.Site.Record! with { Stage = TakeoverStage.Switching };
         scene.Site.IsDestroyed = isDestroyed;
 
-        await scene.Run.ForgetAsync(Token);
+        var refusal = await Record.ExceptionAsync(() => scene.Run.ForgetAsync(Token));
 
-        Assert.Equal((error, "RI8017"), (await WriteAsync(old), Assert.Single(scene.Warnings).Code));
+        Assert.Contains(code, refusal?.Message ?? Assert.Single(scene.Warnings).Code);
+        Assert.Equal((error, isDestroyed), (await WriteAsync(old), scene.Site.Record is null));
     }
 
     [Fact]
