@@ -41,7 +41,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
                 settings == fence ? WriteFence.None : settings,
                 server.Watches, access.Directory.OwnerOf(server.Place), server.Note)
             {
-                IsMember = server.Node is not null,
+                Slots = server.Node?.Slots.ToString(),
                 IsMaster = server.IsMaster,
                 Hides = source.MasterName is not null && access.Directory.MayClose(server.Place),
             };
@@ -116,9 +116,10 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     public async Task<List<OldServer>> CloseAsync(IReadOnlyList<OldServer> servers, CancellationToken token)
     {
         var silent = await CloseSentinelsAsync(servers, token);
+        var members = servers.Where(one => one.Slots is not null);
         // A message that is on its way can give a member some slots back.
         for (var round = 0; round < 2; round++)
-            silent.AddRange(await FailedAsync(servers.Except(silent).Where(one => one.IsMember), DropSlotsAsync));
+            silent.AddRange(await FailedAsync(members.Except(silent), DropSlotsAsync));
         silent.AddRange(await TryAsync(
             servers.Except(silent).Where(one => one.Watches is null),
             one =>

@@ -116,7 +116,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
                 "it doesn't answer", "Make sure that it is stopped", Severity.Warning));
         }
 
-        return $"Clients now use this deployment. {record.Advice}";
+        return $"Clients now use this deployment. {record.Advice}{SlotsIn(record)}";
     }
 
     /// <summary>The old pods that take writes again after the switch, because they have restarted.</summary>
@@ -148,7 +148,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
                 "RI8017", request.Target.Name, removed, "it hasn't finished",
                 record.Stage == TakeoverStage.Copying ? "The source has all keys. This deployment may lack some"
                     : "The source has no fence any more, and lacks all that clients have written here. It may not "
-                        + $"serve yet: {GoingBack}",
+                        + $"serve yet: {GoingBack}{SlotsIn(record)}",
                 Severity.Warning));
         }
 
@@ -174,6 +174,11 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     /// <summary>Nothing says that a host, or a pod of another workload, is still the old server.</summary>
     private static List<OldServer> StillThere(TakeoverRecord record, ServerAccess access) =>
         [.. record.Old.Where(one => one.Owner is not null && one.Owner == access.Directory.OwnerOf(one.Place))];
+
+    /// <summary>Nothing else tells which slots the members of an old cluster have dropped.</summary>
+    private static string SlotsIn(TakeoverRecord record) =>
+        record.Old.Where(one => one.Slots is [_, ..]).Select(one => $"\n  {one.Place} {one.Slots}").ToList()
+            is [_, ..] lines ? $"\nTo go back, you need the slots of the old masters:{string.Concat(lines)}" : "";
 
     private static string Lifting(IEnumerable<OldServer> servers)
     {

@@ -11,8 +11,8 @@ namespace RedisInfra.Model.Takeover;
 public sealed record OldServer(
     ServerPlace Place, WriteFence? Settings = null, string? Watches = null, string? Owner = null, string Note = "")
 {
-    /// <summary>Whether it is a member of a Redis Cluster.</summary>
-    public bool IsMember { get; set; }
+    /// <summary>The slots that it had, if it is a member of a Redis Cluster; else null.</summary>
+    public string? Slots { get; set; }
 
     /// <summary>Whether clients wrote keys there.</summary>
     public bool IsMaster { get; set; }

@@ -146,6 +146,33 @@ public sealed class TakeoverTests : IDisposable
         }
     }
 
+    [NewerServersTheory]
+    [InlineData("8.6")]
+    public async Task OldCluster_WithThePrintedSlots_ServesItsKeysAgain(string version)
+    {
+        await using var old = await StartAsync(Cluster, version);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await SampleData.FillAsync(old);
+        var before = await DigestAsync(old);
+
+        var said = await scene.Run.RunAsync(Token);
+
+        for (var shard = 0; shard < old.Shards; shard++)
+        {
+            var range = Regex.Match(said!, $@":{old[shard].Port} (\d+)-(\d+)").Groups;
+            await ReconnectedAsync(old, $"CLUSTER ADDSLOTSRANGE {range[1]} {range[2]}", shard);
+        }
+
+        for (var shard = 0; shard < old.Shards; shard++)
+        {
+            while (!(await ReconnectedAsync(old, "CLUSTER INFO", shard)).Text.Contains("cluster_state:ok"))
+                await Task.Delay(20, Token);
+        }
+
+        Assert.Equal(before, await DigestAsync(old));
+    }
+
     [Fact]
     public async Task GivenUpWhileFenced_TheSourceIsAsItWas()
     {
