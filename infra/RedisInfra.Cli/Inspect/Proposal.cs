@@ -47,6 +47,12 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     {
         yield return $"Takes over {Summary}.";
         yield return "It only rehearses until you remove that setting. Check which clients may connect.";
+        if (Services.Count == 0)
+            yield return "Name the Services of the clients as aliases, or give the clients a new address.";
+        if (Source.Ring is not null)
+            yield return "Set the image of the proxies: docs/reference/twemproxy.md.";
+        if (Request.User is { } user)
+            yield return $"The deployment needs the password of the clients, and its takeover that of {user}.";
         if (Request.Tls)
             yield return "Declare TLS with a certificate that the clients trust, and name the old authority's Secret.";
         if (Survey.ModuleTypes is [_, ..] types)
@@ -127,7 +133,8 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         var hasOpenSentinels = HasOpenSentinels && PasswordLength > 0 && Source.Ring is null;
         if (hasOpenSentinels)
             yield return Setting.Of("SentinelPassword", "");
-        if (PasswordLength < StrongPassword || hasOpenSentinels)
+        // The password of another user says nothing about that of the clients.
+        if (PasswordLength == 0 || (PasswordLength < StrongPassword && Request.User is null) || hasOpenSentinels)
             yield return Setting.Of("AllowWeakPasswords", true);
     }
 
