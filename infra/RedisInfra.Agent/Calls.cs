@@ -20,7 +20,7 @@ internal sealed class Calls(Supervisor supervisor)
         try
         {
             if (Read(line.Span) is not { Credential: { } credential, Call: { } call })
-                return new(AgentOutcome.Unavailable, $"build {Upgrade.Build} of its agent doesn't know this call");
+                return new(AgentOutcome.Unavailable, "its agent is from another version, and doesn't know this call");
             if (!AreEqual(credential, AccessFolder.Now.Read(PodLayout.Credential)))
             {
                 return new(

@@ -29,13 +29,6 @@ internal static class Linux
             throw Failure($"process {process}", error);
     }
 
-    /// <summary>Runs another program in this process. It only returns by throwing.</summary>
-    public static void Become(string program, params string[] arguments)
-    {
-        _ = execv(program, [program, .. arguments, null]);
-        throw Failure(program, Marshal.GetLastPInvokeError());
-    }
-
     private static IOException Failure(string what, int error) => new($"{what}: {new Win32Exception(error).Message}");
 
     [DllImport("libc", SetLastError = true)]
@@ -46,9 +39,6 @@ internal static class Linux
 
     [DllImport("libc", SetLastError = true)]
     private static extern int kill(int process, int signal);
-
-    [DllImport("libc", SetLastError = true)]
-    private static extern int execv(string program, string?[] arguments);
 
     [DllImport("libc")]
     private static extern uint getuid();

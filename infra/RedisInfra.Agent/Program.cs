@@ -40,11 +40,11 @@ switch (args)
             ServerKind.Cluster => new NodeSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
             _ => new ServerSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
         };
-        Log.Write("begin", $"this is build {Upgrade.Build} of the agent");
+        Log.Write("begin", $"this is version {typeof(Supervisor).Assembly.GetName().Version?.ToString(3)} of the agent");
         // None of them ends. If one fails, the kubelet starts the agent again, and the server doesn't notice.
         await await Task.WhenAny(
             new Calls(supervisor).ListenAsync(), new Probes(supervisor).ListenAsync(), supervisor.RunAsync(),
-            Upgrade.WatchAsync(supervisor), ReturnMemoryAsync());
+            ReturnMemoryAsync());
         return 1;
     default:
         await Console.Error.WriteLineAsync(

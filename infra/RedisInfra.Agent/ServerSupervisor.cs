@@ -23,7 +23,7 @@ internal class ServerSupervisor : RedisSupervisor
             "the agent has just started");
     }
 
-    public override AgentStatus Status => new(Upgrade.Build, _decision.IsReady, _decision.Reason)
+    public override AgentStatus Status => new(_decision.IsReady, _decision.Reason)
     {
         Damage = _check?.Result.Damage,
         LoadFailure = Pod.State.FailedToLoad ? "it has ended while it loaded its files" : null,

@@ -20,7 +20,7 @@ internal sealed class SentinelSupervisor : RedisSupervisor
     {
         _reader = new ReportReader(pod.Host, Server.SendManyAsync);
         _peers = new Peers(pod, async message => message with { Sentinel = await ReportAsync() }, Wake);
-        _status = new(Upgrade.Build, Processes.Runs(pod.State.Process), "the agent has just started");
+        _status = new(Processes.Runs(pod.State.Process), "the agent has just started");
     }
 
     public override AgentStatus Status => _status;
@@ -130,6 +130,6 @@ internal sealed class SentinelSupervisor : RedisSupervisor
     {
         if (reason != _status.Reason)
             Log.Write(decision, reason);
-        _status = new(Upgrade.Build, isReady, reason);
+        _status = new(isReady, reason);
     }
 }

@@ -16,8 +16,8 @@ internal sealed class ProxySupervisor : Supervisor
         (_hangTimeout, _shards, _health) = (hangTimeout, new(_processes), new(_processes));
 
     public override AgentStatus Status => _processes.State.Nutcrackers is []
-        ? new(Upgrade.Build, false, _decision?.Reason ?? "the agent has just started")
-        : new(Upgrade.Build, _health.Failure is null, _health.Failure ?? "a shard answers through the proxy");
+        ? new(false, _decision?.Reason ?? "the agent has just started")
+        : new(_health.Failure is null, _health.Failure ?? "a shard answers through the proxy");
 
     public override async Task RunAsync() =>
         await await Task.WhenAny(_shards.FollowAsync(), _health.WatchAsync(), base.RunAsync());

@@ -13,7 +13,7 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
     private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(3);
 
     private CertificateRotation? _certificates = StateFile.Read(StateFile.Default.CertificateRotation);
-    private AgentStatus _status = new(Upgrade.Build, false, "the agent has just started");
+    private AgentStatus _status = new(false, "the agent has just started");
     private long? _silentSince;
 
     /// <summary>The files when the wait began. Somebody who copies those of another server mustn't start it.</summary>
@@ -111,6 +111,6 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
     {
         if (reason != _status.Reason)
             Log.Write(decision, reason);
-        _status = new(Upgrade.Build, decision == "serve", reason);
+        _status = new(decision == "serve", reason);
     }
 }

@@ -55,7 +55,7 @@ public static class ScriptCalls
     private static string[] Ask(string lines) =>
         ["sh", "-c", $"printf %s \"$0\" | timeout 8 sh {Folder}/cli.sh -h 127.0.0.1", lines];
 
-    private static AgentStatus Status(string damage) => new("", IsReady: false, damage)
+    private static AgentStatus Status(string damage) => new(IsReady: false, damage)
     {
         Damage = damage is "" or Newer ? null : damage,
         LoadFailure = damage == Newer ? Newer : null,

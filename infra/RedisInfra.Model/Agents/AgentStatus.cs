@@ -1,10 +1,9 @@
 namespace RedisInfra.Model.Agents;
 
 /// <summary>What an agent knows about itself and its server.</summary>
-/// <param name="Build">Identifies the agent's program.</param>
 /// <param name="IsReady">Whether the server is ready for clients.</param>
 /// <param name="Reason">The reason for the agent's last decision.</param>
-public sealed record AgentStatus(string Build, bool IsReady, string Reason)
+public sealed record AgentStatus(bool IsReady, string Reason)
 {
     /// <summary>What is damaged in the server's files, and how much; null if no damage is known.</summary>
     public string? Damage { get; init; }

@@ -12,11 +12,8 @@ public static class PodLayout
     /// <summary>The folder with the agent's program. Its content changes while the pod runs.</summary>
     public const string AgentFolder = "/opt/redisinfra";
 
-    /// <summary>The agent's program in <see cref="AgentFolder"/>.</summary>
+    /// <summary>The agent's loader in <see cref="AgentFolder"/>.</summary>
     public const string AgentProgram = "redisinfra-agent.dll";
-
-    /// <summary>The file beside the program that has its <see cref="AgentStatus.Build"/>.</summary>
-    public const string AgentBuild = "build";
 
     /// <summary>The folder with redis.conf. Its content never changes while the pod runs.</summary>
     public const string ConfigFolder = "/etc/redisinfra";

@@ -1,37 +1,41 @@
-using System.Reflection.Metadata;
-using System.Reflection.PortableExecutable;
+using System.Collections.Immutable;
+using System.Security.Cryptography;
 using System.Text;
-using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Provider.Agents;
 
-/// <summary>The agent that this provider carries.</summary>
+/// <summary>The agent that this provider carries: its loader, and its compressed assemblies.</summary>
 internal static class AgentProgram
 {
-    /// <summary>Its <see cref="AgentStatus.Build"/>.</summary>
-    public static string Build { get; } = BuildOf(Read(PodLayout.AgentProgram));
+    private const string ResourcePrefix = "agent/";
+    private const int DigestLength = 12;
 
-    /// <summary>The files of <see cref="PodLayout.AgentFolder"/> by name.</summary>
-    public static IReadOnlyDictionary<string, byte[]> Files { get; } = new Dictionary<string, byte[]>(
-        from name in typeof(AgentProgram).Assembly.GetManifestResourceNames()
-        where !name.EndsWith(".xml", StringComparison.Ordinal) // The documentation of the components.
-        select KeyValuePair.Create(name, Read(name)))
-    {
-        [PodLayout.AgentBuild] = Encoding.ASCII.GetBytes(Build),
-    };
+    /// <summary>The files of <see cref="Model.Agents.PodLayout.AgentFolder"/> by name.</summary>
+    public static ImmutableSortedDictionary<string, byte[]> Files { get; } = typeof(AgentProgram).Assembly
+        .GetManifestResourceNames()
+        .Where(name => name.StartsWith(ResourcePrefix, StringComparison.Ordinal))
+        .ToImmutableSortedDictionary(name => name[ResourcePrefix.Length..], Read, StringComparer.Ordinal);
 
-    private static byte[] Read(string name)
+    /// <summary>Identifies the content of <see cref="Files"/>.</summary>
+    public static string Digest { get; } = ComputeDigest();
+
+    private static byte[] Read(string resource)
     {
-        using var file = typeof(AgentProgram).Assembly.GetManifestResourceStream(name)!;
+        using var file = typeof(AgentProgram).Assembly.GetManifestResourceStream(resource)!;
         var content = new byte[file.Length];
         file.ReadExactly(content);
         return content;
     }
 
-    private static string BuildOf(byte[] program)
+    private static string ComputeDigest()
     {
-        using var file = new PEReader(new MemoryStream(program));
-        var metadata = file.GetMetadataReader();
-        return $"{metadata.GetGuid(metadata.GetModuleDefinition().Mvid):N}";
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var (name, content) in Files)
+        {
+            hash.AppendData(Encoding.UTF8.GetBytes($"{name}\0{content.Length}\0"));
+            hash.AppendData(content);
+        }
+
+        return Convert.ToHexStringLower(hash.GetHashAndReset())[..DigestLength];
     }
 }

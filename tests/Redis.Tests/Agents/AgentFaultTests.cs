@@ -4,7 +4,6 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
-using RedisInfra.Provider.Agents;
 
 namespace Redis.Tests.Agents;
 
@@ -13,31 +12,15 @@ namespace Redis.Tests.Agents;
 public sealed class AgentFaultTests : AgentTest
 {
     [Fact]
-    public async Task Agent_KilledOrReplaced_LeavesTheServerAlone()
+    public async Task Agent_Killed_LeavesTheServerAlone()
     {
         await StartAsync(RedisPersistence.None);
         await AskAsync("SET", "key", "1");
 
         await Pod.StartAgentAsync(Deadline);
+
         Assert.True(await Pod.IsReadyAsync(Deadline));
-
-        // Another build: the same program with another id.
-        var (old, other) = (Guid.Parse(AgentProgram.Build), Guid.NewGuid());
-        var program = AgentProgram.Files[PodLayout.AgentProgram].ToArray();
-        other.ToByteArray().CopyTo(program, program.AsSpan().IndexOf(old.ToByteArray()));
-        Replace(PodLayout.AgentProgram, program);
-        Replace(PodLayout.AgentBuild, Encoding.ASCII.GetBytes($"{other:N}"));
-        await Pod.UntilLoggedAsync($"this is build {other:N}", Deadline);
-        await Pod.UntilReadyAsync(true, Deadline);
-
-        Assert.False(Pod.Agent!.HasExited);
         Assert.Equal("1", await AskAsync("GET", "key"));
-
-        void Replace(string name, byte[] content)
-        {
-            File.WriteAllBytes(Pod.PathOf("/new"), content);
-            File.Move(Pod.PathOf("/new"), Pod.PathOf($"{PodLayout.AgentFolder}/{name}"), overwrite: true);
-        }
     }
 
     [Fact]

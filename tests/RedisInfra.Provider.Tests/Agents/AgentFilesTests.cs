@@ -3,7 +3,6 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Agents;
 using RedisInfra.Provider.Shared;
 
@@ -58,41 +57,10 @@ public sealed class AgentFilesTests
         await CreateAsync();
         Assert.False(await DiffersAsync());
 
-        _cluster.Standing["ConfigMap prod/cache-agent"]["binaryData"]![PodLayout.AgentBuild] = "";
+        _cluster.Standing["ConfigMap prod/cache-agent"]["binaryData"]![PodLayout.AgentProgram] = "";
 
         Assert.True(await DiffersAsync());
     }
-
-    [Fact]
-    public async Task Create_RunningAgents_WaitsForThoseOfReadyPods()
-    {
-        _pods.Running.AddRange([Pod("new", true), Pod("old", true), Pod("broken", false)]);
-        _pods.Agent = (pod, _) =>
-            AgentReply.Done with { Status = new(pod == "new" ? AgentProgram.Build : "1", true, "") };
-
-        var error = await Assert.ThrowsAsync<DiagnosticException>(CreateAsync);
-
-        Assert.StartsWith("RI4633 old: the new agent should run there, but the old one still runs", error.Message);
-        _pods.Running.RemoveAt(1);
-        await CreateAsync();
-    }
-
-    [Fact]
-    public async Task Create_100Shards_AsksManyAgentsAtOnce()
-    {
-        var cluster = new FakeObjects { Served = { "v1/ConfigMap" }, Pods = _pods };
-        _pods.Running.AddRange(Enumerable.Range(0, 200).Select(number => Pod($"cache-{number}", true)));
-        _pods.Agent = (_, _) => AgentReply.Done with { Status = new(AgentProgram.Build, true, "") };
-
-        var calls = await CallMeter.OfAsync(() => cluster.Provider(new FakeEngine())
-            .Create(new CreateRequest(s_urn, s_inputs, TimeSpan.Zero, false), default));
-
-        Assert.Equal((2, 32), (calls.Lists, calls.MostAtOnce));
-        Assert.InRange(calls.Depth, 1, 20);
-    }
-
-    private static PodState Pod(string name, bool isReady) =>
-        new(name, true, false) { Container = "redis", IsReady = isReady, AgentSecret = "cache-access" };
 
     private Task CreateAsync() => _provider.Create(new CreateRequest(s_urn, s_inputs, TimeSpan.Zero, false), default);
 
