@@ -1,4 +1,5 @@
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
@@ -40,8 +41,8 @@ internal class ServerSupervisor : RedisSupervisor
         {
             return new(
                 AgentOutcome.Refused,
-                "these files can't be repaired, so nothing was changed. Restore a backup, or start without data with: "
-                + $"redisinfra repair data --discard {Pod.Name}");
+                "these files can't be repaired, so nothing was changed. Restore a backup if you have one. "
+                + DestructiveAdvice.DiscardDamagedFiles(Pod.Name));
         }
 
         var folder = discard ? Pod.Data.SetAside() : Pod.Data.Cut(check.Cut!.Value.File, check.Cut.Value.Length);

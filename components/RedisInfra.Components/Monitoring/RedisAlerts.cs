@@ -51,12 +51,12 @@ internal static class RedisAlerts
             $"redis_memory_used_bytes{series} / (redis_memory_max_bytes{series} > 0) > 0.9", "5m", Warning,
             $"Redis in pod {Pod} uses {{{{ $value | humanizePercentage }}}} of maxmemory",
             "When the memory is full, writes fail or keys are evicted, depending on maxmemory-policy. Increase "
-                + "resources.memory, add shards, or delete data."),
+                + "resources.memory, add shards, or store less data."),
         new(
             "RedisRefusesWrites", $"increase(redis_errors_total{series[..^1]},err=\"OOM\"}}[5m]) > 0", "0m", Critical,
             $"Redis in pod {Pod} refuses writes, because its memory is full",
             "It has reached maxmemory, and maxmemory-policy evicts none of its keys. Increase resources.memory, add "
-                + "shards, or delete data."),
+                + "shards, or store less data."),
         new(
             "RedisRejectedConnections", $"increase(redis_rejected_connections_total{series}[5m]) > 0", "0m", Critical,
             $"Redis in pod {Pod} rejects clients",

@@ -232,6 +232,8 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         await Warn(new(
             "RI8018", request.Target.Name, $"the old server {Names(restarted)} should take no writes",
             "it had lost its fence, and has it again now. Clients that name its pod may have written there",
-            record.Advice.TrimEnd('.'), Severity.Warning));
+            "Copy these writes to this deployment before you remove the old servers. "
+                + DestructiveAdvice.EmptyServer(Names(restarted), Evidence.None),
+            Severity.Warning));
     }
 }

@@ -237,7 +237,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
 
     private Diagnostic NotEmpty(string why) => new(
         "RI8011", request.Target.Name, "a takeover needs servers without keys and clients", why,
-        "Take over into a new deployment, or stop its clients and empty its masters if you don't need their keys");
+        "Take over into a new deployment, or stop the clients of this one. "
+            + DestructiveAdvice.EmptyServer("its masters", Evidence.None));
 
     private sealed record Look(
         TakeoverPlan Plan, ServerAccess Access, Installation Source, SourceSurvey Survey, ClientFindings Clients);

@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
@@ -59,8 +60,9 @@ internal sealed class NodeSupervisor : ServerSupervisor
     /// <summary>A replica would copy the repaired files, and lose what only it has.</summary>
     protected override AgentReply Repair(bool discard) => discard || _holder is null ? base.Repair(discard) : new(
         AgentOutcome.Refused,
-        $"nothing was changed, because {_holder} has data, too. If it doesn't take over within a minute, use its data "
-        + $"with: redisinfra repair data --discard {Pod.Name}. If it is outdated, delete its claim and its pod");
+        $"nothing was changed, because {_holder} has data, too. It may take over within a minute. Otherwise, either "
+        + $"its data or the damaged files have to go. {DestructiveAdvice.DiscardDamagedFiles(Pod.Name)}. "
+        + DestructiveAdvice.DeleteVolume(_holder, Evidence.None));
 
     protected override async Task<TimeSpan> StepAsync()
     {

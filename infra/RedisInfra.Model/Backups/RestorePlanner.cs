@@ -121,11 +121,7 @@ public sealed class RestorePlanner(BackupSettings settings)
             - (info.Number("repl_backlog_active") * info.Number("repl_backlog_size"));
         if (info.Number("maxmemory") == 0 || needed <= room - held)
             return null;
-        var fault = TooLittleMemory(master.Server.Shard, needed, Math.Max(0, room - held));
-        return needed > room ? fault : fault with
-        {
-            Fix = $"The empty server holds {Amounts.Bytes(held)}, and SCRIPT FLUSH may free them. {fault.Fix}",
-        };
+        return TooLittleMemory(master.Server.Shard, needed, Math.Max(0, room - held));
     }
 
     /// <summary>The finding for a master at which a restore has begun, and hasn't finished.</summary>
@@ -133,8 +129,38 @@ public sealed class RestorePlanner(BackupSettings settings)
     /// <param name="restore">Its note of the restore.</param>
     public static Diagnostic Unfinished(string where, string restore) => new(
         "RI7033", where, $"it should have all keys of {restore}", "that restore hasn't finished, so no backup is taken",
-        "Run up with the same restore: it continues. To give it up, and to back up the keys that are there, send "
+        "Run up with the same restore: it continues. To cancel it, and to back up the keys that are there, send "
         + "FUNCTION DELETE redisinfra_restore to each master");
+
+    /// <summary>What to do about servers that have keys before a restore. A kept PVC may have brought them.</summary>
+    public static string AdviceForExistingKeys =>
+        "No key was written. To go on with the keys that the servers have, remove restore. To get the keys of the "
+        + $"backup, restore it into a new deployment. {DestructiveAdvice.EmptyServer("these servers", Evidence.None)}";
+
+    /// <summary>The warning for a restore that is removed before its Job has succeeded; null if it wrote nothing.
+    /// </summary>
+    /// <param name="where">The restore.</param>
+    /// <param name="plan">Its plan.</param>
+    /// <param name="partlyRestored">The servers that have the note of an unfinished restore.</param>
+    /// <param name="haveAllAnswered">Whether there are servers, and each has said whether it has that note.</param>
+    public static Diagnostic? Removed(
+        string where, RestorePlan plan, IReadOnlyList<string> partlyRestored, bool haveAllAnswered)
+    {
+        var what = $"the restore of {plan.Summary} is removed";
+        if (partlyRestored.Count > 0)
+        {
+            return new(
+                "RI7032", where, what, $"{Amounts.List(partlyRestored, most: 6)} may have only some of its keys",
+                "To get all keys, restore the backup into a new deployment. No backup is taken of these servers until "
+                + "you send FUNCTION DELETE redisinfra_restore to each master, which keeps their keys",
+                Severity.Warning);
+        }
+
+        return haveAllAnswered ? null : new(
+            "RI7032", where, what, "it isn't known whether it wrote any keys, because not all servers answer",
+            "When the servers run, use redisinfra status: it reports each master that has only a part of a restore",
+            Severity.Warning);
+    }
 
     private static Diagnostic TooLittleMemory(string where, long needed, long room) => new(
         "RI7020", where, $"its keys need {Amounts.Bytes(needed)} of memory",

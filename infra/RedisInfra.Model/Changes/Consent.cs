@@ -36,12 +36,11 @@ public sealed record Consent(string Allowed, string Change)
             RiskKind.Outage => finding,
             _ when words.Contains(code) => null,
             RiskKind.Loss when words.Contains(Always) => null,
-            RiskKind.Loss => finding with
-            {
-                Fix = $"{finding.Fix}. To give these keys up, add {code} to allowDataLoss; for a cache, {Always}",
-            },
-            _ => finding with { Fix = $"{finding.Fix}. If you are sure that it works, add {code} to allowDataLoss" },
+            RiskKind.Loss => Offer(DestructiveAdvice.AllowLossOfKeys(risk.Loss ?? "these keys", code)),
+            _ => Offer(DestructiveAdvice.AllowRisk(risk.Loss, code)),
         };
+
+        Diagnostic Offer(string advice) => finding with { Fix = $"{finding.Fix}. {advice}" };
     }
 
     private static string[] Words(string allowed) =>

@@ -113,7 +113,10 @@ public static class DataRules
             ? ("without persistence, no restart keeps them", "Take the change back, or add replicas first")
             : ("the server fails to save them, or doesn't answer",
                 "Make sure that it answers, and that its volume has room");
-        return new(RiskKind.Loss, new("RI4801", subject, what, $"{amount} would be lost, because {why}", fix));
+        return new(RiskKind.Loss, new("RI4801", subject, what, $"{amount} would be lost, because {why}", fix))
+        {
+            Loss = $"{amount} on {Names(pods)}",
+        };
     }
 
     private static Risk? Memory(
@@ -131,8 +134,8 @@ public static class DataRules
                 "RI4803", subject, Uses(largest),
                 $"a server with {Amounts.Bytes(declared.Limit)} of memory can only load {Amounts.Bytes(room)}: it "
                 + "would be killed at every start",
-                "Keep the memory, or delete keys first. A cache can evict them: lower maxMemoryPercent in an up of "
-                + "its own"));
+                "Keep the memory, or store less data first. A cache can evict keys: lower maxMemoryPercent in an up "
+                + "of its own"));
         }
 
         // A server that is full already may restart with the same room.
@@ -144,13 +147,16 @@ public static class DataRules
             return null;
         var why = $"the new maxmemory is {Amounts.Bytes(declared.MaxMemory)}"
             + (backlog == 0 ? "" : $", with {Amounts.Bytes(backlog)} for the replication backlog");
-        const string Fix = "Declare more memory or a higher maxMemoryPercent, or delete keys first";
+        const string Fix = "Declare more memory or a higher maxMemoryPercent, or store less data first";
         if (full.Any(one => Evictable(one) < Excess(one)))
             return new(RiskKind.Outage, new("RI4804", subject, Uses(full[0]), $"{why}: it would refuse writes", Fix));
         var counted = full.Any(one => one.Data.IsMaster) ? full.Where(one => one.Data.IsMaster) : full;
+        var evicted = $"about {Amounts.Count(counted.Sum(Excess), "key")}";
         return new(RiskKind.Loss, new(
-            "RI4805", subject, Uses(full[0]),
-            $"{why}: {declared.Policy} would evict about {Amounts.Count(counted.Sum(Excess), "key")}", Fix));
+            "RI4805", subject, Uses(full[0]), $"{why}: {declared.Policy} would evict {evicted}", Fix))
+        {
+            Loss = evicted,
+        };
 
         long Excess(Answer one) => Math.Max(
             1, (long)Math.Ceiling(one.Holds.Keys * (1 - ((double)(declared.MaxMemory - backlog) / one.Bytes))));
@@ -171,7 +177,10 @@ public static class DataRules
         return names.Length == 0 || !declared.Evicts ? null : new(RiskKind.Loss, new(
             "RI4806", subject, $"maxmemory is lowered to {Amounts.Bytes(declared.MaxMemory)}",
             $"the data of {Amounts.List(names, MostNamed)} can't be measured, so {declared.Policy} may evict keys",
-            "Keep the memory until all servers answer"));
+            "Keep the memory until all servers answer"))
+        {
+            Loss = $"all keys on {Amounts.List(names, MostNamed)} that don't fit",
+        };
     }
 
     /// <summary>A replica that can't read its files copies the data again, so only masters count.</summary>
@@ -217,7 +226,10 @@ public static class DataRules
             "RI4815", subject, $"the files of {server.Pod.Name} can take up to {Amounts.Bytes(needed)}",
             $"sizeLimit is {Amounts.Bytes(declared.Folder!.Value)}: above it, Kubernetes evicts all pods, and all "
             + "keys are lost",
-            "Declare a larger sizeLimit"))).FirstOrDefault();
+            "Declare a larger sizeLimit"))
+        {
+            Loss = "all keys",
+        }).FirstOrDefault();
 
     /// <summary>A server without persistence loads the same snapshot at every start, whatever it holds now.</summary>
     private static Risk? OldSnapshot(string subject, DeclaredServers declared, IEnumerable<RunningServer> servers) => (
@@ -231,7 +243,7 @@ public static class DataRules
             "RI4817", subject,
             $"{one.Server.Pod.Name} would load an old snapshot of up to {Amounts.Bytes(one.Holds.PeakBytes)}",
             "that may not fit its new memory or version",
-            "If you don't need these old keys, delete /data/dump.rdb in the pod"))).FirstOrDefault();
+            DestructiveAdvice.DeleteSnapshot(one.Server.Pod.Name)))).FirstOrDefault();
 
     private static string Keys(Redis[] servers)
     {

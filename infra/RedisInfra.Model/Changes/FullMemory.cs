@@ -21,7 +21,7 @@ public static class FullMemory
         if (most == 0 || evicts || info.Text("role") != "master" || used * 100 < most * NearlyPercent)
             return null;
         var what = $"it uses {Amounts.Bytes(used)} of {Amounts.Bytes(most)} (maxmemory)";
-        const string Fix = "Declare more memory or more shards, or delete keys";
+        const string Fix = "Declare more memory or more shards, or store less data";
         return used * 100 >= most * FullPercent
             ? new("RI6064", name, what, $"{policy} evicts none of its keys: it refuses writes", Fix)
             : new("RI6065", name, what, $"{policy} evicts none of its keys: it will soon refuse writes", Fix,

@@ -21,4 +21,7 @@ public sealed record Evidence
     /// <summary>Something that the step leaves alone was seen to have the same data.</summary>
     /// <param name="holder">The server or the volume that has the copy, as it is named in messages.</param>
     public static Evidence SeenCopy(string holder) => new($"{holder} had a copy of the data when it was checked");
+
+    /// <summary>The pod runs no server, and so never has data.</summary>
+    public static Evidence Proxy { get; } = new("a proxy stores no data");
 }

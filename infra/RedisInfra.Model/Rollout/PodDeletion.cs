@@ -36,7 +36,8 @@ public static class PodDeletion
             : $"its data is only in {(pod.IsEphemeral ? "the pod" : "its memory")}, and no ready pod has a copy",
         "It wasn't deleted. Run up again when its server answers and a master or replica has the same data: it "
         + "continues. If this change also adds replicas, add them in an up of their own first. If a sidecar keeps "
-        + "the other pods from being ready, mend what it needs first. Deleting the pod by hand gives its data up");
+        + "the other pods from being ready, mend what it needs first. "
+        + DestructiveAdvice.DeletePod(pod.Name, Evidence.None));
 
     /// <summary>The reason why a pod stays that Kubernetes doesn't evict.</summary>
     public static Diagnostic BudgetRefusal(PodData pod) => new(

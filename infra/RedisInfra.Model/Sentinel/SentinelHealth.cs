@@ -51,8 +51,7 @@ public static class SentinelHealth
             yield return new Diagnostic("RI3511", Name(sentinel), $"it reports: {problem.TrimEnd('.')}",
                 "no failover can start without them",
                 "Start the Sentinels that don't run. If all run, this one knows others that don't exist: check who may "
-                + "publish to __sentinel__:hello, then run SENTINEL RESET on one Sentinel at a time, 30 s apart, "
-                + "while the master and all replicas are up");
+                + $"publish to __sentinel__:hello. {DestructiveAdvice.ResetSentinels()}");
         }
         var wrong = sentinel.MasterFlags.Where(flag => flag is not "master").ToList();
         if (wrong.Count > 0)

@@ -71,14 +71,24 @@ public sealed record ClientRules(
 
         if (Directory.Workloads(Places).ToList() is not [_, ..] workloads)
             return "Stop the old servers when you no longer need their data. Then remove takeOver.";
-        var kubectl = $"kubectl -n {Directory.Namespace} delete";
+
+        // This is only shown after the switch, when the copy has been compared with the source.
+        var evidence = Directory.WorkloadsHaveOtherPods(Places)
+            ? Evidence.None
+            : Evidence.SeenCopy(Request.Target.Name);
+        return "An old server whose container restarts loses its fence, so remove them soon.\n"
+            + $"{DestructiveAdvice.DeleteOldServers(Directory.Namespace, workloads, evidence)}.\n"
+            + HelmAdvice()
+            + "Then remove takeOver, and keep aliases.";
+    }
+
+    private string HelmAdvice()
+    {
         var release = Switched.Select(one => (string?)one["metadata"]?["annotations"]?["meta.helm.sh/release-name"])
             .OfType<string>().FirstOrDefault();
-        return "An old server whose container restarts loses its fence, so remove them soon. Their claims stay:\n"
-            + $"  {kubectl} {string.Join(' ', workloads)}\n"
-            + (release is null ? "" : "Don't run helm uninstall or helm upgrade: they would delete or reset the "
-                + $"Services. This makes Helm forget the release:\n  {kubectl} secret -l owner=helm,name={release}\n")
-            + "Then remove takeOver, and keep aliases.";
+        return release is null ? ""
+            : "Don't run helm uninstall or helm upgrade yet: they would delete or reset the Services. "
+                + $"{DestructiveAdvice.ForgetHelmRelease(Directory.Namespace, release)}.\n";
     }
 
     private static bool IsSynced(JsonObject service) => $"{service["metadata"]}" is var metadata

@@ -72,6 +72,16 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
             var kind => $"{kind.ToLowerInvariant()}/{name}",
         }).Distinct().Order(StringComparer.Ordinal);
 
+    /// <summary>Whether the workloads of these places have pods that are at none of the places.</summary>
+    public bool WorkloadsHaveOtherPods(IEnumerable<ServerPlace> places)
+    {
+        var pods = places.Select(Pod).OfType<JsonObject>().ToList();
+        var owners = pods.Select(OwnerName).OfType<string>().ToList();
+        return Living.Except(pods).Any(pod => OwnerName(pod) is { } owner && owners.Contains(owner));
+
+        static string? OwnerName(JsonObject pod) => (string?)Owner(pod)?["name"];
+    }
+
     /// <summary>
     /// The StatefulSets of others that only run servers and Sentinels of an installation. The pods of other workloads
     /// come back with new names, which no client knows.

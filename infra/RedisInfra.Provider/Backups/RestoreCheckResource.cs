@@ -74,22 +74,28 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
             inputs.Kubernetes,
             async objects =>
             {
-                if (await inputs.RecordAsync(objects, cancellationToken) is { HasBegun: true, IsFinished: false } record
-                    && !(await objects.GetAsync(inputs.JobPlace, cancellationToken) is { } job
-                        && BackupJob.HasSucceeded(job)))
-                {
-                    await log.WarnAsync(urn, new Diagnostic(
-                        "RI7032", inputs.Id, $"the restore of {record.Plan.Summary} is removed", "it hasn't finished",
-                        "The servers may have only some of its keys, and no backup is taken of them. To get all, "
-                        + "empty them, and declare it again. To keep what is there, send FUNCTION DELETE "
-                        + "redisinfra_restore to each master",
-                        Severity.Warning).ToString());
-                }
-
+                var record = await inputs.RecordAsync(objects, cancellationToken);
+                var job = await objects.GetAsync(inputs.JobPlace, cancellationToken);
+                var hasSucceeded = job is not null && BackupJob.HasSucceeded(job);
+                // The Job must not begin to write after the servers were asked.
                 await objects.DeleteAsync(inputs.JobPlace, cancellationToken);
+                if (record is { HasBegun: true, IsFinished: false } && !hasSucceeded)
+                    await WarnOfMissingKeysAsync(urn, inputs, record, cancellationToken);
                 await objects.DeleteAsync(inputs.RecordPlace, cancellationToken);
             },
             why => log.UncheckedAsync(urn, new Unchecked("what is left of the restore", why)), cancellationToken);
+
+    /// <summary>The record only says that a Job was started. Whether the Job wrote keys is noted in the servers.
+    /// </summary>
+    private async Task WarnOfMissingKeysAsync(
+        Urn urn, RestoreInputs inputs, RestoreRecord record, CancellationToken token)
+    {
+        var (reports, unreachable) = await AskServersAsync(inputs, token);
+        var partlyRestored = reports.Where(server => server.Report.Restore != "").Select(server => server.Pod).ToList();
+        var haveAllAnswered = reports.Count > 0 && unreachable.Count == 0;
+        if (RestorePlanner.Removed(inputs.Id, record.Plan, partlyRestored, haveAllAnswered) is { } warning)
+            await log.WarnAsync(urn, warning.ToString());
+    }
 
     /// <summary>
     /// Whether the update would fail, too. rclone may only fail in a preview, which can lack the Job's identity.
@@ -130,36 +136,47 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
     /// <summary>A server that doesn't answer stops nothing here: the Job asks all again before it writes.</summary>
     private async Task RefuseKeysAsync(Change<RestoreInputs> change, RestoreRecord? old, CancellationToken token)
     {
-        await using var pods = await environment.OpenKubernetes(change.Inputs.Kubernetes, token);
-        var (full, silent) = (new List<string>(), new List<(string, string)>());
-        foreach (var pod in (await pods.PodsAsync(change.Inputs.Pods, token)).Where(pod => !pod.IsOver))
-        {
-            var keys = await environment.AskAsync(
-                Timeouts.Read,
-                async limit =>
-                {
-                    var reply = await pods.CallAsync(pod.Agent, new AgentCall.Describe(), limit);
-                    return InfoText.Parse(reply.Server?.Info ?? throw new IOException(reply.Message)).KeyCount;
-                },
-                why =>
-                {
-                    silent.Add((pod.Name, why));
-                    return Task.CompletedTask;
-                },
-                token);
-            if (keys > 0)
-                full.Add($"{pod.Name} has {Amounts.Count(keys, "key")}");
-        }
-
+        var (reports, unreachable) = await AskServersAsync(change.Inputs, token);
+        var full = (
+            from server in reports
+            let keys = InfoText.Parse(server.Report.Info).KeyCount
+            where keys > 0
+            select $"{server.Pod} has {Amounts.Count(keys, "key")}").ToList();
         if (full.Count > 0)
         {
             var from = old is { HasBegun: true, IsFinished: false } ? $", perhaps from {old.Request}" : "";
             throw new DiagnosticException(new Diagnostic(
                 HasKeys, change.Inputs.Id, "a restore needs servers without keys", Amounts.List(full, MostNamed) + from,
-                "No key was written. Restore into a new deployment, or empty the servers if you don't need the keys"));
+                RestorePlanner.AdviceForExistingKeys));
         }
 
-        await log.UncheckedAsync(change.Urn, Unchecked.Of("the keys", silent));
+        await log.UncheckedAsync(change.Urn, Unchecked.Of("the keys", unreachable));
+    }
+
+    private async Task<ServerAnswers> AskServersAsync(RestoreInputs inputs, CancellationToken token)
+    {
+        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, token);
+        var answers = new ServerAnswers([], []);
+        foreach (var pod in (await pods.PodsAsync(inputs.Pods, token)).Where(pod => !pod.IsOver))
+        {
+            var report = await environment.AskAsync(
+                Timeouts.Read,
+                async limit =>
+                {
+                    var reply = await pods.CallAsync(pod.Agent, new AgentCall.Describe(), limit);
+                    return reply.Server ?? throw new IOException(reply.Message);
+                },
+                why =>
+                {
+                    answers.Unreachable.Add((pod.Name, why));
+                    return Task.CompletedTask;
+                },
+                token);
+            if (report is not null)
+                answers.Reports.Add((pod.Name, report));
+        }
+
+        return answers;
     }
 
     private async Task ReportAsync(Urn urn, RestoreRecord record)
@@ -174,4 +191,7 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
 
     private Task UncheckedAsync(Urn urn, string why) => log.UncheckedAsync(
         urn, new Unchecked("the restore", why) { Fix = "up checks it again before it creates or restarts a server" });
+
+    private sealed record ServerAnswers(
+        List<(string Pod, ServerReport Report)> Reports, List<(string Pod, string Why)> Unreachable);
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
@@ -12,6 +13,7 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
     : Resource<Components.Restore, RestoreInputs>
 {
     private const long Mebibyte = 1 << 20;
+    private const string ServersHaveKeys = "RI7024";
 
     protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
         inputs.WatchAsync(environment, cancellationToken);
@@ -31,7 +33,7 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
         if (!record.IsFinished)
         {
             await inputs.WriteAsync(objects, record with { HasBegun = true }, token);
-            var result = await CopyAsync(objects, change, record.Plan, token);
+            var result = await CopyAsync(objects, change, record, token);
             await inputs.WriteAsync(objects, record with { HasBegun = true, IsFinished = true }, token);
             await log.InfoAsync(change.Urn, result);
         }
@@ -40,9 +42,10 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
     }
 
     private async Task<string> CopyAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, RestorePlan plan, CancellationToken token)
+        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord record, CancellationToken token)
     {
         var inputs = change.Inputs;
+        var plan = record.Plan;
         var job = inputs.JobFor(plan).WithServer(
             inputs.ServerImage ?? plan.Image,
             inputs.ServerMemory ?? $"{(plan.ServerMemory + Mebibyte - 1) / Mebibyte}Mi");
@@ -51,6 +54,12 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
             return await objects.RunAsync(
                 job with { IsKept = true }, BackupLayout.RestoreCommand,
                 new Progress<string>(text => log.Progress(change.Urn, text)), token);
+        }
+        catch (DiagnosticException failure) when (BackupJob.CodeOfAgent(failure.Diagnostics[0]) == ServersHaveKeys)
+        {
+            // The Job has refused before its first write, so there is nothing that the next update could continue.
+            await inputs.WriteAsync(objects, record with { HasBegun = false }, token);
+            throw new DiagnosticException(failure.Diagnostics[0] with { Fix = RestorePlanner.AdviceForExistingKeys });
         }
         catch (DiagnosticException failure)
         {

@@ -107,7 +107,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     private static string Joining(
         ObservedCluster observed, DesiredCluster desired, IReadOnlyCollection<Member> before)
     {
-        var joining = desired.Members.Where(member => !ScaleForecast.IsPart(observed, member)).ToList();
+        var joining = desired.Members.Where(member => !ForecastMembers.HasJoined(observed, member)).ToList();
         var lost = joining.Where(member => observed.Of(member) is { KeyCount: 0 }
             && before.Any(one => one.Name == member.Name)).ToList();
         var silent = joining.Where(member => observed.Of(member) is null && before.Any(one => one.Name == member.Name));

@@ -173,7 +173,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         throw new DiagnosticException(new Diagnostic(
             "RI4613", inputs.Where, $"{value.Words} exists already",
             owner is null ? "something else created it" : $"it belongs to {owner}",
-            "Delete it, or give the component another name or namespace"));
+            "Give the component another name or namespace, or ask the owner of that object to remove it"));
     }
 
     private static async Task RemoveAsync(

@@ -61,8 +61,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
 
         Task WarnAsync(string what, string why) => log.WarnAsync(urn, new Diagnostic(
             "RI4702", inputs.Subject, $"{what} with the labels {selector} should be deleted", why.TrimEnd('.'),
-            $"If no deployment \"{name}\" runs in namespace \"{settings.Namespace}\" any more, delete them, but not "
-            + "the claims", Severity.Warning).ToString());
+            DestructiveAdvice.DeleteLeftovers(settings.Namespace), Severity.Warning).ToString());
     }
 
     /// <summary>

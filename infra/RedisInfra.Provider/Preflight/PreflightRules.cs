@@ -67,8 +67,8 @@ internal static class PreflightRules
             "RI4607", subject, $"{argument} would change from {stands} to {declared}",
             argument == "MasterName" ? "Sentinels with different names for the master can't agree on a failover"
                 : "the data would stay behind, and all pods would start without it",
-            $"Leave it at {stands}, or declare another deployment with takeOver: docs/how-to/change-topology.md. If "
-            + "the data isn't needed any more, destroy this deployment first");
+            $"Leave it at {stands}, or declare another deployment with takeOver: docs/how-to/change-topology.md. "
+            + DestructiveAdvice.DestroyDeployment());
 
     /// <summary>Whether the cluster has the storage classes that are needed; null when that isn't known.</summary>
     public static bool? HasStorageClasses(PreflightInputs needs, PreflightFacts facts)

@@ -50,9 +50,8 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             why => WarnLeftAsync(urn, inputs, why), cancellationToken);
 
     private Task WarnLeftAsync(Urn urn, StableIpsInputs inputs, string why) => log.WarnAsync(urn, new Diagnostic(
-        "RI4655", inputs.Where, "the Services of the members aren't deleted", why.TrimEnd('.'),
-        $"If the cluster still exists, delete the Services and the ConfigMap with the label {inputs.Selector}",
-        Severity.Warning).ToString());
+        "RI4655", inputs.Where, $"the Services and the ConfigMap with the label {inputs.Selector} aren't deleted",
+        why.TrimEnd('.'), DestructiveAdvice.DeleteLeftovers(inputs.Kubernetes.Namespace), Severity.Warning).ToString());
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
     private async Task<string> ApplyAsync(

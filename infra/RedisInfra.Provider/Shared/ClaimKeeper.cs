@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -56,8 +57,8 @@ internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log
         {
             await log.InfoAsync(
                 urn,
-                $"keeps the files of {whose}; a new deployment with the same name finds them. To delete the data, "
-                + $"remove at the server: {Places(place, members)}");
+                $"keeps the files of {whose}; a new deployment with the same name finds them. They are on the NFS "
+                + $"server in {Places(place, members)}. {DestructiveAdvice.DeleteKeptData()}");
         }
 
         if (settings?.ClaimSelector is not { } selector)
@@ -74,8 +75,8 @@ internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log
             {
                 await log.InfoAsync(urn,
                     $"keeps {claims.Count} claim(s) of {whose} with their data, because "
-                    + $"they are declared to outlive it: {string.Join(", ", claims)}. To remove them: "
-                    + $"kubectl delete pvc -n {settings.Namespace} -l {selector}");
+                    + $"they are declared to outlive it: {string.Join(", ", claims)}. To list them: "
+                    + $"kubectl get pvc -n {settings.Namespace} -l {selector}. {DestructiveAdvice.DeleteKeptData()}");
                 return;
             }
             foreach (var claim in claims)

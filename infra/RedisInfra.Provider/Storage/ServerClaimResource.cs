@@ -48,8 +48,8 @@ internal sealed class ServerClaimResource(ProviderEnvironment environment, Engin
     protected override Task RemoveAsync(Urn urn, ServerClaimInputs inputs, CancellationToken cancellationToken) =>
         inputs.Kubernetes.KeepsClaims
             ? log.InfoAsync(
-                urn, $"keeps {inputs.Where} with its data, because it is declared to outlive its server. To remove it: "
-                + $"kubectl delete pvc -n {inputs.Kubernetes.Namespace} {inputs.Claim.Name}")
+                urn, $"keeps {inputs.Where} with its data, because it is declared to outlive its server. "
+                + DestructiveAdvice.DeleteKeptData())
             : ActAsync(inputs, "deleted", async () =>
             {
                 await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);

@@ -102,7 +102,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
                 // Some drivers grow a file system only when it is mounted again.
                 await log.WarnAsync(
                     urn, $"{ExpansionPlan.Names(left)}: the volumes have grown, but their file systems only grow when "
-                    + "the pods start again. Restart these one after the other, with kubectl delete pod");
+                    + $"the pods start again. {DestructiveAdvice.DeletePod("these pods", Evidence.None)}");
                 return;
             }
             if (waited > timeout)

@@ -25,7 +25,8 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
         throw new IOException(new Diagnostic(
             "RI3464", $"proxies of pool \"{pool}\"", string.Join("; ", failed),
             "a proxy that still serves the old ring would lose writes",
-            "Repair these pods, or delete them, and run up again: it continues").ToString());
+            $"{DestructiveAdvice.DeletePod("these proxies", Evidence.Proxy)}. Then run up again: it continues")
+            .ToString());
     }
 
     public async Task StartAsync(CancellationToken cancellationToken)

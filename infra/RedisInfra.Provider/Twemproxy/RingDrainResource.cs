@@ -83,7 +83,7 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
             "RI3469", desired.Where,
             $"{Amounts.List(others, 4)} would have {(desired.Members.IsEmpty ? "no " : "")}replicas",
             "then other pods serve these shards, and they start without the keys",
-            "Declare another pool and let clients write to it, or set onRingChange to remap to give the keys up")
+            $"Declare another pool and let clients write to it. {DestructiveAdvice.RemapRing(Amounts.List(others, 4))}")
             .ToString()));
     }
 

@@ -15,7 +15,7 @@ public sealed class DestroyTests(LabCluster lab)
         (await project.UpAsync()).Succeeded();
 
         var output = (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded().Says(
-            $"- {CliProject.Resources} deleted", "declared to outlive it", "kubectl delete pvc");
+            $"- {CliProject.Resources} deleted", "declared to outlive it", "kubectl get pvc");
 
         await LeavesAsync(project, [.. LiveCluster.Pods.Select(p => $"PersistentVolumeClaim/data-{p}")]);
         output.Says([.. LiveCluster.Pods.Select(p => $"data-{p}")]);

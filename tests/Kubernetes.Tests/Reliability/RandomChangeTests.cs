@@ -156,7 +156,7 @@ public sealed partial class RandomChangeTests(LabCluster lab)
         });
     }
 
-    [GeneratedRegex(@"To give these keys up, add (\S+)")]
+    [GeneratedRegex(@"To accept the loss of .*?, add (change-\w+)")]
     private static partial Regex Consent();
 
     [GeneratedRegex(@"^q(-q)?(-\d)+$")]

@@ -53,7 +53,7 @@ public sealed class RestorePlannerTests
 
     [Theory]
     [InlineData(600, "", null)]
-    [InlineData(601, "", "The empty server holds 300")]
+    [InlineData(601, "", "Give the servers more memory")]
     [InlineData(900, "db0:keys=1", null)]
     [InlineData(901, "", "Give the servers more memory")]
     public void CheckRoom_CountsWhatAnEmptyServerHolds(long needed, string keys, string? fix)

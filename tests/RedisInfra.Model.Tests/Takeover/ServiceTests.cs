@@ -102,7 +102,34 @@ public class ServiceTests
         Assert.Collection(
             found.Notes, note => Assert.Contains("the Service old isn't in aliases", note),
             note => Assert.Contains("the StatefulSet old keeps its pods", note));
-        Assert.Contains("kubectl -n shop delete statefulset/old\n", found.Advice);
+        Assert.Contains("kubectl -n shop delete statefulset/old. That is safe", found.Advice);
+    }
+
+    [Fact]
+    public void Check_TheWorkloadHasAPodThatWasNotCopied_DoesNotAdviseDeletingIt()
+    {
+        var directory = s_directory with { Pods = [.. s_directory.Pods, Pod("old-1", "old", "10.0.0.3")] };
+        var rules = new ClientRules(new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), directory, []);
+
+        var advice = rules.Check(knowsPassword: true, isTls: false).Advice;
+
+        Assert.Contains("It isn't known whether all data of statefulset/old was copied", advice);
+        Assert.DoesNotContain("kubectl", advice);
+    }
+
+    [Fact]
+    public void Check_AServiceOfAHelmRelease_DoesNotAdviseDeletingTheReleaseSecrets()
+    {
+        var service = Service(Redis);
+        service["metadata"]!["annotations"] = new JsonObject { ["meta.helm.sh/release-name"] = "app" };
+        var rules = new ClientRules(
+            new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), s_directory,
+            [new("shop", "old", service, IsForeign: true, Plan(service))]);
+
+        var advice = rules.Check(knowsPassword: true, isTls: false).Advice;
+
+        Assert.Contains("It isn't known whether the Helm release app contains more than Redis", advice);
+        Assert.DoesNotContain("secret", advice);
     }
 
     private static AliasPlan Plan(JsonObject service, bool? isTls = false) =>

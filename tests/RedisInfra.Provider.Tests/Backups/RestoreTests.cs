@@ -154,19 +154,51 @@ public sealed class RestoreTests
         Assert.Equal(hasSucceeded, _cluster.Standing.ContainsKey(Job));
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Delete_LeavesNothing_AndWarnsOfAnUnfinishedRestore(bool isFinished)
+    [Fact]
+    public async Task Restore_TheJobFindsTheKeysOfAKeptVolume_HasNotBegun()
     {
         await CheckAsync(s_latest);
-        await (isFinished ? RestoreAsync(s_latest) : FailToRestoreAsync());
-        var inputs = CheckInputs(s_latest);
+        AddKeys();
+        Fail("RI7024 prod/cache: a restore needs empty servers");
 
-        await _cluster.Provider(_engine).Delete(new(s_check, "id", inputs, default, inputs), default);
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
+        var preview = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
+        await DeleteAsync();
+
+        Assert.Contains("To go on with the keys that the servers have, remove restore", refused.Message);
+        Assert.StartsWith("RI7030", preview.Message);
+        Assert.DoesNotContain("RI7032", Output);
+    }
+
+    [Fact]
+    public async Task Delete_AfterTheRestore_LeavesNothing()
+    {
+        await CheckAsync(s_latest);
+        await RestoreAsync(s_latest);
+
+        await DeleteAsync();
 
         Assert.Empty(_cluster.Standing);
-        Assert.Equal(!isFinished, Output.Contains("RI7032"));
+        Assert.DoesNotContain("RI7032", Output);
+    }
+
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("target:b/cache: one", "cache-0 may have only some of its keys")]
+    [InlineData(null, "it isn't known whether it wrote any keys")]
+    public async Task Delete_AfterAFailedJob_WarnsOnlyOfWhatTheServersSay(string? note, string? warning)
+    {
+        await CheckAsync(s_latest);
+        await FailToRestoreAsync();
+        _cluster.Pods!.Agent = note is null ? null
+            : (_, _) => AgentReply.Done with { Server = new("db0:keys=3", "", true, 16) { Restore = note } };
+
+        await DeleteAsync();
+
+        Assert.Empty(_cluster.Standing);
+        Assert.Equal(warning is not null, Output.Contains("RI7032"));
+        Assert.Contains(warning ?? "", Output);
+        Assert.DoesNotContain("empty", Output);
     }
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(BackupSettings settings)
@@ -210,6 +242,12 @@ public sealed class RestoreTests
 
     private Task CheckAsync(BackupSettings settings, bool preview = false) =>
         _cluster.Provider(_engine).Create(new(s_check, CheckInputs(settings), default, preview), default);
+
+    private Task DeleteAsync()
+    {
+        var inputs = CheckInputs(s_latest);
+        return _cluster.Provider(_engine).Delete(new(s_check, "id", inputs, default, inputs), default);
+    }
 
     private Task RestoreAsync(BackupSettings settings) =>
         _cluster.Provider(_engine).Create(new(s_restore, Inputs(settings), default, false), default);

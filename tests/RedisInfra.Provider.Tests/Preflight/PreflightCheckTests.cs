@@ -219,8 +219,8 @@ public sealed class PreflightCheckTests
             Assert.Equal(
                 "RI4607 RedisCluster \"cache\": Storage would change from claims to ephemeral, but the data would "
                 + "stay behind, and all pods would start without it. Leave it at claims, or declare another "
-                + "deployment with takeOver: docs/how-to/change-topology.md. If the data isn't needed any more, "
-                + "destroy this deployment first.", failures[0].Reason);
+                + "deployment with takeOver: docs/how-to/change-topology.md. To accept the loss of all its keys "
+                + "instead, destroy this deployment first.", failures[0].Reason);
         }
 
         Assert.Empty(await CheckAsync(desired, desired));

@@ -32,7 +32,7 @@ public sealed class ClaimKeeperTests
 
         Assert.StartsWith(
             $"keeps 2 claim(s) of {whose} with their data, because they are declared to outlive it: data-cache-0, "
-            + "data-cache-1. To remove them: kubectl delete pvc -n prod -l ", Assert.Single(_engine.Lines).Message);
+            + "data-cache-1. To list them: kubectl get pvc -n prod -l ", Assert.Single(_engine.Lines).Message);
         Assert.Empty(_pods.Deleted);
     }
 
@@ -80,8 +80,8 @@ public sealed class ClaimKeeperTests
             ("namespace", new PropertyValue("prod")), ("filesAt", new PropertyValue("nfs.example:/export"))));
 
         Assert.StartsWith(
-            $"keeps the files of {whose}; a new deployment with the same name finds them. To delete the data, remove "
-                + "at the server: nfs.example:/export/cache-0", Assert.Single(_engine.Lines).Message);
+            $"keeps the files of {whose}; a new deployment with the same name finds them. They are on the NFS "
+                + "server in nfs.example:/export/cache-0", Assert.Single(_engine.Lines).Message);
     }
 
     private Task DeleteAsync(string kind, PropertyValue kubernetes)

@@ -25,7 +25,7 @@ public sealed class ServerClaimTests
         await CreateAsync(Inputs("retain").SetItem("storageClass", new PropertyValue("other")));
 
         Assert.Same(kept, _cluster.Standing[Claim]);
-        Assert.Contains("kubectl delete pvc -n prod cache-data", _engine.Lines[0].Message);
+        Assert.Contains("This may be the only copy of the data", _engine.Lines[0].Message);
         Assert.Contains("exists already, with its data", _engine.Lines[1].Message);
     }
 

@@ -11,7 +11,7 @@ public sealed partial class KubernetesProviderTests
 {
     private const string Exists = "RI4502 ConfigMap \"ns/a\": it should be created, but it exists already and isn't "
         + "in this stack's state (field managers: helm). Restore the state of the stack that created it, import it, "
-        + "choose another name or namespace, or delete it when nothing uses it.";
+        + "or choose another name or namespace.";
 
     private const string Claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a, namespace: ns}, "
         + "spec: {storageClassName: c}}";

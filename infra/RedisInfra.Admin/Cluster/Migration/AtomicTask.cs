@@ -86,9 +86,8 @@ internal sealed class AtomicTask(
                 throw new DiagnosticException(new Diagnostic("RI3251", window.ToString(),
                     $"{window.To.Name} holds {left} key(s) of them although it doesn't own them, and doesn't delete "
                         + "them",
-                    "it isn't known whether these keys or the owner's are right",
-                    $"List them with CLUSTER GETKEYSINSLOT at {window.To.Name}, and delete them there if the "
-                        + "owner's are right (each DEL after ASKING)"));
+                    "slots can only move to a member that has no keys of them",
+                    DestructiveAdvice.DeleteKeysOfSlots(window.To.Name)));
             }
             await context.DelayAsync(context.Options.SettlePoll);
             var counts = await context.SendAsync(window.To, [.. window.Slots.Select(SlotCommands.CountKeys)]);

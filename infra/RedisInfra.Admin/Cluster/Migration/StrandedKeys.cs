@@ -149,8 +149,7 @@ public static class StrandedKeys
         $"it holds {found.Count} key(s) of slots {found.Slots} that the slots' owners lack: {found.Which}",
         "no client finds them there; this happens if both nodes of a stopped move fail over. They "
             + "may be the only copies, or may have been deleted since",
-        "Copy them to their owners, or delete them if they aren't needed (docs/explanation/moving-slots.md, "
-            + "\"Keys that no client finds\"). Then run again");
+        $"{DestructiveAdvice.DeleteKeysOfSlots(found.Holder.Name)}. Then run again");
 
     private sealed record Finding(Member Holder, long Count, SlotSet Slots, string Which);
 }

@@ -56,7 +56,7 @@ internal sealed class TimedOutKeys(MoveContext context)
             new Diagnostic("RI3259", Amounts.Count(names.Count, "key"),
                 $"a MIGRATE timed out, and the source no longer had these afterwards: {Amounts.List(names, MostNamed)}",
                 "they exist at the destination. If a client has deleted one meanwhile, its old value is back",
-                "Delete those that your applications had deleted, and keep the others"),
+                "Check each of these keys: only your applications know whether it should still exist"),
         ];
     }
 }

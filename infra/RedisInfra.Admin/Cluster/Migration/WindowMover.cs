@@ -103,7 +103,6 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
                 $"it must move from {window.From.Name} to {window.To.Name}, which already holds {slot.Count()} "
                     + "key(s) of it that the owner lacks, or too many to compare",
                 "they may have been deleted at the owner, or be the last copies of lost keys",
-                $"List them with CLUSTER GETKEYSINSLOT {slot.Key} 10 at {window.To.Name}, and delete them there "
-                    + "if the owner is right (each DEL after ASKING)"))]);
+                DestructiveAdvice.DeleteKeysOfSlots(window.To.Name)))]);
     }
 }

@@ -22,10 +22,8 @@ public static class ScaleForecast
         INodes nodes, DesiredCluster desired, ImmutableArray<Member> leaving, ObservedCluster observed,
         CancellationToken cancellationToken)
     {
-        var there = desired.Members.Where(member => IsPart(observed, member)).ToList();
-        // Replicas that don't exist yet don't affect the moves; shards that don't exist yet count as new.
-        var members = desired.Shards.SelectMany(shard =>
-            shard.Members.Any(there.Contains) ? shard.Members.Where(there.Contains) : shard.Members);
+        var there = desired.Members.Where(member => ForecastMembers.HasJoined(observed, member)).ToList();
+        var members = ForecastMembers.Select(desired, observed);
         var request = new RebalanceRequest(DesiredCluster.Remaining(desired.Name, members))
         {
             Leaving = leaving,
@@ -43,10 +41,6 @@ public static class ScaleForecast
         var counts = await OpenSlotReader.ReadAsync(nodes, views, cancellationToken);
         return RebalancePlanner.Plan(views, after, counts, request);
     }
-
-    /// <summary>Whether a member is part of a cluster.</summary>
-    public static bool IsPart(ObservedCluster observed, Member member) =>
-        observed.Of(member) is { Records.Length: > 1 };
 
     private static ObservedCluster Only(ObservedCluster observed, IEnumerable<Member> members)
     {

@@ -68,6 +68,5 @@ internal sealed class StrayKeys(INodes nodes, RemovalRequest request)
         $"Redis Cluster \"{request.Staying.Name}\", member {member.Name}",
         $"it owns no slots any more and still holds {keys} key(s), {which}",
         "a crash or a failover brought them back, and they may be the last copies of lost keys",
-        "If they aren't needed, run FLUSHALL there: no client reads a node without slots. Otherwise "
-            + "copy them to their owners first (docs/explanation/moving-slots.md). Then run again");
+        $"{DestructiveAdvice.DeleteKeysOfSlots(member.Name)}. Then run again");
 }

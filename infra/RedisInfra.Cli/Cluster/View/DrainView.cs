@@ -26,8 +26,8 @@ internal static class DrainView
         output.Say($"left in {Amounts.Time(outcome.Elapsed)}: {amount} moved, {DrainFormatter.Summary(outcome.Done)}");
         foreach (var member in outcome.Unreached)
         {
-            output.Say($"{member.Name} doesn't answer: reset it before it starts in this network again, because its "
-                + "disk still has the old node");
+            output.Say($"{member.Name} doesn't answer. Don't start it in this network again as it is, because its "
+                + $"disk still has the old node. {DestructiveAdvice.ResetMember(member.Name, Evidence.None)}");
         }
     }
 

@@ -48,8 +48,7 @@ internal static class FormationPredecessors
             "RI3019", $"Redis Cluster \"{situation.Desired.Name}\"",
             $"slots {step.Slots} have no owner: it has lost its disk, and no replica has their keys",
             "giving them to an empty member would make the loss final",
-            "Restore its disk and restart it. If the keys may be lost, run CLUSTER FORGET for it on all other nodes, "
-            + "give these slots to one of them (CLUSTER ADDSLOTSRANGE), and run up again"))]);
+            $"Restore its disk and restart it. {DestructiveAdvice.AbandonSlots()}"))]);
     }
 
     /// <summary>Its replicas with keys, or all if none has any. After a restart, offsets don't show which.</summary>

@@ -45,7 +45,8 @@ internal static class FormationRefusals
             yield return new Diagnostic("RI3011", $"{Where(situation)}, member {view.Member.Name}",
                 $"it belongs to a cluster with {foreign.Count} node(s) that aren't declared ({peers})",
                 "forming would merge two clusters",
-                "Declare all of that cluster's nodes, or give this member an empty data directory");
+                "Declare all of that cluster's nodes, or let this member start over. "
+                    + ResetChoice.Advise(situation.Observed, [view]));
         }
     }
 
@@ -63,7 +64,7 @@ internal static class FormationRefusals
                 yield return new Diagnostic("RI3012", Where(situation),
                     $"{owners[i].Member.Name} and {owners[j].Member.Name} both own slots {both}",
                     "they have never met, so they are parts of two clusters",
-                        "Give one of them an empty data directory");
+                    OneStartsOver(situation, [owners[i], owners[j]]));
             }
         }
     }
@@ -80,8 +81,8 @@ internal static class FormationRefusals
                 : "some slots have no owner, so the cluster is incomplete, and forming one could lose these keys";
             yield return new Diagnostic("RI3013", $"{Where(situation)}, member {view.Member.Name}",
                 $"it holds {view.KeyCount} key(s)", why,
-                "If another deployment has taken this one over, remove this one. Otherwise, move the data away and "
-                + "empty the member, or repair its cluster first");
+                "If another deployment has taken this one over, remove this one. Otherwise, repair its cluster first. "
+                + DestructiveAdvice.EmptyServer(view.Member.Name, Evidence.None));
         }
     }
 
@@ -100,13 +101,13 @@ internal static class FormationRefusals
         {
             yield return new Diagnostic("RI3015", Where(situation),
                 $"{Names(group)} of shard {group.Key} both own slots", "a shard has one master",
-                "Give all but one of them an empty data directory");
+                OneStartsOver(situation, group));
         }
         foreach (var shard in situation.Desired.Shards.Where(shard => !situation.Masters.ContainsKey(shard.Index)))
         {
             yield return new Diagnostic("RI3016", Where(situation),
                 $"all members of shard {shard.Index} are replicas", "none of them can take the shard's slots",
-                "Give one of them an empty data directory");
+                OneStartsOver(situation, situation.Observed.Live.Where(view => view.Member.Shard == shard.Index)));
         }
         var free = SlotSet.All.Except(situation.Observed.ClaimedSlots);
         var layout = SlotLayout.Even(declared);
@@ -117,7 +118,7 @@ internal static class FormationRefusals
             yield return new Diagnostic("RI3018", Where(situation),
                 $"no slot is left for shard {shard}: {Names(owners)} own those of an even layout",
                 "an earlier run started with another number of shards",
-                "Declare that number again, or give the members empty data directories; they hold no keys");
+                $"Declare that number again, or let the masters start over. {ResetAll(situation, owners)}");
         }
     }
 
@@ -138,9 +139,21 @@ internal static class FormationRefusals
         }
         var stuck = situation.Desired.Shards.Where(shard => !situation.NewShards.Contains(shard.Index)
             && !owners.Any(owner => owner.Member.Shard == shard.Index)).Select(shard => shard.Index);
+        var candidates = situation.Observed.Live.Where(view => stuck.Contains(view.Member.Shard));
         return new Diagnostic("RI3014", Where(situation), what,
             $"all members of shard {string.Join(", ", stuck)} replicate others, so none can be its master",
-            $"Declare {owners.Count} shards, or give a member of that shard an empty data directory");
+            $"Declare {owners.Count} shards, or let a member of that shard start over. "
+                + ResetChoice.Advise(situation.Observed, candidates));
+    }
+
+    private static string OneStartsOver(FormationSituation situation, IEnumerable<NodeView.Live> candidates) =>
+        $"One of them has to start over. {ResetChoice.Advise(situation.Observed, candidates)}";
+
+    private static string ResetAll(FormationSituation situation, List<NodeView.Live> owners)
+    {
+        var isEmpty = situation.Observed.Live.All(view => view.KeyCount == 0);
+        return DestructiveAdvice.ResetMember(
+            Names(owners), isEmpty ? Evidence.SeenEmpty("the cluster") : Evidence.None);
     }
 
     private static IEnumerable<Diagnostic> Functions(FormationSituation situation)
@@ -152,7 +165,7 @@ internal static class FormationRefusals
         yield return new Diagnostic("RI3017", Where(situation),
             $"{Names(sets[0])} and {Names(sets[1])} have different functions loaded",
             "all masters of a cluster need the same ones, and it isn't known which are right",
-            "Load the same functions on all of them, or FUNCTION FLUSH on the wrong ones");
+            "Compare them with FUNCTION LIST WITHCODE, and load the same functions on all members");
     }
 
     private static string Where(FormationSituation situation) => $"Redis Cluster \"{situation.Desired.Name}\"";

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Diagnostics;
 using Answers = System.Collections.Generic.IReadOnlyDictionary<string, RedisInfra.Model.Cluster.Members.NodeReport>;
 
 namespace RedisInfra.Model.Cluster.Members;
@@ -135,7 +136,7 @@ public static class StartPlanner
         return !lacksData || (best is null && awaited is []) ? new(NodeStep.Start, "no replica has more data")
             : Wait("this master lacks data and waits for a replica to take over: "
                 + string.Join(' ', awaited.Prepend(best).OfType<string>())
-                + (turn.IsElectionOver ? ". If it is lost for good, delete its claim and its pod" : ""));
+                + (turn.IsElectionOver ? $". {DestructiveAdvice.DeleteVolume("that replica", Evidence.None)}" : ""));
     }
 
     private static NodeDecision Promote(StartTurn turn, string best) => turn.Order switch

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Migration;
 
@@ -97,8 +98,7 @@ internal static class OpenSlotEvidence
             verdicts.Refuse(slot.Open, "RI3218",
                 $"{holder.Member.Name} has restarted with keys of them that their owner {owner.Member.Name} lacks",
                 "clients may have deleted these keys since they moved, or they may be the last copies",
-                "Delete them, or have the move finished (docs/explanation/moving-slots.md, \"Keys that come back "
-                    + "from a disk\"). Then run again");
+                $"{DestructiveAdvice.DeleteKeysOfSlots(holder.Member.Name)}. Then run again");
             return;
         }
         var incoming = slot.Open.Ends.FirstOrDefault(end => end.At == holder && end.IsImporting);

@@ -17,5 +17,5 @@ public sealed record BigKey(string Member, int Slot, string Name, long Bytes)
     public Diagnostic Outsized(string where, long limit) => new(
         OutsizedCode, where, $"key {Name} at {Member} takes {Amounts.Bytes(Bytes)} and must move",
         $"these servers have room to move {Amounts.Bytes(limit)} at once: a larger key could get one of them killed",
-        "Split or delete the key, or declare more memory in an up of its own first");
+        "Split the key, or declare more memory in an up of its own first");
 }

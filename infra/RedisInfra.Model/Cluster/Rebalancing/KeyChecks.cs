@@ -38,7 +38,7 @@ internal static class KeyChecks
                     + "move",
                 $"MIGRATE of more than {Amounts.Bytes(Limit(draft.Situation))} may block both ends until one is "
                     + "failed over",
-                "Split or delete the key, raise cluster-node-timeout, or allow bigger keys");
+                "Split the key, raise cluster-node-timeout, or allow bigger keys");
         }
     }
 

@@ -53,8 +53,14 @@ internal static class MembershipChecks
             .Select(shard => new Diagnostic("RI3204", situation.Where,
                 $"all members of shard {shard.Index} ({Names(shard.Members)}) are replicas",
                 "only a master can take slots",
-                Mixed(situation, shard)
-                    ?? "Run CLUSTER RESET on an empty one of them, and form the cluster again"));
+                Mixed(situation, shard) ?? StartOver(situation, shard)));
+    }
+
+    private static string StartOver(RebalanceSituation situation, Shard shard)
+    {
+        var members = situation.Live.Where(view => view.Member.Shard == shard.Index);
+        return $"One of them has to start over as a new master. {ResetChoice.Advise(situation.Observed, members)}. "
+            + "Then form the cluster again";
     }
 
     /// <summary>

@@ -25,7 +25,7 @@ internal static class OwnershipChecks
             new Diagnostic("RI3203", situation.Where,
                 $"slots {uncovered} have no owner{situation.Observed.Hearsay(uncovered)}",
                 "their keys may be on a lost node, and giving the slots to another node would make the loss final",
-                "Bring back the node that had them, or assign them by hand if their keys may be lost"),
+                $"Bring back the member that had them. {DestructiveAdvice.AbandonSlots()}"),
         ];
     }
 

@@ -23,7 +23,7 @@ internal static class QuotaChecks
             yield return new Diagnostic("RI3205", draft.Situation.Where,
                 $"{master.Name} holds {master.View!.KeyCount} key(s) but owns no slots",
                 "these keys would mix with those that are moved to it",
-                "Check whether they are needed, then empty the member (FLUSHALL) and run again");
+                $"{DestructiveAdvice.EmptyServer(master.Name, Evidence.None)}. Then run again");
         }
     }
 }

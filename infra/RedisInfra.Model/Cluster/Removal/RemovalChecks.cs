@@ -93,7 +93,7 @@ internal static class RemovalChecks
             .Select(view => new Diagnostic("RI3304", $"{situation.Where}, member {view.Member.Name}",
                 $"it isn't part of the cluster and holds {view.KeyCount} key(s) and {view.Self.Slots.Count} slot(s)",
                 "removing it would delete them, and it isn't known to whom they belong",
-                "Move the data away and empty the member, or let it rejoin its cluster"));
+                $"Let it rejoin its cluster. {DestructiveAdvice.EmptyServer(view.Member.Name, Evidence.None)}"));
 
     /// <summary>Reports a leaving replica that has won an election just when the others were forgetting it.</summary>
     private static IEnumerable<Diagnostic> ForgottenOwners(RemovalSituation situation) =>
@@ -101,8 +101,8 @@ internal static class RemovalChecks
             .Select(view => new Diagnostic("RI3316", $"{situation.Where}, member {view.Member.Name}",
                 $"the cluster has forgotten it, and it has taken over slots {view.Self.Slots}",
                 "clients may have written to it and to the cluster's owner of these slots",
-                "Stop its clients, and copy the keys that are newer there to the cluster. Then send it FLUSHALL and "
-                    + "CLUSTER RESET HARD, and run again"));
+                "Stop its clients, and copy the keys that are newer there to the cluster. "
+                    + $"{DestructiveAdvice.ResetMember(view.Member.Name, Evidence.None)}. Then run again"));
 
     private static IEnumerable<Diagnostic> Masterless(RemovalSituation situation) =>
         situation.Leaving.Where(view => situation.HandsOver(view) && !situation.StayingReplicasOf(view).Any()

@@ -22,7 +22,8 @@ internal static class MeetChoice
             left.Add(new Diagnostic("RI3404", $"{where}, node {view.Member.Name}",
                 $"not all nodes know it, and it claims slots {risky[view.Self.Id]}, which another node has, too",
                 "when they meet, the one with the older epoch loses these slots and deletes their keys",
-                "Compare these keys and remove the slots from one of the nodes by hand first"));
+                "One of the two has to release the slots first. "
+                    + DestructiveAdvice.DeleteKeysOfSlots(view.Member.Name)));
         }
         foreach (var view in live)
         {

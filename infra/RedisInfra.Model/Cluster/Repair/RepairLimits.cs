@@ -28,8 +28,7 @@ internal static class RepairLimits
         yield return new Diagnostic("RI3402", where,
             $"slots {uncovered} have no owner that answers{observed.Hearsay(uncovered)}",
             "giving them to a node would make keys that are still on the former owner's disk or replica unreachable",
-            "Bring back the node that had them or fail over to its replica; only if their keys may be lost, assign "
-                + "them by hand (CLUSTER ADDSLOTS)");
+            $"Bring back the member that had them, or fail over to its replica. {DestructiveAdvice.AbandonSlots()}");
     }
 
     private static IEnumerable<Diagnostic> ClaimedTwice(string where, ObservedCluster observed)
@@ -48,8 +47,8 @@ internal static class RepairLimits
                 yield return new Diagnostic("RI3403", where,
                     $"{live[i].Member.Name} and {live[j].Member.Name} both claim slots {both}",
                     "the one that loses them deletes its keys, and either may have the only value of a key",
-                    "If they don't agree within some seconds, compare these keys and remove the slots from one of "
-                        + "them by hand");
+                    "Wait some seconds for them to agree. If they don't, one of them has to release the slots. "
+                        + DestructiveAdvice.DeleteKeysOfSlots("either member"));
             }
         }
     }

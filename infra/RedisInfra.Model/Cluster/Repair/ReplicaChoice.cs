@@ -30,7 +30,7 @@ internal static class ReplicaChoice
                 left.Add(new Diagnostic("RI3406", $"{where}, node {replica.Member.Name}",
                     $"it replicates {MasterOf(observed, replica)}, which is gone, and holds {replica.KeyCount} key(s)",
                     "following another master deletes them, and they may not exist anywhere else",
-                    "Check its keys; if they aren't needed, give it another master by hand (CLUSTER REPLICATE)"));
+                    DestructiveAdvice.ResetMember(replica.Member.Name, Evidence.None)));
                 continue;
             }
             var why = to is null ? $"its master {MasterOf(observed, replica)} is gone, and it holds no keys"

@@ -47,6 +47,7 @@ internal static class FormRules
     private static Diagnostic Loss(ObservedServer one, ObservedServer master) => new("RI3542",
         $"server {one.Endpoint}", $"it has {Amounts.Count(one.Keys, "key")} and isn't up to date with "
             + $"{master.Endpoint}, which has {Amounts.Count(master.Keys, "key")}",
-        "as its replica it would lose them", "Run REPLICAOF NO ONE at the one with the right keys, and "
-            + "empty the other if its keys may be deleted");
+        "as its replica it would lose them",
+        "Run REPLICAOF NO ONE on the server with the right keys. The other server has to be empty. "
+            + DestructiveAdvice.EmptyServer("either server", Evidence.None));
 }

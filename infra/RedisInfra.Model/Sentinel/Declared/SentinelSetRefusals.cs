@@ -62,7 +62,8 @@ internal static class SentinelSetRefusals
         where !one.IsMaster && !view.IsOurs(one.Follows) && !view.IsLeaving(one.Follows) && IsOther(view, one)
         select new Diagnostic("RI3535", $"server {one.Endpoint}", $"it replicates {one.Follows}",
             "that server isn't declared, so this one has another set's data",
-            "Declare that server, or run REPLICAOF NO ONE here and empty it if its keys may be deleted");
+            "Declare that server, or detach this one with REPLICAOF NO ONE. It can only join without keys. "
+                + DestructiveAdvice.EmptyServer(one.Endpoint, Evidence.None));
 
     /// <summary>
     /// Whether a server replicates one of another set. If Sentinels know that one, it is reported as undeclared; if it
@@ -88,7 +89,7 @@ internal static class SentinelSetRefusals
                 ? $"{all} {(masters.Count == 1 ? "is a master" : "are masters")} that no Sentinel knows"
                 : $"{all} are masters",
                 "a master that becomes a replica loses its keys",
-                "Check which keys are right, and empty the other with FLUSHALL");
+                $"Only one master can keep its keys. {DestructiveAdvice.EmptyServer("these masters", Evidence.None)}");
         }
     }
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Diagnostics;
 using static RedisInfra.Model.Sentinel.Failover.MemberDecision;
 
 namespace RedisInfra.Model.Sentinel.Failover;
@@ -8,8 +9,8 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// </summary>
 public static class MasterElection
 {
-    private const string Missing = "no master answers, and not all members do. One that loads or is away may have "
-        + "newer data. If it is lost for good, delete its claim and its pod";
+    private static readonly string s_missing = "no master answers, and not all members do. One that loads or is away "
+        + $"may have newer data. {DestructiveAdvice.DeleteVolume("that member", Evidence.None)}";
 
     /// <summary>The next step of a replica.</summary>
     public static MemberDecision Next(MemberTurn turn)
@@ -23,7 +24,7 @@ public static class MasterElection
             return Hold("no master answers, and another member is about to become it");
         // Sentinels whose votes are split take 10 seconds to give up. If one has won, its term is the earlier one.
         if (set.IsPromoting && !HasSeenMasterEnd(self, set))
-            return Hold(Missing);
+            return Hold(s_missing);
 
         // Each candidate says so before it asks again. So of two that hear each other, at least one gives up.
         var decision = Permission(turn);
@@ -37,7 +38,7 @@ public static class MasterElection
         if (set.IsComplete)
             return Stand("it has the newest data of all members");
         if (self.Contents != Contents.Keys)
-            return Hold(Missing);
+            return Hold(s_missing);
         if (HasSeenMasterEnd(self, set))
             return Stand($"the server of {self.Term.Master} has ended, and it was up to date");
         if (set.Members.Any(one => one.Phase == MemberPhase.Loading && !self.Term.IsAfter(one.Term)))
@@ -48,13 +49,13 @@ public static class MasterElection
         if (set.Latest.Master == self.Host && self.IsFromLog
             && IsMajority(set.Sentinels.Count(one => one.Term.Master == self.Host), set.DeclaredSentinels))
         {
-            return turn.After(10, Missing, Stand("the Sentinels haven't replaced it"));
+            return turn.After(10, s_missing, Stand("the Sentinels haven't replaced it"));
         }
 
         // If all that answer have restarted, the master may have taken writes after they had stopped.
         var hasWitness = set.Running.Any(one => one.HasJoined || one.Host == set.Latest.Master);
         return hasWitness && IsMajority(set.Running.Count(), set.DeclaredMembers)
-            ? turn.After(30, Missing, Stand("it has the newest data of most members")) : Hold(Missing);
+            ? turn.After(30, s_missing, Stand("it has the newest data of most members")) : Hold(s_missing);
     }
 
     /// <summary>Agents know at once what Sentinels only conclude after a long silence.</summary>

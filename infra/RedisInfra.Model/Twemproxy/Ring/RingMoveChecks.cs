@@ -83,8 +83,7 @@ public static class RingMoveChecks
         yield return new Diagnostic("RI3442", $"servers {string.Join(", ", where)}",
             $"{Amounts.Count(load.Strays.Sum(), "key")} are where the old ring doesn't place them",
             "either --from isn't the proxies' configuration, or no client can read these keys",
-            "List them with `redisinfra ring verify --to` and the file of --from; if they may be deleted, add "
-                + "--drop-strangers");
+            DestructiveAdvice.DropMisplacedKeys());
     }
 
     private static Version Read(string text) =>

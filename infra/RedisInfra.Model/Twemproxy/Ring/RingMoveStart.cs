@@ -47,8 +47,7 @@ public static class RingMoveStart
         "they have notes about a run of this move that the other servers don't have",
         "a server came back from a crash without its notes, or with old ones; it isn't known which of two copies "
             + "of a key is valid",
-        "If the old proxies are in use, run it with --drop-strangers. If the new ones are, send FUNCTION DELETE "
-            + "redisinfra_ring_move to every server, and delete the keys that `ring verify` lists for the new ring");
+        DestructiveAdvice.DeleteKeysOfRing());
 
     /// <summary>The name of a phase in messages and notes.</summary>
     public static string Word(RingMovePhase phase) => phase switch

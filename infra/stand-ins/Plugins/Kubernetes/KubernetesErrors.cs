@@ -12,7 +12,7 @@ internal static class KubernetesErrors
     /// </summary>
     private const string KeptClaim = "If a destroy kept it, and only such claims are named, run up once with "
         + "PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true: it takes them over with their data. Otherwise restore the state of "
-        + "the stack that created it, choose another name or namespace, or delete it with its data";
+        + "the stack that created it, or choose another name or namespace";
 
     public static string PreviewOnly(DiagnosticException unreachable) =>
         $"{unreachable.Message} This preview compares with the state only; "
@@ -27,8 +27,7 @@ internal static class KubernetesErrors
         $"it exists already and isn't in this stack's state ({(managers.Length == 0 ? "no field manager"
             : $"field managers: {managers}")})",
         target.Kind == "PersistentVolumeClaim" ? KeptClaim
-            : "Restore the state of the stack that created it, import it, choose another name or namespace, "
-                + "or delete it when nothing uses it");
+            : "Restore the state of the stack that created it, import it, or choose another name or namespace");
 
     public static Diagnostic Conflict(ObjectRef target, string fieldManager, string message) => new(
         "RI4503", target.ToString(), $"field manager {fieldManager} applies it",

@@ -199,7 +199,53 @@ public sealed class RebalanceReadinessTests
         var cluster = Growing();
         cluster["d-0"].Master = cluster["a-0"].Id;
 
-        AssertRefused("RI3204", cluster.Plan(cluster.Request()));
+        var refused = AssertRefused("RI3204", cluster.Plan(cluster.Request()));
+
+        Assert.Contains("Run CLUSTER RESET HARD on d-0. That is safe, because d-0 had no keys", refused);
+    }
+
+    [Theory]
+    [InlineData(true, 8, true)]
+    [InlineData(false, 8, false)]
+    [InlineData(true, 0, false)]
+    public void Plan_AShardOfReplicasWithKeys_AdvisesAResetOnlyOfACopy(bool isLinkUp, int masterKeys, bool isAdvised)
+    {
+        var cluster = Growing();
+        cluster["a-0"].Keys = masterKeys;
+        cluster["d-0"].Master = cluster["a-0"].Id;
+        cluster["d-0"].Keys = 8;
+        cluster["d-0"].IsLinkUp = isLinkUp;
+
+        var refused = AssertRefused("RI3204", cluster.Plan(cluster.Request()));
+
+        Assert.Equal(isAdvised, refused.Contains("CLUSTER RESET"));
+    }
+
+    [Fact]
+    public void Plan_TheMasterOfAShardIsLeftOut_AdvisesNoReset()
+    {
+        var cluster = StandingCluster.Even(3, replicas: 1);
+        cluster["a-1"].Keys = 8;
+        var others = cluster.Request().Members.Where(member => member.Name != "a-0");
+
+        var refused = StandingCluster.Text(cluster.Plan(new(DesiredCluster.Remaining("test", others))));
+
+        Assert.Contains("It isn't known whether the last copy of some keys is on a-1", refused);
+        Assert.DoesNotContain("RESET", refused);
+    }
+
+    [Fact]
+    public void Preview_TwoOfThreeMastersAreUnreachable_NamesThemAndRefusesNothing()
+    {
+        var cluster = StandingCluster.Even(3, replicas: 1);
+        cluster["a-0"].Silence = SilentReason.Unreachable;
+        cluster["b-0"].Silence = SilentReason.Unreachable;
+        var declared = cluster.Request();
+
+        var members = ForecastMembers.Select(declared.Desired, cluster.Observe(declared));
+        var plan = cluster.Plan(new(DesiredCluster.Remaining("test", members)) { AssumesNewShards = true });
+
+        AssertNotReady("a-0 can't be reached (no answer); b-0 can't be reached (no answer)", plan);
     }
 
     /// <summary>b-1 moved itself to a-0, a-0 failed, b-1 was elected, and a-0 came back as its replica.</summary>
