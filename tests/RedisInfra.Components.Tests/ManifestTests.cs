@@ -40,7 +40,23 @@ public sealed class ManifestTests
         }
 
         Snapshots.CheckFolder(Path.Combine(Snapshots.TestFolder, "Manifests"), manifests.Files);
-        // The files don't show digests: a ConfigMap with other content has another name, so that its pods roll.
+        // The files don't show digests: a Secret with other content has another name, so that its pods roll.
         Assert.Distinct(configs.Select(config => config.Name));
+    }
+
+    /// <summary>Many users and tools may write ConfigMaps. They must not decide what runs beside the data.</summary>
+    [Fact]
+    public async Task Declare_EveryVariant_NoPodReadsAConfigMap()
+    {
+        foreach (var (_, variants, runAsync) in s_topologies)
+        {
+            foreach (var variant in variants.Select(row => (string)row[0]))
+            {
+                var run = await runAsync(variant);
+                var workloads = run.Mocks.Requests.Where(request => request.Inputs.ContainsKey("spec"));
+                Assert.All(
+                    workloads, workload => Assert.DoesNotContain("configMap", ManifestYaml.Write(workload.Inputs)));
+            }
+        }
     }
 }

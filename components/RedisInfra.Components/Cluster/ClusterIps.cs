@@ -36,10 +36,10 @@ internal static class ClusterIps
         return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Credentials.Secret))];
     }
 
-    /// <summary>The ConfigMap with the IPs, for the agent.</summary>
-    public static IReadOnlyList<(string Volume, ConfigMapVolumeSourceArgs Source, string Path)> Folders(
+    /// <summary>The Secret with the IPs, for the agent.</summary>
+    public static IReadOnlyList<(string Volume, SecretVolumeSourceArgs Source, string Path)> Folders(
         ClusterScope scope) => scope.Spec.EndpointType == RedisEndpointType.PodIp ? []
-        : [(Role, new() { Name = NameOf(scope) }, PodLayout.IpsFolder)];
+        : [(Role, new() { SecretName = NameOf(scope) }, PodLayout.IpsFolder)];
 
     private static string NameOf(ClusterScope scope) => $"{scope.Name}-{Role}";
 }

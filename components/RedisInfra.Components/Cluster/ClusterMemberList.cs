@@ -5,17 +5,17 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The ConfigMap with the list of members, with a line "SHARD HOST" for each. A member that has lost its disk asks the
+/// The Secret with the list of members, with a line "SHARD HOST" for each. A member that has lost its disk asks the
 /// others for its identity.
 /// </summary>
 internal static class ClusterMemberList
 {
-    public static ConfigMap Of(ClusterScope scope, ClusterDrain drain) => new(
+    public static Secret Of(ClusterScope scope, ClusterDrain drain) => new(
         scope.ChildName("set"),
-        new ConfigMapArgs
+        new SecretArgs
         {
             Metadata = scope.Meta(scope.Layout.SetName, "set"),
-            Data = { ["members"] = Members(scope, drain) },
+            StringData = { ["members"] = Members(scope, drain) },
         },
         scope.Child());
 

@@ -31,7 +31,7 @@ public sealed class RedisCluster : RedisComponent
         var external = ClusterExternal.Of(scope);
         scope = scope with { Credentials = CredentialsOf(scope, users, external) };
         ClusterServices.Protect(scope);
-        var agent = AgentFiles.Of(scope);
+        scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var takeover = new TakeoverSteps(
             scope, BackupTopology.Cluster, args, spec.Shards,
             TakeoverSteps.RouteOf(scope, scope.Layout.ServiceName, Labels.Selector(name)));
@@ -43,7 +43,7 @@ public sealed class RedisCluster : RedisComponent
         var drain = ClusterActions.Drain(scope, ClusterIps.Of(scope));
         var sets = ClusterWorkloads.Of(scope, config);
         var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
-        Resource[] files = [config.Files, agent, scope.Credentials.Secret, account];
+        Resource[] files = [config.Files, scope.Credentials.Secret, account];
         var check = DataCheck.Of(
             "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(

@@ -27,6 +27,9 @@ internal abstract record ComponentScope(
     /// </summary>
     public Resource? First { get; init; }
 
+    /// <summary>The name of the Secret with the agent's program. It is set before any pod is declared.</summary>
+    public Output<string> AgentSecret { get; init; } = null!;
+
     /// <summary>The component that the program declares: this one, or the one that contains it.</summary>
     public Resource Declared { get; init; } = Parent;
 

@@ -35,8 +35,9 @@ internal static class PreflightBuilder
         args.Rules.Add(Awaited("", "services"));
         // Needed to wait until workloads and Services are ready.
         args.Rules.Add(Seen("pods", "endpoints"));
-        // Needed to delete ConfigMaps that no pod mounts any more, and pods that can't start.
-        args.Rules.Add(Rule("", ["configmaps", "pods"], ["list", "delete"]));
+        // Needed to delete Secrets that nothing names any more, and pods that can't start.
+        args.Rules.Add(Rule("", ["configmaps", "secrets", "pods"], ["list", "delete"]));
+        args.Rules.Add(Rule("batch", ["jobs", "cronjobs"], ["list"]));
         args.Rules.Add(Rule("", ["pods/eviction"], ["create"]));
         // Needed to find out before a restart whether the new pods are accepted, and whether their servers start.
         args.Rules.Add(Made("", "pods"));

@@ -38,13 +38,13 @@ public sealed class RedisSentinel : RedisComponent
         scope = scope with { Credentials = users.Credentials };
         var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
         SentinelServices.Protect(scope);
-        var agent = AgentFiles.Of(scope, Labels.SentinelComponent);
+        scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var takeover = SentinelServices.Takeover(scope);
         scope = takeover.After(scope);
         (scope, var restore, var backups) = ServerBackups.Of(
             scope, args, BackupTopology.Sentinel,
             scope.Domain.Apply(domain => scope.Layout.MemberPods.Select(pod => (name, $"{pod}.{domain}"))));
-        var topology = Servers(scope, account, agent);
+        var topology = Servers(scope, account);
         var filled = restore?.Run(topology) ?? topology;
         var services = new List<Service> { SentinelServices.Sentinels(scope, filled) };
         if (args.Proxy is { } proxy)
@@ -150,7 +150,7 @@ public sealed class RedisSentinel : RedisComponent
         domain.Apply(name => pods.Select(pod => $"{pod}.{name}:{port}").ToImmutableArray());
 
     /// <summary>Declares members and Sentinels, and the resources that manage them.</summary>
-    private static SentinelTopology Servers(RedisSentinelScope scope, ServiceAccount account, AgentFiles agent)
+    private static SentinelTopology Servers(RedisSentinelScope scope, ServiceAccount account)
     {
         var (name, layout) = (scope.Name, scope.Layout);
         var (memberConfig, sentinelConfig) = (SentinelConfigs.OfMembers(scope), SentinelConfigs.OfSentinels(scope));
@@ -158,8 +158,7 @@ public sealed class RedisSentinel : RedisComponent
         var sentinelSet = SentinelWorkloads.Sentinels(scope, sentinelConfig);
         var drain = new SentinelDrain(
             scope.ChildName("drain"), SentinelActions.Args(scope), scope.Child(scope.Credentials.Secret));
-        Resource[] before =
-            [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Credentials.Secret, agent];
+        Resource[] before = [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Credentials.Secret];
         var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
         var check = DataCheck.Of(
             "data-check", [memberSet], ServerConfig.CheckOf(scope.Namespace, scope.Args), drain, memberConfig.Files);
@@ -177,17 +176,17 @@ public sealed class RedisSentinel : RedisComponent
             scope.Child(Rollout.Of(scope, "rollout", [memberSet, sentinelSet], [members, sentinels])));
     }
 
-    private static ConfigMap Set(RedisSentinelScope scope)
+    private static Secret Set(RedisSentinelScope scope)
     {
         var data = new InputMap<string>();
         foreach (var (file, text) in SentinelConfigs.Set(scope))
             data.Add(file, text);
-        return new ConfigMap(
+        return new Secret(
             scope.ChildName("set"),
-            new ConfigMapArgs
+            new SecretArgs
             {
                 Metadata = scope.Meta(scope.Layout.SetName, Labels.Of(scope.Name, "set")),
-                Data = data,
+                StringData = data,
             },
             scope.Child());
     }

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>The arguments of <see cref="StableIps"/>.</summary>
 internal sealed class StableIpsArgs : ResourceArgs
 {
-    /// <summary>The name of the ConfigMap that has the IP of each pod.</summary>
+    /// <summary>The name of the Secret that has the IP of each pod.</summary>
     [Input("name", required: true)]
     public Input<string> Name { get; set; } = null!;
 
@@ -21,7 +21,7 @@ internal sealed class StableIpsArgs : ResourceArgs
     [Input("ports", required: true)]
     public Input<string> Ports { get; set; } = null!;
 
-    /// <summary>The labels of the Services and the ConfigMap.</summary>
+    /// <summary>The labels of the Services and the Secret.</summary>
     /// <value>None unless set.</value>
     [Input("labels")]
     public InputMap<string> Labels { get; set; } = new();

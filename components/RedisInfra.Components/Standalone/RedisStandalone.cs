@@ -43,7 +43,7 @@ public sealed class RedisStandalone : RedisComponent
             "policy", name, Labels.Of(name, "policy"), Labels.Selector(name),
             network.Clients([args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
             scope.FromJobs());
-        var agent = AgentFiles.Of(scope);
+        scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var takeover = new TakeoverSteps(
             scope, BackupTopology.Standalone, args, 1, TakeoverSteps.RouteOf(scope, spec.ServiceName, spec.Selector));
         scope = takeover.After(scope);
@@ -57,8 +57,7 @@ public sealed class RedisStandalone : RedisComponent
             ServerConfig.Scripts);
         var server = RedisStandaloneWorkloads.Of(
             scope, config,
-            [agent, PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account")),
-                .. RedisStandaloneVolumes.Of(scope)]);
+            [PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account")), .. RedisStandaloneVolumes.Of(scope)]);
         var served = takeover.Run(ServiceOf(scope, restore is null ? server : Fill(scope, restore, server, host)));
         backups?.Schedule();
         MonitoringWatch.OfServers(

@@ -1,6 +1,6 @@
 namespace RedisInfra.Components;
 
-/// <summary>Declares the ConfigMaps of proxies and shards.</summary>
+/// <summary>Declares the Secrets of proxies and shards.</summary>
 internal static class TwemproxyConfiguration
 {
     /// <summary>The files of the proxies: nutcracker.yml without the password, and scripts.</summary>

@@ -30,7 +30,7 @@ public sealed class TwemproxyPool : RedisComponent
         scope = scope with { Credentials = TwemproxyUsers.Of(scope, auth) };
         var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
         var names = ProxyServices.Shards(scope);
-        Resource[] ofPods = [account, AgentFiles.Of(scope, Labels.ProxyComponent)];
+        scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         ProxyServices.Protect(scope);
         var takeover = ProxyServices.Takeover(scope);
         scope = takeover.After(scope);
@@ -40,13 +40,13 @@ public sealed class TwemproxyPool : RedisComponent
         scope = backups?.After(scope) ?? scope;
         var shards = scope.Layout.Rings.Select(ring =>
         {
-            var topology = Ring(scope, ring, auth, [names, .. ofPods]);
+            var topology = Ring(scope, ring, auth, [names, account]);
             return restores.GetValueOrDefault(ring.Spec.Name)?.Run(topology) ?? topology;
         }).ToList();
         var config = TwemproxyConfiguration.OfProxies(scope);
         // The proxies depend on the rings, because the shards tell a proxy which ring to use, and it is only ready when
         // it reaches one of them.
-        var proxies = ProxyWorkload.Workload(scope, config, [.. ofPods, .. shards]);
+        var proxies = ProxyWorkload.Workload(scope, config, [account, .. shards]);
         ProxyServices.Stats(scope);
         var service = takeover.Run(ProxyServices.Client(scope, proxies))[0];
         backups?.Schedule();

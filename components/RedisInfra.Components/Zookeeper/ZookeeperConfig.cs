@@ -6,7 +6,7 @@ using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declares the ConfigMaps: zoo.cfg without the servers, and two that a server without data needs.</summary>
+/// <summary>Declares the Secrets: zoo.cfg without the servers, and two that a server without data needs.</summary>
 internal static class ZookeeperConfig
 {
     /// <summary>
@@ -21,28 +21,28 @@ internal static class ZookeeperConfig
         scope, "config", scope.Name, scope.LabelsOf("config"), "zoo.cfg", Render(scope), Scripts);
 
     /// <summary>
-    /// The ConfigMap with the declared number of servers. Its name never changes, so that a different number restarts
+    /// The Secret with the declared number of servers. Its name never changes, so that a different number restarts
     /// no pod.
     /// </summary>
-    public static ConfigMap Ensemble(ZookeeperScope scope) => new(
+    public static Secret Ensemble(ZookeeperScope scope) => new(
         scope.ChildName("ensemble"),
-        new ConfigMapArgs
+        new SecretArgs
         {
             Metadata = scope.Meta(scope.Spec.EnsembleName, scope.LabelsOf("ensemble")),
-            Data = { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) },
+            StringData = { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) },
         },
         scope.Child());
 
     /// <summary>
-    /// The ConfigMap that marks the ensemble as formed. From then on, a server with an empty volume has lost its data
+    /// The Secret that marks the ensemble as formed. From then on, a server with an empty volume has lost its data
     /// and copies it from the others. It never starts a new ensemble.
     /// </summary>
-    public static ConfigMap Founded(ZookeeperScope scope, Resource servers) => new(
+    public static Secret Founded(ZookeeperScope scope, Resource servers) => new(
         scope.ChildName("founded"),
-        new ConfigMapArgs
+        new SecretArgs
         {
             Metadata = scope.Meta(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),
-            Data = { [PodLayout.Founded] = "yes" },
+            StringData = { [PodLayout.Founded] = "yes" },
         },
         scope.Child(servers));
 

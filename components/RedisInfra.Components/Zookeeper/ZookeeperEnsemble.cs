@@ -27,6 +27,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         scope = scope with { First = ZookeeperPreflight.Of(scope, options) };
         var auth = RedisAuth.Of(scope, args.Password, spec.AuthSecretName, scope.LabelsOf("auth"));
         var drain = new ZookeeperDrain(scope.ChildName("drain"), Action(scope, auth), scope.Child());
+        scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var config = ZookeeperConfig.Of(scope);
         var tls = ZookeeperTls.Of(scope);
         // ZooKeeper only reads this password when it starts. A generated one never changes.
@@ -36,7 +37,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
             volume => volume.Exports(scope, scope.LabelsOf("volume"), scope.Name, set.Pods));
         var check = DataCheck.Of(
             "data-check", [set], new() { AllowDataLoss = args.AllowDataLoss ?? "" },
-            [drain, config.Files, auth.Secret, AgentFiles.Of(scope, Labels.ZookeeperComponent)]);
+            [drain, config.Files, auth.Secret]);
         var servers = set.Declare(
             set.SizeOf(drain.Size), drain,
             [

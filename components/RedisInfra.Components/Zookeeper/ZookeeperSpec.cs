@@ -22,10 +22,10 @@ internal sealed record ZookeeperSpec(
 
     public string AuthSecretName => $"{Name}-auth";
 
-    /// <summary>The name of the ConfigMap with the declared number of servers.</summary>
+    /// <summary>The name of the Secret with the declared number of servers.</summary>
     public string EnsembleName => $"{Name}-ensemble";
 
-    /// <summary>The name of the ConfigMap that marks the ensemble as formed.</summary>
+    /// <summary>The name of the Secret that marks the ensemble as formed.</summary>
     public string FoundedName => $"{Name}-founded";
 
     /// <summary>The name of a server's pod.</summary>

@@ -28,7 +28,8 @@ internal static class ZookeeperValidation
         ("forceSync", "a crash of the machine would lose acknowledged writes", ManagedDirectives.LeaveOut),
         ("metricsProvider.className metricsProvider.httpPort", "there is an argument for it", "Use Metrics"),
         ("secureClientPort serverCnxnFactory sslQuorum portUnification", "there is an argument for it", "Use Tls"),
-        ("DigestAuthenticationProvider.superDigest", "everyone who can read ConfigMaps would see it", "Use Password"));
+        ("DigestAuthenticationProvider.superDigest", "it would be in previews and in the state as plain text",
+            "Use Password"));
 
     public static string Where(string name) => $"ZookeeperEnsemble \"{name}\"";
 

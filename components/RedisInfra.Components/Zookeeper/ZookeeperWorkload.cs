@@ -11,7 +11,7 @@ internal static class ZookeeperWorkload
     public static ServerSet Of(ZookeeperScope scope, VersionedConfig config, Output<string>? password, ServerTls? tls)
     {
         var args = scope.Args;
-        var founded = new ConfigMapVolumeSourceArgs { Name = scope.Spec.FoundedName, Optional = true };
+        var founded = new SecretVolumeSourceArgs { SecretName = scope.Spec.FoundedName, Optional = true };
         var pod = new AgentPod(scope, args, args.Agent, args.Resources, ServerKind.Zookeeper)
         {
             Set = (scope.Spec.EnsembleName, scope.Domain),

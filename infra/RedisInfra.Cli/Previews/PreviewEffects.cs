@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using static RedisInfra.Cli.Previews.PlannedStep;
@@ -10,6 +11,7 @@ namespace RedisInfra.Cli.Previews;
 internal static partial class PreviewEffects
 {
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet", Deployment = "kubernetes:apps/v1:Deployment";
+    private const string ConfigMap = "kubernetes:core/v1:ConfigMap", Secret = "kubernetes:core/v1:Secret";
 
     /// <summary>Finds the effects of a preview.</summary>
     public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview)
@@ -55,7 +57,7 @@ internal static partial class PreviewEffects
         let pods = workloads.DistinctBy(one => one.step.Urn).Sum(one => Count(Value(one.step.Old, "spec", "replicas")))
         // Annotations have the digests of what changed beside them.
         let reasons = workloads.SelectMany(one => one.changes).Where(name => !name.Contains('/')).Distinct().Take(4)
-            .Select(name => name == "configMap" ? "configuration" : name).DefaultIfEmpty("annotations")
+            .DefaultIfEmpty("annotations")
         select new PreviewEffect(
             EffectKind.Restart, workloads.Key,
             (pods == 0 ? "its pods restart" : $"{Amounts.Count(pods, "pod")} {(pods == 1 ? "restarts" : "restart")}")
@@ -73,11 +75,18 @@ internal static partial class PreviewEffects
 
     private static IEnumerable<PreviewEffect> ReplacementsIn(IEnumerable<PlannedStep> steps) =>
         from step in steps
-        where step is { Replaces: true, OnlyGrowsClaims: false, Type: not "kubernetes:core/v1:ConfigMap" }
+        where step is { Replaces: true, OnlyGrowsClaims: false } && !IsOnlyText(step)
         select new PreviewEffect(
             EffectKind.Replace, step.Deployment,
             $"{step.Type.Split(':')[^1]} {step.Name} is deleted and created again"
             + (step.Reasons.Count == 0 ? "" : $", because of {string.Join(", ", step.Reasons)}"));
+
+    /// <summary>Whether it is a ConfigMap or a list of members, which ordinary changes replace.</summary>
+    private static bool IsOnlyText(PlannedStep step)
+    {
+        var role = $"{Value(step.Old, "metadata", "labels", "app.kubernetes.io/component")}";
+        return step.Type == ConfigMap || (step.Type == Secret && role is "set" or "ensemble");
+    }
 
     /// <summary>The names of what changes in the pod template of an existing workload.</summary>
     private static List<string> TemplateChanges(PlannedStep step)
@@ -99,6 +108,10 @@ internal static partial class PreviewEffects
             return [];
         return (old, now) switch
         {
+            (JsonObject volume, _) when volume["secret"] is not null && $"{volume["name"]}" == "config" =>
+                ["configuration"],
+            (JsonObject volume, _) when volume["secret"] is not null && $"{volume["name"]}" == PodLayout.Agent =>
+                ["a new agent"],
             (JsonObject a, JsonObject b) => a.Select(one => one.Key).Union(b.Select(one => one.Key))
                 .SelectMany(key => Changes(a[key], b[key], key == "name" && name.Length > 0 ? name : key)),
             (JsonArray a, JsonArray b) when a.Count == b.Count =>

@@ -23,6 +23,19 @@ public static class ObjectFacts
         (secret["data"] as JsonObject ?? []).Select(entry => KeyValuePair.Create(
             entry.Key, Encoding.UTF8.GetString(Convert.FromBase64String((string?)entry.Value ?? ""))));
 
+    /// <summary>One entry of a Secret, decoded; null if the Secret or the entry doesn't exist.</summary>
+    public static string? SecretText(this JsonObject? secret, string key) =>
+        secret?.SecretTexts().FirstOrDefault(entry => entry.Key == key).Value;
+
+    /// <summary>The field <c>data</c> of a Secret with these strings.</summary>
+    public static JsonObject SecretData(params IEnumerable<KeyValuePair<string, string>> entries)
+    {
+        var data = new JsonObject();
+        foreach (var (key, text) in entries)
+            data[key] = Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
+        return data;
+    }
+
     /// <summary>metadata.uid, or "".</summary>
     public static string Uid(this JsonObject o) => (string?)o["metadata"]?["uid"] ?? "";
 

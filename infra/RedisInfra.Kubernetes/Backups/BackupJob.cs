@@ -37,7 +37,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// </summary>
     public bool IsKept { get; init; }
 
-    /// <summary>The agent's files for a ConfigMap that is deleted with the Job; null: those of the spec.</summary>
+    /// <summary>The agent's files for a Secret that is deleted with the Job; null: those of the spec.</summary>
     public JsonObject? AgentFiles { get; init; }
 
     /// <summary>Gets a tunnel to the agent when that listens. It may fail with an <see cref="IOException"/>.</summary>
@@ -225,7 +225,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     private JsonObject FilesOf(JsonObject job) => new()
     {
         ["apiVersion"] = "v1",
-        ["kind"] = "ConfigMap",
+        ["kind"] = "Secret",
         ["metadata"] = new JsonObject
         {
             ["name"] = job.Name(),
@@ -233,7 +233,8 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
             ["labels"] = Labels.DeepClone(),
             ["ownerReferences"] = OwnedBy("Job", job.Name(), job.Uid()),
         },
-        ["binaryData"] = AgentFiles!.DeepClone(),
+        ["immutable"] = true,
+        ["data"] = AgentFiles!.DeepClone(),
     };
 
     private JsonObject Manifest(IReadOnlyList<string> command)
@@ -241,7 +242,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         var (spec, name) = (Spec.DeepClone(), IsKept ? Name : $"{Name}-{$"{Guid.NewGuid():N}"[..8]}");
         (AgentIn(spec)["args"], spec["backoffLimit"]) = (new JsonArray([.. command.Select(word => (JsonNode)word)]), 0);
         if (AgentFiles is not null)
-            Named(spec, "volumes", PodLayout.Agent)["configMap"]!["name"] = name;
+            Named(spec, "volumes", PodLayout.Agent)["secret"]!["secretName"] = name;
         var metadata = new JsonObject { ["name"] = name, ["namespace"] = Namespace, ["labels"] = Labels.DeepClone() };
         if (IsKept)
         {

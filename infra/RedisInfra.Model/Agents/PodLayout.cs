@@ -9,7 +9,7 @@ public static class PodLayout
     /// <summary>The name of the volume with users, passwords, certificates and settings.</summary>
     public const string Access = "access";
 
-    /// <summary>The folder with the agent's program. Its content changes while the pod runs.</summary>
+    /// <summary>The folder with the agent's program. Its content never changes while the pod runs.</summary>
     public const string AgentFolder = "/opt/redisinfra";
 
     /// <summary>The agent's loader in <see cref="AgentFolder"/>.</summary>

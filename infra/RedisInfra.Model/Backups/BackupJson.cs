@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Model.Backups;
 
-/// <summary>The JSON of settings, manifests and tests. Generated code would fill the agent's ConfigMap.</summary>
+/// <summary>The JSON of settings, manifests and tests.</summary>
 public static class BackupJson
 {
     private static readonly JsonSerializerOptions s_options = new()

@@ -1,33 +1,32 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
+using RedisInfra.Provider.Files;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Agents;
 
 /// <summary>The inputs of AgentFiles.</summary>
-/// <param name="Name">The ConfigMap's name.</param>
+/// <param name="Name">The first part of the Secret's name.</param>
 /// <param name="Kubernetes">The cluster and the namespace.</param>
-/// <param name="Pods">The label selector of the pods that may mount it.</param>
-/// <param name="Labels">The ConfigMap's labels.</param>
+/// <param name="Labels">The Secret's labels.</param>
 internal sealed record AgentFilesInputs(
-    string Name, KubernetesSettings Kubernetes, string Pods, ImmutableDictionary<string, string> Labels)
-    : IInputs<AgentFilesInputs>
+    string Name, KubernetesSettings Kubernetes, ImmutableDictionary<string, string> Labels)
+    : IInputs<AgentFilesInputs>, IContentSecretInputs
 {
     public string Id => $"{Kubernetes.Namespace}/{Name}";
 
-    public ObjectText Place => new("v1", "ConfigMap", Kubernetes.Namespace, Name, "");
+    public string Where => $"agent \"{Name}\"";
 
-    public static JsonObject Data => new(AgentProgram.Files.Select(
-        file => KeyValuePair.Create(file.Key, (JsonNode?)Convert.ToBase64String(file.Value))));
+    public ContentSecret Secret =>
+        new(Kubernetes.Namespace, SecretName(Name), ("redisinfra.io/agent-of", Name), Labels, AgentProgram.Files);
 
-    public JsonObject Map => Place.With(
-        new JsonObject(Labels.Select(label => KeyValuePair.Create(label.Key, (JsonNode?)label.Value))), "binaryData",
-        Data);
+    /// <summary>The name of the Secret with the agent that this provider carries.</summary>
+    public static string SecretName(string prefix) => $"{prefix}-{AgentProgram.Digest}";
 
     public static AgentFilesInputs? Read(InputReader reader)
     {
-        var (name, pods, labels) = (reader.Text("name"), reader.Text("pods"), reader.TextMap("labels"));
+        var name = reader.Text("name");
+        var labels = reader.TextMap("labels");
         var kubernetes = KubernetesSettings.Read(reader);
-        return reader.IsComplete ? new AgentFilesInputs(name!, kubernetes!, pods!, labels) : null;
+        return reader.IsComplete ? new AgentFilesInputs(name!, kubernetes!, labels) : null;
     }
 }

@@ -6,6 +6,7 @@ using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 using RedisInfra.Provider.Agents;
+using RedisInfra.Provider.Files;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Backups;
@@ -115,8 +116,9 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
         if (await objects.MissingAsync(inputs.Job, inputs.Needs, token) is [_, ..] missing)
             throw new DiagnosticException(missing);
 
-        // A preview comes before the ServiceAccount and the agent's ConfigMap.
-        var job = (same is null ? inputs.Job : inputs.JobFor(same.Plan)) with { AgentFiles = AgentFilesInputs.Data };
+        // A preview comes before the ServiceAccount and the agent's Secret.
+        var job = same is null ? inputs.Job : inputs.JobFor(same.Plan);
+        job = job with { AgentFiles = ContentSecret.Encode(AgentProgram.Files) };
         if (await objects.GetAsync(inputs.RecordPlace with { Kind = "ServiceAccount" }, token) is null)
             job = job.WithoutAccount();
         try

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Provider.Shared;
@@ -33,7 +33,7 @@ internal sealed record RestoreInputs(KubernetesSettings Kubernetes, BackupJob Jo
 
     public ObjectText JobPlace => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
 
-    public ObjectText RecordPlace => new("v1", "ConfigMap", Job.Namespace, Job.Name, "");
+    public ObjectText RecordPlace => new("v1", "Secret", Job.Namespace, Job.Name, "");
 
     public static RestoreInputs? Read(InputReader reader)
     {
@@ -53,12 +53,13 @@ internal sealed record RestoreInputs(KubernetesSettings Kubernetes, BackupJob Jo
 
     /// <summary>The record, which may be that of another request; null if there is none.</summary>
     public async Task<RestoreRecord?> RecordAsync(IKubernetesObjects objects, CancellationToken token) =>
-        BackupJson.Read<RestoreRecord>((string?)(await objects.GetAsync(RecordPlace, token))?["data"]?[Entry] ?? "");
+        BackupJson.Read<RestoreRecord>((await objects.GetAsync(RecordPlace, token)).SecretText(Entry) ?? "");
 
-    public Task WriteAsync(IKubernetesObjects objects, RestoreRecord record, CancellationToken token) =>
-        objects.ApplyAsync(
-            RecordPlace.With(Job.Labels.DeepClone(), "data", new JsonObject { [Entry] = BackupJson.Write(record) }),
-            token);
+    public Task WriteAsync(IKubernetesObjects objects, RestoreRecord record, CancellationToken token)
+    {
+        var data = ObjectFacts.SecretData(KeyValuePair.Create(Entry, BackupJson.Write(record)));
+        return objects.ApplyAsync(RecordPlace.With(Job.Labels.DeepClone(), "data", data), token);
+    }
 
     /// <summary>Both steps have work until the restore is finished.</summary>
     public async IAsyncEnumerable<Drift> WatchAsync(

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
@@ -22,12 +24,12 @@ internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IRe
     public IReadOnlyList<Unchecked> Gaps { get; init; } = [];
 
     /// <summary>
-    /// Whether a server is started on trial first. It is when servers stop for an image that never ran here or is
-    /// pulled in another way, or for other modules or additions to the pod; and when the only copy stops for another
-    /// redis.conf.
+    /// Whether a server is started on trial first. It is when servers stop for an image or an agent that never ran
+    /// here, for another way to pull, or for other modules or additions to the pod; and when the only copy stops for
+    /// another redis.conf.
     /// </summary>
-    public bool NeedsTrial => Pods.Any(PodDiagnosis.IsReady) && (HasNewImage || HasOtherPull || HasOtherModules
-        || (Old is not null && Old.Pod.Additions != Inputs.Pod.Additions)
+    public bool NeedsTrial => Pods.Any(PodDiagnosis.IsReady) && (HasNewImage || HasNewAgent || HasOtherPull
+        || HasOtherModules || (Old is not null && Old.Pod.Additions != Inputs.Pod.Additions)
         || (Inputs is { Pod.IsRedis: true, Servers.HasReplicas: false } && Pods.Any(HasOtherFiles)));
 
     /// <summary>What only a trial can tell; null for nothing.</summary>
@@ -39,12 +41,23 @@ internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IRe
     private bool HasNewImage => !Pods.Any(
         pod => PodDiagnosis.IsReady(pod) && DeclaredPod.ImageOf(pod["spec"]) == DeclaredPod.ImageOf(Inputs.Pod.Spec));
 
+    private bool HasNewAgent => !Pods.Any(
+        pod => PodDiagnosis.IsReady(pod) && Agent(pod["spec"]) == Agent(Inputs.Pod.Spec));
+
     private bool HasOtherPull => Old is not null && Pull(Old.Pod) != Pull(Inputs.Pod);
 
     private bool HasOtherModules => Old is not null && !Old.Modules.SequenceEqual(Inputs.Modules);
 
     private bool HasOtherFiles(JsonObject pod) => (string?)pod["metadata"]?["annotations"]?[TemplateAnnotation.FilesKey]
         != (string?)Inputs.Pod.Annotations[TemplateAnnotation.FilesKey];
+
+    /// <summary>The agent's program, and the image with the runtime that must be able to start it.</summary>
+    private static (string? Secret, string? Image) Agent(JsonNode? spec)
+    {
+        var volume = DeclaredPod.Items(spec?["volumes"])
+            .FirstOrDefault(volume => (string?)volume["name"] == PodLayout.Agent);
+        return ((string?)volume?["secret"]?["secretName"], (string?)PodAgent.ContainerIn(spec)?["image"]);
+    }
 
     private static string Pull(DeclaredPod pod) =>
         $"{DeclaredPod.ServerOf(pod.Spec)["imagePullPolicy"]} {pod.Spec["imagePullSecrets"]}";

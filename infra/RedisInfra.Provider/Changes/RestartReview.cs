@@ -85,7 +85,7 @@ internal sealed class RestartReview(
         if (failure is not null)
         {
             Risk failed = new(RiskKind.Doubt, new(
-                "RI4813", inputs.Subject, "a server with the new image and settings was started on trial",
+                "RI4813", inputs.Subject, "a server with the new image, agent and settings was started on trial",
                 $"that failed: {failure.TrimEnd('.')}",
                 "Correct the cause, or take the change back. If it also changes passwords, the servers have the new "
                 + "ones already, and the binding Secrets get them when up succeeds"));

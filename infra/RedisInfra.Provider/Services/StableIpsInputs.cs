@@ -7,7 +7,7 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Services;
 
 /// <summary>The inputs of StableIps.</summary>
-/// <param name="Name">The name of the ConfigMap with the IPs.</param>
+/// <param name="Name">The name of the Secret with the IPs.</param>
 /// <param name="Kubernetes">The cluster and the namespace.</param>
 /// <param name="Pods">The names of the pods.</param>
 /// <param name="Ports">The ports of each Service, as JSON.</param>
@@ -26,7 +26,7 @@ internal sealed record StableIpsInputs(
     /// <summary>Selects all Services, also those of pods that aren't declared any more.</summary>
     public string Selector => $"{Label}={Name}";
 
-    public ObjectText Map => Place("ConfigMap", Name);
+    public ObjectText List => Place("Secret", Name);
 
     public static string ServiceNameOf(string pod) => $"{pod}-ip";
 
@@ -36,7 +36,7 @@ internal sealed record StableIpsInputs(
 
     public bool HasLabelsOf(StableIpsInputs? other) => other is not null && Labels.ToHashSet().SetEquals(other.Labels);
 
-    /// <summary>The pods whose Service is missing, differs from the declared one, or isn't in the ConfigMap.</summary>
+    /// <summary>The pods whose Service is missing, differs from the declared one, or isn't in the Secret.</summary>
     public ImmutableArray<string> Outdated(IReadOnlyDictionary<string, string> ips, IEnumerable<JsonObject> services)
     {
         var specs = services.ToDictionary(service => service.Name(), service => service["spec"]!);
@@ -45,8 +45,8 @@ internal sealed record StableIpsInputs(
             && ServiceOf(pod, ip)["spec"]!.AsObject().All(field => JsonNode.DeepEquals(field.Value, spec[field.Key])));
     }
 
-    public JsonObject MapWith(IReadOnlyDictionary<string, string> ips) =>
-        Declared("ConfigMap", Name, "data", JsonSerializer.SerializeToNode(ips)!);
+    public JsonObject ListWith(IReadOnlyDictionary<string, string> ips) =>
+        Declared("Secret", Name, "data", ObjectFacts.SecretData(ips));
 
     /// <param name="pod">The name of the pod.</param>
     /// <param name="ip">The IP to ask for; null for any.</param>

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Pulumi;
 using RedisInfra.Kubernetes;
@@ -9,7 +8,7 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Services;
 
 /// <summary>
-/// redisinfra:index:StableIps: a Service for each pod, and a ConfigMap with their IPs. Unlike Services that an engine
+/// redisinfra:index:StableIps: a Service for each pod, and a Secret with their IPs. Unlike Services that an engine
 /// manages, they keep their IP when a pod is removed and declared again, and when somebody has deleted them.
 /// </summary>
 internal sealed class StableIpsResource(ProviderEnvironment environment, EngineLog log)
@@ -34,7 +33,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             var services = await ServicesAsync(objects, inputs, cancellationToken);
             foreach (var pod in inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Pods)
                 ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
-            await objects.ApplyAsync(inputs.MapWith(ips), cancellationToken);
+            await objects.ApplyAsync(inputs.ListWith(ips), cancellationToken);
         });
     }
 
@@ -45,12 +44,12 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             {
                 foreach (var service in await ServicesAsync(objects, inputs, cancellationToken))
                     await objects.DeleteAsync(inputs.Place("Service", service.Name()), cancellationToken);
-                await objects.DeleteAsync(inputs.Map, cancellationToken);
+                await objects.DeleteAsync(inputs.List, cancellationToken);
             }),
             why => WarnLeftAsync(urn, inputs, why), cancellationToken);
 
     private Task WarnLeftAsync(Urn urn, StableIpsInputs inputs, string why) => log.WarnAsync(urn, new Diagnostic(
-        "RI4655", inputs.Where, $"the Services and the ConfigMap with the label {inputs.Selector} aren't deleted",
+        "RI4655", inputs.Where, $"the Services and the Secret with the label {inputs.Selector} aren't deleted",
         why.TrimEnd('.'), DestructiveAdvice.DeleteLeftovers(inputs.Kubernetes.Namespace), Severity.Warning).ToString());
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
@@ -83,8 +82,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
 
     private static async Task<Dictionary<string, string>> ListedAsync(
         IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken) =>
-        (await OwnAsync(objects, inputs, inputs.Map, cancellationToken))?["data"]
-            ?.Deserialize<Dictionary<string, string>>() ?? [];
+        (await OwnAsync(objects, inputs, inputs.List, cancellationToken))?.SecretTexts().ToDictionary() ?? [];
 
     /// <summary>Reads an object; null if it doesn't exist. Refuses one that something else has created.</summary>
     private static async Task<JsonObject?> OwnAsync(

@@ -13,7 +13,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Takeover;
 
-/// <summary>A takeover on Kubernetes: tunnels to pods, a ConfigMap for the record, and Services for clients.</summary>
+/// <summary>A takeover on Kubernetes: tunnels to pods, a Secret for the record, and Services for clients.</summary>
 internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, TimeProvider time) : ITakeoverSite
 {
     private const string Entry = "record";
@@ -36,7 +36,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 
     private bool IsTls => Request.Tls || Request.TlsSecret is not null;
 
-    private ObjectText Place => Own.Own("ConfigMap", "takeover");
+    private ObjectText Place => Own.Own("Secret", "takeover");
 
     public Task<ServerAccess> SourceAsync(CancellationToken token) => AskAsync(async () =>
     {
@@ -62,9 +62,9 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 
     public Task<TakeoverRecord?> ReadAsync(CancellationToken token) => AskAsync(async () =>
     {
-        var map = await client.GetAsync("v1", Place.Kind, Place.Namespace, Place.Name, token);
-        _known = map;
-        return (string?)map?["data"]?[Entry] is { } text
+        var secret = await client.GetAsync("v1", Place.Kind, Place.Namespace, Place.Name, token);
+        _known = secret;
+        return secret.SecretText(Entry) is { } text
             ? JsonSerializer.Deserialize(text, TakeoverJson.Default.TakeoverRecord) : null;
     });
 
@@ -76,13 +76,14 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             return await client.DeleteAsync("v1", Place.Kind, Place.Namespace, Place.Name, known, token);
         }
 
-        var data = new JsonObject { [Entry] = JsonSerializer.Serialize(record, TakeoverJson.Default.TakeoverRecord) };
-        var map = DeploymentLabels.On(Place.With(DeploymentLabels.Common(Own), "data", data), Own);
+        var json = JsonSerializer.Serialize(record, TakeoverJson.Default.TakeoverRecord);
+        var data = ObjectFacts.SecretData(KeyValuePair.Create(Entry, json));
+        var secret = DeploymentLabels.On(Place.With(DeploymentLabels.Common(Own), "data", data), Own);
         // A version that no object has only allows to create it.
-        map["metadata"]!["resourceVersion"] = _known?.ResourceVersion() ?? "1";
+        secret["metadata"]!["resourceVersion"] = _known?.ResourceVersion() ?? "1";
         if (_known is not null)
-            map["metadata"]!["uid"] = _known.Uid();
-        _known = await client.ApplyAsync(map, new() { Force = true }, token);
+            secret["metadata"]!["uid"] = _known.Uid();
+        _known = await client.ApplyAsync(secret, new() { Force = true }, token);
         return true;
     });
 

@@ -76,12 +76,12 @@ public sealed class DestroyTests(LabCluster lab)
 
     private static readonly Dictionary<string, int> s_expected = new()
     {
-        ["ConfigMap"] = 5,
+        ["ConfigMap"] = 1,
         ["NetworkPolicy"] = 1,
         ["PersistentVolumeClaim"] = 6,
         ["Pod"] = 6,
         ["PodDisruptionBudget"] = 3,
-        ["Secret"] = 4,
+        ["Secret"] = 8,
         ["Service"] = 8,
         ["ServiceAccount"] = 1,
         ["StatefulSet"] = 3,

@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Kubernetes;
 
 namespace Kubernetes.Tests.EndToEnd;
 
@@ -15,7 +16,7 @@ internal sealed class LiveCluster(CliProject project)
     public const int RedisPort = 6379;
     private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(30);
     private string? _password;
-    private Task<JsonNode>? _ips;
+    private Task<Dictionary<string, string>>? _ips;
 
     public static IEnumerable<string> Pods => [.. from shard in Enumerable.Range(0, 3)
                                                   from index in Enumerable.Range(0, 2)
@@ -67,7 +68,7 @@ internal sealed class LiveCluster(CliProject project)
         if (!IPAddress.TryParse(address, out _))
         {
             var pod = address.Split('.')[0];
-            address = (string)((await (_ips ??= IpsAsync()))[pod] ?? (await (_ips = IpsAsync()))[pod])!;
+            address = (await (_ips ??= IpsAsync())).GetValueOrDefault(pod) ?? (await (_ips = IpsAsync()))[pod];
         }
 
         return await RespConnection.ConnectAsync(new RespConnectionOptions
@@ -120,8 +121,11 @@ internal sealed class LiveCluster(CliProject project)
             () => $"a whole cluster; last seen:\n{last}");
     }
 
-    private async Task<JsonNode> IpsAsync() => JsonNode.Parse(
-        await project.KubectlAsync("get", "configmap", $"{CliProject.Deployment}-ips", "-o", "jsonpath={.data}"))!;
+    private async Task<Dictionary<string, string>> IpsAsync()
+    {
+        var secret = await project.KubectlAsync("get", "secret", $"{CliProject.Deployment}-ips", "-o", "json");
+        return JsonNode.Parse(secret)!.AsObject().SecretTexts().ToDictionary();
+    }
 
     private async Task<RespValue> AskOnceAsync(string address, params string[] command)
     {

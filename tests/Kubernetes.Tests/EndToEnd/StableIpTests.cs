@@ -60,7 +60,7 @@ public sealed class StableIpTests(LabCluster lab)
         }
 
         Assert.Empty(await workload.FindLostAsync());
-        Assert.DoesNotContain("-ip", await project.KubectlAsync("get", "services,configmaps", "-o", "name"));
+        Assert.DoesNotContain("-ip", await project.KubectlAsync("get", "services,secrets", "-o", "name"));
     }
 
     [LabFact]

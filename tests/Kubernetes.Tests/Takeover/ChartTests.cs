@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using Kubernetes.Tests.EndToEnd;
 using Xunit.Abstractions;
@@ -175,6 +176,7 @@ public sealed class ChartTests(LabCluster lab, ITestOutputHelper output) : Takeo
     /// <summary>Each copy has another one.</summary>
     private static string FenceIn(string record) => record == "" ? "" : $"{JsonNode.Parse(record)!["fence"]}";
 
-    private Task<string> RecordAsync() =>
-        Project.KubectlAsync("get", "configmap/orders-takeover", "--ignore-not-found", "-o", "jsonpath={.data.record}");
+    private async Task<string> RecordAsync() => Encoding.UTF8.GetString(Convert.FromBase64String(
+        await Project.KubectlAsync(
+            "get", "secret/orders-takeover", "--ignore-not-found", "-o", "jsonpath={.data.record}")));
 }

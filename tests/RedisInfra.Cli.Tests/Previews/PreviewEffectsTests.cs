@@ -40,6 +40,21 @@ public sealed class PreviewEffectsTests
             ["data: orders: 4,096 slots move", "restart: orders: 4 pods restart, because of image"], Lines());
     }
 
+    [Theory]
+    [InlineData("agent", "a new agent")]
+    [InlineData("config", "configuration")]
+    public void In_OtherSecretWithFiles_NamesTheReason(string volume, string reason)
+    {
+        Add("update", StatefulSet, "orders-0", Mounting("a"), Mounting("b"));
+
+        Assert.Equal([$"restart: orders: 2 pods restart, because of {reason}"], Lines());
+
+        string Mounting(string secret) => $$"""
+            { "spec": { "replicas": 2, "template": { "spec": {
+              "volumes": [{ "name": "{{volume}}", "secret": { "secretName": "{{secret}}" } }] } } } }
+            """;
+    }
+
     [Fact]
     public void In_OrderOfRestarts_IsPartOfTheEffect()
     {
@@ -62,7 +77,8 @@ public sealed class PreviewEffectsTests
     {
         foreach (var op in new[] { "create-replacement", "replace", "delete-replaced" })
             Add(op, "kubernetes:core/v1:Service", "orders", "{}", "{}", "spec.clusterIP");
-        Add("replace", "kubernetes:core/v1:ConfigMap", "orders-set", "{}", "{}", "data");
+        const string List = """{ "metadata": { "labels": { "app.kubernetes.io/component": "set" } } }""";
+        Add("replace", "kubernetes:core/v1:Secret", "orders-set", List, List, "stringData");
         Add("replace", StatefulSet, "orders-0", "{}", "{}", "spec.volumeClaimTemplates[0].spec");
 
         Assert.Equal(

@@ -38,6 +38,10 @@ internal sealed class Marks
         // A binding has addresses, and copies of the passwords in other Secrets.
         if ((string?)secret["type"] == "servicebinding.io/redis")
             return;
+        // These are Secrets so that few users can write them. Their content is public.
+        var role = (string?)secret["metadata"]?["labels"]?["app.kubernetes.io/component"];
+        if ((bool?)secret["immutable"] is true || role is "set" or "ips" or "ensemble")
+            return;
         foreach (var (key, value) in secret["data"]?.AsObject().Where(IsSecret) ?? [])
         {
             Add(

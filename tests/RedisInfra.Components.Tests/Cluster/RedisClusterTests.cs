@@ -35,9 +35,9 @@ public sealed class RedisClusterTests
                 "cache > kubernetes:apps/v1:StatefulSet cache-shard-1",
                 "cache > kubernetes:apps/v1:StatefulSet cache-shard-2",
                 "cache > kubernetes:core/v1:ConfigMap cache-mark",
-                "cache > kubernetes:core/v1:ConfigMap cache-set",
                 "cache > kubernetes:core/v1:Secret cache-auth",
                 "cache > kubernetes:core/v1:Secret cache-binding",
+                "cache > kubernetes:core/v1:Secret cache-set",
                 "cache > kubernetes:core/v1:Service cache-nodes",
                 "cache > kubernetes:core/v1:Service cache-service",
                 "cache > kubernetes:core/v1:ServiceAccount cache-account",
@@ -130,7 +130,8 @@ public sealed class RedisClusterTests
                 {
                     Input<string>? password = transformed.Args switch
                     {
-                        SecretArgs secret => secret.StringData.Apply(data => data["password"]),
+                        SecretArgs secret when transformed.Resource.GetResourceName() != "cache-set" =>
+                            secret.StringData.Apply(data => data["password"]),
                         ClusterTopologyArgs topology => topology.Password,
                         ClusterDrainArgs drain => drain.Password,
                         PodSecretArgs access => access.Users.Apply(users => users["users"]),

@@ -13,7 +13,7 @@ internal static class ProxyRun
 
     public static TwemproxyPool PoolOf(ClusterRun run) => run.Resources.OfType<TwemproxyPool>().Single();
 
-    /// <summary>nutcracker.yml, as the ConfigMap has it.</summary>
+    /// <summary>nutcracker.yml, as the Secret has it.</summary>
     public static string ConfigOf(ClusterRun run) =>
         (string)Map(run.Mocks.InputsOf($"{Name}-proxy-config")["files"])["nutcracker.yml"]!;
 

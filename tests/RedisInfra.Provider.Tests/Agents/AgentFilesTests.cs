@@ -1,22 +1,29 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Agents;
 using RedisInfra.Provider.Agents;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Agents;
 
-/// <summary>The agent reaches pods in a ConfigMap, and an update waits until running agents are replaced.</summary>
+/// <summary>The agent reaches pods in an immutable Secret that is named by its content.</summary>
 public sealed class AgentFilesTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:AgentFiles::cache-agent");
     private static readonly ImmutableDictionary<string, PropertyValue> s_inputs = Bags.Of(
-        ("name", new("cache-agent")), ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))),
-        ("pods", new("app.kubernetes.io/instance=cache")));
+        ("name", new("cache-agent")), ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))));
 
-    private readonly FakeObjects _cluster = new() { Served = { "v1/ConfigMap" } };
+    private readonly FakeObjects _cluster = new()
+    {
+        Served =
+        {
+            "v1/Secret", "v1/Pod", "apps/v1/ControllerRevision", "apps/v1/ReplicaSet", "batch/v1/Job",
+            "batch/v1/CronJob",
+        },
+    };
+
     private readonly FakePods _pods = new();
     private readonly RedisInfraProvider _provider;
 
@@ -26,17 +33,42 @@ public sealed class AgentFilesTests
         OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
     });
 
-    /// <summary>Kubernetes allows 1,024 KiB, and counts the bytes before base64.</summary>
-    [Fact]
-    public void Files_Always_FitIntoAConfigMap() =>
-        Assert.InRange(AgentProgram.Files.Values.Sum(file => file.Length), 1, 1000 * 1024);
+    private static string SecretName => $"cache-agent-{AgentProgram.Digest}";
+
+    private JsonObject Secret => _cluster.Standing[$"Secret prod/{SecretName}"];
 
     [Fact]
-    public async Task Check_Always_PutsOnlyTheBuildIntoTheState()
+    public async Task Check_Always_PutsOnlyTheSecretsNameIntoTheState()
     {
         var answer = await _provider.Check(new CheckRequest(s_urn, s_inputs, s_inputs, []), default);
 
-        Assert.Equal(["build"], answer.Inputs!.Keys.Except(s_inputs.Keys));
+        Assert.Equal(["secretName"], answer.Inputs!.Keys.Except(s_inputs.Keys));
+    }
+
+    /// <summary>Otherwise a preview couldn't say which pods restart, nor ask for consent.</summary>
+    [Fact]
+    public async Task Preview_ClusterIsUnknown_KnowsTheSecretsName()
+    {
+        var unknown = s_inputs.SetItem("kubernetes", PropertyValue.Computed);
+        var inputs = (await _provider.Check(new CheckRequest(s_urn, unknown, unknown, []), default)).Inputs!;
+
+        var answer = await _provider.Create(new(s_urn, inputs.ToImmutableDictionary(), TimeSpan.Zero, true), default);
+
+        Assert.Equal(SecretName, answer.Outputs!.ToImmutableDictionary().Text("secretName"));
+    }
+
+    [Fact]
+    public async Task Create_AnotherAgentRuns_LeavesItsSecretAlone_AndDeletesUnusedOnes()
+    {
+        foreach (var name in (string[])["cache-agent-running", "cache-agent-unused"])
+            _cluster.Add("Secret", name)["metadata"]!["labels"]!["redisinfra.io/agent-of"] = "cache-agent";
+        _cluster.Add("Pod", "cache-0")["spec"]!["secretName"] = "cache-agent-running";
+
+        await CreateAsync();
+
+        Assert.True((bool)Secret["immutable"]!);
+        Assert.Null(_cluster.Standing["Secret prod/cache-agent-running"]["data"]);
+        Assert.DoesNotContain("Secret prod/cache-agent-unused", _cluster.Standing.Keys);
     }
 
     /// <summary>As in every resource. The engine would print the value of a property that is named.</summary>
@@ -52,14 +84,19 @@ public sealed class AgentFilesTests
     }
 
     [Fact]
-    public async Task Diff_ConfigMapChangedByHand_IsAnUpdate()
+    public async Task Diff_SecretWithAForeignFile_IsAnUpdate_ThatReplacesTheWholeSecret()
     {
+        var deleted = new List<string>();
+        _cluster.Deleted = place => deleted.Add(place.Name);
         await CreateAsync();
         Assert.False(await DiffersAsync());
 
-        _cluster.Standing["ConfigMap prod/cache-agent"]["binaryData"]![PodLayout.AgentProgram] = "";
-
+        Secret["data"]!["hook.dll"] = "";
         Assert.True(await DiffersAsync());
+        await CreateAsync();
+
+        Assert.Equal([SecretName], deleted);
+        Assert.False(await DiffersAsync());
     }
 
     private Task CreateAsync() => _provider.Create(new CreateRequest(s_urn, s_inputs, TimeSpan.Zero, false), default);

@@ -29,7 +29,7 @@ public sealed class RestoreTests
     private readonly FakeEngine _engine = new();
     private readonly FakeObjects _cluster = new()
     {
-        Served = { "v1/ConfigMap", "batch/v1/Job" },
+        Served = { "v1/Secret", "batch/v1/Job" },
         Pods = new(),
         JobResult = BackupJson.Line(s_plan),
     };

@@ -3,19 +3,24 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Files;
 
-/// <summary>ConfigMaps of pods: a new one for each content, and none goes that something mounts.</summary>
+/// <summary>Secrets of pods: a new one for each content, and none goes that something mounts.</summary>
 public sealed class PodFilesTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:PodFiles::cache-config");
     private readonly FakeEngine _engine = new();
     private readonly FakeObjects _cluster = new()
     {
-        Served = { "v1/ConfigMap", "v1/Pod", "apps/v1/ControllerRevision", "apps/v1/ReplicaSet" },
+        Served =
+        {
+            "v1/Secret", "v1/Pod", "apps/v1/ControllerRevision", "apps/v1/ReplicaSet", "batch/v1/Job",
+            "batch/v1/CronJob",
+        },
     };
 
     private readonly RedisInfraProvider _provider;
@@ -30,17 +35,18 @@ public sealed class PodFilesTests
             : Task.FromResult<IKubernetesObjects>(_cluster),
     });
 
-    private IEnumerable<string> Maps =>
-        _cluster.Standing.Keys.Where(key => key.StartsWith("ConfigMap ", StringComparison.Ordinal)).Order();
+    private IEnumerable<string> Secrets =>
+        _cluster.Standing.Keys.Where(key => key.StartsWith("Secret ", StringComparison.Ordinal)).Order();
 
     [Fact]
-    public async Task Create_MakesTheMapWithItsFiles()
+    public async Task Create_MakesAnImmutableSecretWithItsFiles()
     {
         await CreateAsync("a");
 
-        var map = _cluster.Standing["ConfigMap prod/cache-config-a"];
-        Assert.Equal("maxmemory a", (string?)map["data"]!["redis.conf"]);
-        Assert.Equal("config", (string?)map["metadata"]!["labels"]!["component"]);
+        var secret = _cluster.Standing["Secret prod/cache-config-a"];
+        Assert.Equal("maxmemory a", secret.SecretText("redis.conf"));
+        Assert.True((bool)secret["immutable"]!);
+        Assert.Equal("config", (string?)secret["metadata"]!["labels"]!["component"]);
     }
 
     /// <summary>Never a replacement: the engine would delete the earlier one later, whoever mounts it.</summary>
@@ -58,17 +64,19 @@ public sealed class PodFilesTests
     [InlineData("v1", "Pod")]
     [InlineData("apps/v1", "ControllerRevision")]
     [InlineData("apps/v1", "ReplicaSet")]
+    [InlineData("batch/v1", "Job")]
+    [InlineData("batch/v1", "CronJob")]
     public async Task Update_EarlierOneThatIsMounted_StaysUntilItIsNot(string apiVersion, string kind)
     {
         await CreateAsync("a");
         Mount(apiVersion, kind, "cache-config-a");
 
         await UpdateAsync("a", "b");
-        Assert.Equal(["ConfigMap prod/cache-config-a", "ConfigMap prod/cache-config-b"], Maps);
+        Assert.Equal(["Secret prod/cache-config-a", "Secret prod/cache-config-b"], Secrets);
 
         _cluster.Standing.Remove($"{kind} prod/user");
         await UpdateAsync("b", "c");
-        Assert.Equal(["ConfigMap prod/cache-config-c"], Maps);
+        Assert.Equal(["Secret prod/cache-config-c"], Secrets);
     }
 
     [Fact]
@@ -80,7 +88,7 @@ public sealed class PodFilesTests
 
         await UpdateAsync("b", "a");
 
-        Assert.Equal(["ConfigMap prod/cache-config-a"], Maps);
+        Assert.Equal(["Secret prod/cache-config-a"], Secrets);
     }
 
     [Fact]
@@ -89,14 +97,14 @@ public sealed class PodFilesTests
         await CreateAsync("a");
         await _cluster.ApplyAsync(
             JsonNode.Parse("""
-                {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"other-config-a","namespace":"prod",
+                {"apiVersion":"v1","kind":"Secret","metadata":{"name":"other-config-a","namespace":"prod",
                 "labels":{"redisinfra.io/files-of":"other"}}}
                 """)!.AsObject(),
             CancellationToken.None);
 
         await UpdateAsync("a", "b");
 
-        Assert.Equal(["ConfigMap prod/cache-config-b", "ConfigMap prod/other-config-a"], Maps);
+        Assert.Equal(["Secret prod/cache-config-b", "Secret prod/other-config-a"], Secrets);
     }
 
     [Fact]
@@ -106,11 +114,11 @@ public sealed class PodFilesTests
         Mount("v1", "Pod", "cache-config-a");
 
         await DeleteAsync();
-        Assert.Equal(["ConfigMap prod/cache-config-a"], Maps);
+        Assert.Equal(["Secret prod/cache-config-a"], Secrets);
 
         _cluster.Standing.Remove("Pod prod/user");
         await DeleteAsync();
-        Assert.Empty(Maps);
+        Assert.Empty(Secrets);
     }
 
     /// <summary>What mounted them is forgotten by then, as PULUMI_K8S_DELETE_UNREACHABLE says.</summary>
@@ -125,7 +133,7 @@ public sealed class PodFilesTests
     }
 
     [Fact]
-    public async Task Read_MapThatIsGone_IsMadeAgain()
+    public async Task Read_SecretThatIsGone_IsMadeAgain()
     {
         await CreateAsync("a");
         Assert.Equal("prod/cache", (await ReadAsync()).Id);
@@ -142,11 +150,11 @@ public sealed class PodFilesTests
         ("labels", PropertyValues.Map(("component", new PropertyValue("config")))),
         ("files", PropertyValues.Map(("redis.conf", new PropertyValue($"maxmemory {content}")))));
 
-    private void Mount(string apiVersion, string kind, string map) =>
+    private void Mount(string apiVersion, string kind, string secret) =>
         _cluster.Standing[$"{kind} prod/user"] = JsonNode.Parse(
             $$$"""
             {"apiVersion":"{{{apiVersion}}}","kind":"{{{kind}}}","metadata":{"name":"user","namespace":"prod"},
-            "spec":{"volumes":[{"configMap":{"name":"{{{map}}}"}}]}}
+            "spec":{"volumes":[{"secret":{"secretName":"{{{secret}}}"}}]}}
             """)!.AsObject();
 
     private async Task CreateAsync(string content)

@@ -13,6 +13,7 @@ internal sealed class FakeCluster : IDisposable
             { "name": "namespaces", "kind": "Namespace", "namespaced": false },
             { "name": "serviceaccounts", "kind": "ServiceAccount", "namespaced": true },
             { "name": "configmaps", "kind": "ConfigMap", "namespaced": true },
+            { "name": "secrets", "kind": "Secret", "namespaced": true },
             { "name": "services", "kind": "Service", "namespaced": true } ] }
         """;
 

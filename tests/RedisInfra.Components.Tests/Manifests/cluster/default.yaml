@@ -2,7 +2,6 @@
 name: cache-agent
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
 ---
 # ClusterDrain cache-drain
 clusterName: cache
@@ -53,23 +52,6 @@ metadata:
       Namespace: default
       Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
----
-# ConfigMap cache-set
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: cache-set
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-data:
-  members: |
-    0 cache-0-0.cache-nodes.default.svc.cluster.local
-    0 cache-0-1.cache-nodes.default.svc.cluster.local
-    1 cache-1-0.cache-nodes.default.svc.cluster.local
-    1 cache-1-1.cache-nodes.default.svc.cluster.local
-    2 cache-2-0.cache-nodes.default.svc.cluster.local
-    2 cache-2-1.cache-nodes.default.svc.cluster.local
 ---
 # DataCheck cache-data-check
 kind: StatefulSet
@@ -160,12 +142,12 @@ template:
     shareProcessNamespace: true
     terminationGracePeriodSeconds: 60
     volumes:
-    - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+    - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-    - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
-    - {name: set, configMap: {name: cache-set}}
-    - {name: ips, configMap: {name: cache-ips}}
+    - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+    - {name: set, secret: {secretName: cache-set}}
+    - {name: ips, secret: {secretName: cache-ips}}
     - name: access
       secret:
         defaultMode: 288
@@ -345,7 +327,8 @@ rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
+- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
 - {resources: [pods/eviction], verbs: [create]}
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
@@ -405,6 +388,23 @@ stringData:
   uri: redis://default:(the password)@cache.default.svc:6379
   username: default
 type: servicebinding.io/redis
+---
+# Secret cache-set
+apiVersion: v1
+kind: Secret
+metadata:
+  name: cache-set
+  namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+stringData:
+  members: |
+    0 cache-0-0.cache-nodes.default.svc.cluster.local
+    0 cache-0-1.cache-nodes.default.svc.cluster.local
+    1 cache-1-0.cache-nodes.default.svc.cluster.local
+    1 cache-1-1.cache-nodes.default.svc.cluster.local
+    2 cache-2-0.cache-nodes.default.svc.cluster.local
+    2 cache-2-1.cache-nodes.default.svc.cluster.local
 ---
 # Service cache-nodes
 apiVersion: v1
@@ -546,12 +546,12 @@ spec:
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       volumes:
-      - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
-      - {name: set, configMap: {name: cache-set}}
-      - {name: ips, configMap: {name: cache-ips}}
+      - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+      - {name: set, secret: {secretName: cache-set}}
+      - {name: ips, secret: {secretName: cache-ips}}
       - name: access
         secret:
           defaultMode: 288
@@ -671,12 +671,12 @@ spec:
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       volumes:
-      - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
-      - {name: set, configMap: {name: cache-set}}
-      - {name: ips, configMap: {name: cache-ips}}
+      - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+      - {name: set, secret: {secretName: cache-set}}
+      - {name: ips, secret: {secretName: cache-ips}}
       - name: access
         secret:
           defaultMode: 288
@@ -796,12 +796,12 @@ spec:
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       volumes:
-      - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
-      - {name: set, configMap: {name: cache-set}}
-      - {name: ips, configMap: {name: cache-ips}}
+      - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+      - {name: set, secret: {secretName: cache-set}}
+      - {name: ips, secret: {secretName: cache-ips}}
       - name: access
         secret:
           defaultMode: 288

@@ -2,7 +2,6 @@
 name: cache-agent
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel)
 ---
 # ConfigMap cache-mark
 apiVersion: v1
@@ -18,24 +17,6 @@ metadata:
       Namespace: default
       Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
----
-# ConfigMap cache-set
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: cache-set
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-data:
-  members: |
-    cache-0.cache-nodes.default.svc.cluster.local
-    cache-1.cache-nodes.default.svc.cluster.local
-    cache-2.cache-nodes.default.svc.cluster.local
-  sentinels: |
-    cache-sentinel-0.cache-sentinels.default.svc.cluster.local
-    cache-sentinel-1.cache-sentinels.default.svc.cluster.local
-    cache-sentinel-2.cache-sentinels.default.svc.cluster.local
 ---
 # DataCheck cache-data-check
 kind: StatefulSet
@@ -114,11 +95,11 @@ template:
       topologyKey: kubernetes.io/hostname
       whenUnsatisfiable: ScheduleAnyway
     volumes:
-    - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+    - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-    - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
-    - {name: set, configMap: {name: cache-set}}
+    - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+    - {name: set, secret: {secretName: cache-set}}
     - name: access
       secret:
         defaultMode: 288
@@ -182,7 +163,7 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
       volumes:
-      - {name: config, configMap: {name: cache-proxy-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: cache-proxy-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
 ---
@@ -530,7 +511,8 @@ rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
+- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
 - {resources: [pods/eviction], verbs: [create]}
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
@@ -594,6 +576,24 @@ stringData:
   uri: redis://default:(the password)@cache.default.svc:6379
   username: default
 type: servicebinding.io/redis
+---
+# Secret cache-set
+apiVersion: v1
+kind: Secret
+metadata:
+  name: cache-set
+  namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+stringData:
+  members: |
+    cache-0.cache-nodes.default.svc.cluster.local
+    cache-1.cache-nodes.default.svc.cluster.local
+    cache-2.cache-nodes.default.svc.cluster.local
+  sentinels: |
+    cache-sentinel-0.cache-sentinels.default.svc.cluster.local
+    cache-sentinel-1.cache-sentinels.default.svc.cluster.local
+    cache-sentinel-2.cache-sentinels.default.svc.cluster.local
 ---
 # SentinelDrain cache-drain
 downAfterMs: 5000
@@ -809,11 +809,11 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
       volumes:
-      - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
-      - {name: set, configMap: {name: cache-set}}
+      - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+      - {name: set, secret: {secretName: cache-set}}
       - name: access
         secret:
           defaultMode: 288
@@ -912,11 +912,11 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
       volumes:
-      - {name: config, configMap: {name: cache-sentinel-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: cache-sentinel-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
-      - {name: set, configMap: {name: cache-set}}
+      - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+      - {name: set, secret: {secretName: cache-set}}
       - name: access
         secret:
           defaultMode: 288

@@ -2,7 +2,6 @@
 name: cache-agent
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
 ---
 # ConfigMap cache-mark
 apiVersion: v1
@@ -91,10 +90,10 @@ template:
     shareProcessNamespace: true
     terminationGracePeriodSeconds: 120
     volumes:
-    - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+    - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-    - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+    - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
     - name: access
       secret:
         defaultMode: 288
@@ -199,7 +198,8 @@ rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
+- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
 - {resources: [pods/eviction], verbs: [create]}
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
@@ -380,10 +380,10 @@ spec:
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 120
       volumes:
-      - {name: config, configMap: {name: cache-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+      - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - name: access
         secret:
           defaultMode: 288

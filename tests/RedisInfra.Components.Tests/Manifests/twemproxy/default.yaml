@@ -2,7 +2,6 @@
 name: cache-agent
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,proxy)
 ---
 # ConfigMap cache-mark
 apiVersion: v1
@@ -95,10 +94,10 @@ template:
       topologyKey: kubernetes.io/hostname
       whenUnsatisfiable: ScheduleAnyway
     volumes:
-    - {name: config, configMap: {name: cache-main-config-(digest), defaultMode: 292}}
+    - {name: config, secret: {defaultMode: 292, secretName: cache-main-config-(digest)}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-    - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+    - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
     - name: access
       secret:
         defaultMode: 288
@@ -187,10 +186,10 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
       volumes:
-      - {name: config, configMap: {name: cache-proxy-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: cache-proxy-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+      - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - name: access
         secret:
           defaultMode: 288
@@ -382,7 +381,8 @@ rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
+- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
 - {resources: [pods/eviction], verbs: [create]}
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
@@ -615,10 +615,10 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
       volumes:
-      - {name: config, configMap: {name: cache-main-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: cache-main-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: agent, configMap: {name: cache-agent, defaultMode: 292}}
+      - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - name: access
         secret:
           defaultMode: 288

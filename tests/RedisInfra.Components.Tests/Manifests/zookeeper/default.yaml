@@ -2,27 +2,6 @@
 name: zk-agent
 kubernetes: {namespace: default, deployment: zk}
 labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/instance in (zk),app.kubernetes.io/component in (node,server)
----
-# ConfigMap zk-ensemble
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: zk-ensemble
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
-data: {servers: "3"}
----
-# ConfigMap zk-founded
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: zk-founded
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
-data: {founded: yes}
 ---
 # ConfigMap zk-mark
 apiVersion: v1
@@ -117,12 +96,12 @@ template:
     shareProcessNamespace: true
     terminationGracePeriodSeconds: 30
     volumes:
-    - {name: config, configMap: {name: zk-config-(digest), defaultMode: 292}}
+    - {name: config, secret: {defaultMode: 292, secretName: zk-config-(digest)}}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-    - {name: agent, configMap: {name: zk-agent, defaultMode: 292}}
-    - {name: set, configMap: {name: zk-ensemble}}
-    - {name: founded, configMap: {name: zk-founded, optional: true}}
+    - {name: agent, secret: {defaultMode: 292, secretName: zk-agent}}
+    - {name: set, secret: {secretName: zk-ensemble}}
+    - {name: founded, secret: {optional: true, secretName: zk-founded}}
     - {name: access, projected: {defaultMode: 288, sources: [{secret: {name: zk-auth, items: [{key: password, path: admin}]}}]}}
 workloads: [zk@(digest)]
 ---
@@ -212,7 +191,8 @@ rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
 - {resources: [services], verbs: [get, create, patch, list, watch]}
 - {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, pods], verbs: [list, delete]}
+- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
+- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
 - {resources: [pods/eviction], verbs: [create]}
 - {resources: [pods], verbs: [get, create, patch]}
 - {resources: [resourcequotas], verbs: [list]}
@@ -247,6 +227,26 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 stringData: {password: (the password)}
 type: Opaque
+---
+# Secret zk-ensemble
+apiVersion: v1
+kind: Secret
+metadata:
+  name: zk-ensemble
+  namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
+stringData: {servers: "3"}
+---
+# Secret zk-founded
+apiVersion: v1
+kind: Secret
+metadata:
+  name: zk-founded
+  namespace: default
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
+stringData: {founded: yes}
 ---
 # Service zk-servers
 apiVersion: v1
@@ -368,12 +368,12 @@ spec:
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 30
       volumes:
-      - {name: config, configMap: {name: zk-config-(digest), defaultMode: 292}}
+      - {name: config, secret: {defaultMode: 292, secretName: zk-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
-      - {name: agent, configMap: {name: zk-agent, defaultMode: 292}}
-      - {name: set, configMap: {name: zk-ensemble}}
-      - {name: founded, configMap: {name: zk-founded, optional: true}}
+      - {name: agent, secret: {defaultMode: 292, secretName: zk-agent}}
+      - {name: set, secret: {secretName: zk-ensemble}}
+      - {name: founded, secret: {optional: true, secretName: zk-founded}}
       - {name: access, projected: {defaultMode: 288, sources: [{secret: {name: zk-auth, items: [{key: password, path: admin}]}}]}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:
