@@ -101,6 +101,13 @@ internal sealed class FakeObjects : IKubernetesObjects
         return CallMeter.CountAsync();
     }
 
+    public Task DeletePodAsync(string pod, string uid, CancellationToken cancellationToken)
+    {
+        var place = new ObjectText("v1", "Pod", "prod", pod, "");
+        var isSamePod = Standing.GetValueOrDefault(place.Words)?.Uid() == uid;
+        return isSamePod ? DeleteAsync(place, cancellationToken) : Task.CompletedTask;
+    }
+
     /// <summary>Whether PodDisruptionBudgets allow evictions.</summary>
     public bool AllowsEvictions { get; set; } = true;
 

@@ -51,7 +51,7 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
         {
             await using var objects = await environment.OpenObjects(settings, ct);
             await using var servers = await environment.OpenKubernetes(settings, ct);
-            var deleter = new PodDeleter(environment, settings, objects, servers);
+            var deleter = new PodDeleter(environment, objects, servers);
             while (left.Count > 0 && environment.Time.GetElapsedTime(start) < s_limit)
             {
                 var pods = (await objects.ListAsync("v1", "Pod", selector, ct)).Where(pod => left.Contains(pod.Name()));

@@ -13,8 +13,7 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>
 /// The only code that deletes pods with data. It asks the servers, and <see cref="PodDeletion"/> decides.
 /// </summary>
-internal sealed class PodDeleter(
-    ProviderEnvironment environment, KubernetesSettings settings, IKubernetesObjects objects, IKubernetesPods pods)
+internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
 {
     private const string Instance = "app.kubernetes.io/instance";
 
@@ -47,7 +46,7 @@ internal sealed class PodDeleter(
             }
         }
 
-        await objects.DeleteAsync(new("v1", "Pod", settings.Namespace, pod.Name(), ""), cancellationToken);
+        await objects.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
         return null;
     }
 

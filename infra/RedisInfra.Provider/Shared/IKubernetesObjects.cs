@@ -35,6 +35,9 @@ internal interface IKubernetesObjects : IAsyncDisposable
     /// <inheritdoc cref="RedisInfra.Kubernetes.KubeClient.TryEvictAsync"/>
     Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken);
 
+    /// <summary>Deletes the pod with this UID, if it exists. Another pod that has its name by now stays.</summary>
+    Task DeletePodAsync(string pod, string uid, CancellationToken cancellationToken);
+
     /// <summary>Deletes the object, if it exists.</summary>
     Task DeleteAsync(ObjectText value, CancellationToken cancellationToken);
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
@@ -46,6 +47,18 @@ internal sealed class KubernetesObjects : IKubernetesObjects
 
     public Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken) =>
         _client.TryEvictAsync(pod, uid, cancellationToken);
+
+    public async Task DeletePodAsync(string pod, string uid, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _client.DeleteAsync("v1", "Pod", _settings.Namespace, pod, new() { Uid = uid }, cancellationToken);
+        }
+        catch (KubeException exception) when (exception.Status == HttpStatusCode.Conflict)
+        {
+            // Somebody else has deleted the pod, and its workload has replaced it.
+        }
+    }
 
     // By default, a Job would leave its pods running.
     public Task DeleteAsync(ObjectText value, CancellationToken cancellationToken) => _client.DeleteAsync(
