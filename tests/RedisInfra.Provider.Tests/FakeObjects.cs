@@ -90,8 +90,14 @@ internal sealed class FakeObjects : IKubernetesObjects
         return Task.CompletedTask;
     }
 
-    public Task TryAsync(JsonObject value, CancellationToken cancellationToken) =>
-        Refusal is null ? Task.CompletedTask : throw Refusal;
+    /// <summary>What somebody else does during a dry run.</summary>
+    public Action? Tried { get; set; }
+
+    public Task TryAsync(JsonObject value, CancellationToken cancellationToken)
+    {
+        Tried?.Invoke();
+        return Refusal is null ? Task.CompletedTask : throw Refusal;
+    }
 
     public Task DeleteAsync(ObjectText value, CancellationToken cancellationToken)
     {

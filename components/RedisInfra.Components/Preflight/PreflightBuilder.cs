@@ -88,6 +88,8 @@ internal static class PreflightBuilder
         needs.Immutable.Add($"{prefix}Storage", Words(storage));
         if (storage is not RedisStorage.Claims claims)
             return;
+        // Needed to find out before a restart whether a PVC is being deleted.
+        needs.Rules.Add(Rule("", ["persistentvolumeclaims"], ["get"]));
         var claim = new PreflightClaimArgs { Argument = $"{prefix}Storage.StorageClass" };
         if (claims.StorageClass is not null)
             claim.StorageClass = claims.StorageClass;

@@ -29,8 +29,10 @@ public static class PodDiagnosis
         Containers(pod).Any(c => c["name"].Text() == container && c.At("state", "running") is not null);
 
     /// <summary>Whether the volume "data" or "log" is deleted with the pod.</summary>
-    public static bool IsEphemeral(JsonObject pod) =>
-        pod.At("spec", "volumes").Items().Any(v => v["name"].Text() is "data" or "log" && v["emptyDir"] is not null);
+    public static bool IsEphemeral(JsonObject pod) => DataVolumes(pod).Any(volume => volume["emptyDir"] is not null);
+
+    internal static IEnumerable<JsonObject> DataVolumes(JsonObject pod) =>
+        pod.At("spec", "volumes").Items().Where(volume => volume["name"].Text() is "data" or "log");
 
     /// <summary>The pod's state in a word or two: Pending, ContainerCreating, Running, not ready, …</summary>
     public static string Describe(JsonObject pod)
@@ -80,7 +82,7 @@ public static class PodDiagnosis
     private static IEnumerable<JsonObject> Containers(JsonObject pod) =>
         [.. pod.At("status", "initContainerStatuses").Items(), .. pod.At("status", "containerStatuses").Items()];
 
-    private static DateTimeOffset? Time(JsonNode? value) => DateTimeOffset.TryParse(
+    internal static DateTimeOffset? Time(JsonNode? value) => DateTimeOffset.TryParse(
         value.Text(), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;
 
     private static NotReadyReason Failed(JsonObject pod)

@@ -63,6 +63,11 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
         await review.PrepareAsync(restart, either.Token);
 
+        // The trial and the rewrites can take minutes. For a single server this is the last look, because Kubernetes
+        // itself deletes its pod.
+        if (restart.Pods.Count > 0)
+            Refuse((await review.LookAtDataAsync(change.Old, either.Token)).Risks);
+
         void Refuse(IEnumerable<Risk> risks)
         {
             var refusals = risks.Select(change.Inputs.Consent!.Refusal).OfType<Diagnostic>()

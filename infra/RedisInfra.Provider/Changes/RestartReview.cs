@@ -6,6 +6,7 @@ using RedisInfra.Model.Changes;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Storage;
 
 namespace RedisInfra.Provider.Changes;
 
@@ -33,17 +34,15 @@ internal sealed class RestartReview(
     /// <summary>Finds what restarts, and what speaks against it. It creates nothing.</summary>
     public async Task<Restart> LookAsync(DataCheckInputs? old, CancellationToken cancellationToken)
     {
-        var all = await objects.ListAsync("v1", "Pod", inputs.Pods, cancellationToken);
-        var workloads = await objects.ListAsync("apps/v1", inputs.Kind, inputs.Pods, cancellationToken);
-        var restarting = all.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
+        var restart = await LookAtDataAsync(old, cancellationToken);
+        var restarting = restart.Pods;
         if (restarting.Count == 0)
-            return new(inputs, old, []);
+            return restart;
 
-        var servers = await Concurrently.SelectAsync(all, AskAsync);
-        var gaps = Unchecked.Of("the data", DataRules.Unasked(servers)).ToList();
+        var gaps = restart.Gaps.ToList();
         Risk?[] risks =
         [
-            .. DataRules.Of(inputs.Subject, inputs.Servers, servers), await DryRunAsync(gaps, cancellationToken),
+            .. restart.Risks, await DryRunAsync(gaps, cancellationToken),
             // A cluster that chooses the user chooses the same one again.
             inputs.IsOnNfs && (inputs.Pod.User ?? old?.Pod.User) is not null
                 ? PodRules.OtherUser(inputs.Subject, inputs.Pod, restarting) : null,
@@ -52,15 +51,7 @@ internal sealed class RestartReview(
             !restarting.Any(pod => PodRules.NeedsOtherNode(inputs.Pod, pod)) ? null
                 : await WithAllAsync("Node", nodes => PodRules.Nodes(inputs.Subject, inputs.Pod, nodes)),
         ];
-        return new(inputs, old, restarting) { Servers = servers, Risks = [.. risks.OfType<Risk>()], Gaps = gaps };
-
-        JsonObject? WorkloadOf(JsonObject pod) => workloads.FirstOrDefault(workload => Owns(workload.Name(), pod));
-
-        async Task<RunningServer> AskAsync(JsonObject pod) => new(
-            await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken),
-            DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key)) ?? Durability.Volume,
-            (long)DeclaredPod.Amount(pod["spec"], "limits", "memory"), old?.Servers.MaxMemory ?? 0)
-        { Restarts = restarting.Contains(pod), Folder = DeclaredPod.FolderOf(pod["spec"]) };
+        return restart with { Risks = [.. risks.OfType<Risk>()], Gaps = gaps };
 
         async Task<Risk?> WithAllAsync(string kind, Func<IReadOnlyList<JsonObject>, Risk?> check)
         {
@@ -74,6 +65,33 @@ internal sealed class RestartReview(
                 return null;
             }
         }
+    }
+
+    /// <summary>The part of <see cref="LookAsync"/> that is about the servers' data and volumes.</summary>
+    public async Task<Restart> LookAtDataAsync(DataCheckInputs? old, CancellationToken cancellationToken)
+    {
+        var all = await objects.ListAsync("v1", "Pod", inputs.Pods, cancellationToken);
+        var workloads = await objects.ListAsync("apps/v1", inputs.Kind, inputs.Pods, cancellationToken);
+        var restarting = all.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
+        if (restarting.Count == 0)
+            return new(inputs, old, []);
+
+        var servers = await Concurrently.SelectAsync(all, AskAsync);
+        var volumeRisks = await VolumeRisksAsync(restarting, cancellationToken);
+        return new(inputs, old, restarting)
+        {
+            Servers = servers,
+            Risks = [.. volumeRisks, .. DataRules.Of(inputs.Subject, inputs.Servers, servers)],
+            Gaps = [.. Unchecked.Of("the data", DataRules.Unasked(servers))],
+        };
+
+        JsonObject? WorkloadOf(JsonObject pod) => workloads.FirstOrDefault(workload => Owns(workload.Name(), pod));
+
+        async Task<RunningServer> AskAsync(JsonObject pod) => new(
+            await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken),
+            DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key)) ?? Durability.Volume,
+            (long)DeclaredPod.Amount(pod["spec"], "limits", "memory"), old?.Servers.MaxMemory ?? 0)
+        { Restarts = restarting.Contains(pod), Folder = DeclaredPod.FolderOf(pod["spec"]) };
     }
 
     /// <summary>Starts a server without data, and compares the data with what that server really is.</summary>
@@ -110,6 +128,18 @@ internal sealed class RestartReview(
                 ?? throw new IOException($"{name} is being replaced. Run up again when it is ready");
             await new LogRewrite(environment.Time, pods, PodAgent.Of(pod)).RunAsync(cancellationToken);
         }
+    }
+
+    private async Task<IEnumerable<Risk>> VolumeRisksAsync(
+        IEnumerable<JsonObject> restarting, CancellationToken cancellationToken)
+    {
+        var found = await Concurrently.SelectAsync(
+            restarting,
+            async pod => (Pod: pod.Name(), Faults: await VolumeFaults.FindAsync(objects, pod, cancellationToken)));
+        return found
+            .SelectMany(entry => entry.Faults, (entry, fault) => (entry.Pod, Fault: fault))
+            .DistinctBy(entry => entry.Fault) // On NFS, all pods may share one PVC.
+            .Select(entry => new Risk(RiskKind.Outage, entry.Fault.Refusal(entry.Pod)));
     }
 
     private async Task<Risk?> DryRunAsync(List<Unchecked> gaps, CancellationToken cancellationToken)

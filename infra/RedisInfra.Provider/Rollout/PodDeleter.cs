@@ -7,6 +7,7 @@ using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Storage;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -28,22 +29,28 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
     /// <returns>Null if it was deleted; otherwise why it stays.</returns>
     public async Task<Diagnostic?> TryDeleteAsync(JsonObject pod, JsonObject set, CancellationToken cancellationToken)
     {
-        if (ServerOf(pod) != ServerContainers.Sentinel)
+        if (ServerOf(pod) == ServerContainers.Sentinel)
         {
-            var declared = DurabilityAnnotation.Parse(
-                (string?)set["metadata"]?["annotations"]?[DurabilityAnnotation.Key]) ?? Durability.Volume;
-            var data = await ReadAsync(environment, pods, pod, cancellationToken);
-            if (!PodDeletion.IsAllowed(declared, data, []))
-            {
-                if (!await HasCopyAsync(declared, data, pod, cancellationToken))
-                    return PodDeletion.Refusal(data);
-                // A drain may evict the copy at this moment. The budget of both pods only lets one of them go.
-                if (data.IsReady)
-                {
-                    return await objects.TryEvictAsync(pod.Name(), pod.Uid(), cancellationToken)
-                        ? null : PodDeletion.BudgetRefusal(data);
-                }
-            }
+            await objects.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
+            return null;
+        }
+
+        var declared = DurabilityAnnotation.Parse(
+            (string?)set["metadata"]?["annotations"]?[DurabilityAnnotation.Key]) ?? Durability.Volume;
+        var data = await ReadAsync(environment, pods, pod, cancellationToken);
+        var needsCopy = !PodDeletion.IsAllowed(declared, data, []);
+        if (needsCopy && !await HasCopyAsync(declared, data, pod, cancellationToken))
+            return PodDeletion.Refusal(data);
+
+        // The PVCs are read last, because asking the servers can take seconds.
+        if (await VolumeFaults.FindAsync(objects, pod, cancellationToken) is [var fault, ..])
+            return fault.Refusal(pod.Name());
+
+        // A drain may evict the copy at this moment. The budget of both pods only lets one of them go.
+        if (needsCopy && data.IsReady)
+        {
+            var isEvicted = await objects.TryEvictAsync(pod.Name(), pod.Uid(), cancellationToken);
+            return isEvicted ? null : PodDeletion.BudgetRefusal(data);
         }
 
         await objects.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Pulumi;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -20,6 +21,21 @@ internal sealed class ServerClaimResource(ProviderEnvironment environment, Engin
         yield return await objects.GetAsync(inputs.Place, cancellationToken) is null ? Drift.Work : Drift.None;
     }
 
+    protected override async Task PreviewAsync(Change<ServerClaimInputs> change, CancellationToken cancellationToken)
+    {
+        if (change.IsNew)
+            return;
+        await environment.TryAsync(
+            Timeouts.Preview,
+            async token =>
+            {
+                await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, token);
+                if (await objects.GetAsync(change.Inputs.Place, token) is null)
+                    await WarnOfEmptyClaimAsync(change);
+            },
+            why => log.UncheckedAsync(change.Urn, new Unchecked("its PVC", why)), cancellationToken);
+    }
+
     protected override Task RunAsync(Change<ServerClaimInputs> change, CancellationToken cancellationToken) => ActAsync(
         change.Inputs, "created", async () =>
         {
@@ -27,6 +43,8 @@ internal sealed class ServerClaimResource(ProviderEnvironment environment, Engin
             await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
             if (await objects.GetAsync(inputs.Place, cancellationToken) is not { } found)
             {
+                if (!change.IsNew)
+                    await WarnOfEmptyClaimAsync(change);
                 await objects.ApplyAsync(inputs.Declared(), cancellationToken);
             }
             else if (!inputs.Owns(found))
@@ -63,6 +81,11 @@ internal sealed class ServerClaimResource(ProviderEnvironment environment, Engin
                 await objects.DeleteAsync(inputs.Place, cancellationToken);
                 await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
             });
+
+    private Task WarnOfEmptyClaimAsync(Change<ServerClaimInputs> change) => log.WarnAsync(
+        change.Urn, EffectKind.DataLoss,
+        $"PVC {change.Inputs.Id} was deleted, and is created again. The new PVC is empty, unless the old volume was "
+        + "kept and reserved for it: see docs/how-to/deleted-pvc.md");
 
     /// <summary>The workload is deleted first. If it still exists, only this resource is replaced or deleted.</summary>
     private static async Task<bool> HasServerAsync(

@@ -4,8 +4,10 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Tests.Storage;
 
 namespace RedisInfra.Provider.Tests.Changes;
 
@@ -72,6 +74,91 @@ public sealed class DataCheckTests
         var effect = Effect.In(Assert.Single(_engine.Lines).Message)!;
         Assert.Equal(EffectKind.DataLoss, effect.Kind);
         Assert.StartsWith("cache-0 must restart, but 5 keys", effect.Text);
+    }
+
+    [Theory]
+    [InlineData(VolumeFaultKind.ClaimTerminating, "kubectl patch pv pv-cache-data")]
+    [InlineData(VolumeFaultKind.ClaimMissing, "PVC cache-data no longer exists")]
+    [InlineData(VolumeFaultKind.ClaimReplaced, "PVC cache-data was deleted and created again")]
+    [InlineData(VolumeFaultKind.VolumeTerminating, "PersistentVolume pv-cache-data of PVC cache-data is being deleted")]
+    [InlineData(VolumeFaultKind.VolumeMissing, "the PersistentVolume of PVC cache-data no longer exists")]
+    public async Task Check_VolumeWasDeleted_IsRefusedDespiteReplicasAndConsent(VolumeFaultKind kind, string text)
+    {
+        _cluster.Mount("cache-0", "cache-data");
+        _cluster.Break("cache-data", kind);
+        var inputs = Inputs().SetItem("allowDataLoss", new("always")).SetItem("hasReplicas", new(true));
+
+        var refusal = Assert.Single(await RefusalsAsync(inputs));
+
+        Assert.StartsWith("RI4625 cache-0: ", refusal);
+        Assert.Contains(text, refusal);
+    }
+
+    [Fact]
+    public async Task Check_LogPvcOfZookeeperIsBeingDeleted_IsRefused()
+    {
+        _cluster.Standing["Pod prod/cache-0"]["spec"]!["containers"]![0]!["name"] = "zookeeper";
+        _cluster.Mount("cache-0", "log-cache-0", volume: "log");
+        _cluster.Break("log-cache-0", VolumeFaultKind.ClaimTerminating);
+
+        Assert.StartsWith("RI4625 ", Assert.Single(await RefusalsAsync(Inputs())));
+    }
+
+    /// <summary>The way out of the refusal ends with such a pod.</summary>
+    [Fact]
+    public async Task Check_PodWaitsForItsMissingPvc_IsAccepted()
+    {
+        _cluster.Mount("cache-0", "cache-data");
+        _cluster.Break("cache-data", VolumeFaultKind.ClaimMissing);
+        _cluster.Standing["Pod prod/cache-0"]["spec"]!.AsObject().Remove("nodeName");
+
+        Assert.Empty(await RefusalsAsync(Inputs()));
+    }
+
+    [Theory]
+    [InlineData("PersistentVolume", 0)]
+    [InlineData("PersistentVolumeClaim", 1)]
+    public async Task Check_NoPermissionToRead_IsUnknownOnlyForThePvc(string kind, int warnings)
+    {
+        _cluster.Mount("cache-0", "cache-data");
+        _cluster.Forbidden = [kind];
+
+        await CheckAsync(Inputs());
+
+        Assert.Equal(warnings, _engine.Unchecked.Count());
+    }
+
+    [Fact]
+    public async Task Update_PvcIsDeletedAfterTheFirstLook_IsRefused()
+    {
+        _cluster.Mount("cache-0", "cache-data");
+        var inputs = await CheckAsync(Inputs());
+        _cluster.Tried = () => _cluster.Break("cache-data", VolumeFaultKind.ClaimTerminating);
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs));
+
+        Assert.StartsWith("RI4625 ", refused.Message);
+    }
+
+    [Fact]
+    public async Task Update_EmptyServerGetsKeysAfterTheFirstLook_NeedsConsent()
+    {
+        _info = "aof_enabled:1\naof_last_write_status:err";
+        var inputs = await CheckAsync(Inputs());
+        _cluster.Tried = () => _info += "\ndb0:keys=5";
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs));
+
+        Assert.StartsWith("RI4801 ", refused.Message);
+    }
+
+    private Task<UpdateResponse> UpdateAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
+        _provider.Update(new UpdateRequest(s_urn, "cache", inputs, inputs, TimeSpan.Zero, [], false, inputs), default);
+
+    private async Task<IEnumerable<string>> RefusalsAsync(ImmutableDictionary<string, PropertyValue> inputs)
+    {
+        var answer = await _provider.Check(new CheckRequest(s_urn, Inputs(), inputs, []), default);
+        return answer.Failures!.Select(failure => failure.Reason);
     }
 
     private void Runs(string digest) => _cluster.Add("StatefulSet", "cache")["metadata"]!["annotations"] =

@@ -1,8 +1,27 @@
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Tests.Storage;
+
 namespace RedisInfra.Provider.Tests.Rollout;
 
 /// <summary>Things change between the data check and the deletion of a pod.</summary>
 public sealed partial class RolloutTests
 {
+    [Theory]
+    [InlineData(VolumeFaultKind.ClaimTerminating)]
+    [InlineData(VolumeFaultKind.ClaimMissing)]
+    [InlineData(VolumeFaultKind.VolumeTerminating)]
+    public async Task Update_VolumeIsDeletedDuringTheRollout_KeepsItsPod(VolumeFaultKind kind)
+    {
+        _cluster.Mount("cache-1-1", "data-cache-1-1");
+        _cluster.Deleted += _ => _cluster.Break("data-cache-1-1", kind);
+
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.StartsWith("RI4625 cache-1-1: ", stopped.Message);
+        Assert.Equal(["cache-0-0", "cache-0-1"], _restarted);
+    }
+
     [Fact]
     public async Task Update_PodIsReplacedWhileItIsAsked_KeepsTheNewPod()
     {

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Storage;
@@ -79,6 +80,19 @@ public sealed class ServerClaimTests
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Inputs("retain")));
 
         Assert.StartsWith($"{code} claim \"prod/cache-data\": ", refused.Message);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Update_PvcIsGone_ReportsTheLoss(bool isPreview)
+    {
+        var inputs = Inputs("retain");
+
+        await _cluster.Provider(_engine).Update(
+            new UpdateRequest(s_urn, "id", inputs, inputs, TimeSpan.Zero, [], isPreview, inputs), default);
+
+        Assert.Equal(EffectKind.DataLoss, Effect.In(Assert.Single(_engine.Lines).Message)?.Kind);
     }
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(string policy) => Bags.Of(

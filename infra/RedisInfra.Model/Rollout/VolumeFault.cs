@@ -1,0 +1,35 @@
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>
+/// The reason why a pod wouldn't get its files back after a restart. Neither a replica nor consent allows that
+/// restart: the new pod may not start at all, and the same mistake usually hits the PVCs of all copies.
+/// </summary>
+/// <param name="Kind">What has happened.</param>
+/// <param name="Claim">The name of the PVC.</param>
+/// <param name="Volume">The name of the PersistentVolume that the pod uses; null if it is gone or unknown.</param>
+public sealed record VolumeFault(VolumeFaultKind Kind, string Claim, string? Volume = null)
+{
+    private const string RetainPatch = """{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}""";
+
+    private string Description => Kind switch
+    {
+        VolumeFaultKind.ClaimTerminating => $"PVC {Claim} is being deleted",
+        VolumeFaultKind.ClaimMissing => $"PVC {Claim} no longer exists",
+        VolumeFaultKind.ClaimReplaced => $"PVC {Claim} was deleted and created again while the pod was running",
+        VolumeFaultKind.VolumeTerminating => $"PersistentVolume {Volume} of PVC {Claim} is being deleted",
+        _ => $"the PersistentVolume of PVC {Claim} no longer exists",
+    };
+
+    /// <summary>The refusal to restart a pod, which says how to save its data.</summary>
+    /// <param name="pod">The pod that has mounted the volume.</param>
+    public Diagnostic Refusal(string pod)
+    {
+        var keepVolume = Volume is null ? "" : $"Keep the volume with kubectl patch pv {Volume} -p '{RetainPatch}'. ";
+        return new(
+            "RI4625", pod, "the pod has to restart", $"{Description}, so the new pod wouldn't get its files back",
+            $"Leave the pod running, and don't drain its node. {keepVolume}Save the data and repair the PVC as "
+            + "docs/how-to/deleted-pvc.md describes, then run up again");
+    }
+}
