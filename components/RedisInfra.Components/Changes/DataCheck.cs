@@ -9,6 +9,10 @@ namespace RedisInfra.Components;
 internal sealed class DataCheck(string name, DataCheckArgs args, CustomResourceOptions? options = null)
     : RedisInfraResource<DataCheck, DataCheckArgs>(name, args, options)
 {
+    /// <summary>Whether the user has accepted that the restarts of this change lose keys.</summary>
+    [Output("allowsLoss")]
+    public Output<bool> AllowsLoss { get; private set; } = null!;
+
     /// <param name="role">The role of the resource among the component's children.</param>
     /// <param name="sets">The workloads of servers that share the keys. They have the same settings.</param>
     /// <param name="args">What the servers are declared with. The rest is added.</param>

@@ -48,7 +48,8 @@ public sealed class RedisCluster : RedisComponent
             "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(
             scope, sets, drain, [check, headless, ClusterMemberList.Of(scope, drain), .. files]);
-        var (topology, last) = Serve(scope, sets, drain, headless, [.. workloads], restore);
+        var rollout = Rollout.Of(scope, "rollout", check, sets, [.. workloads], args.ShardsAtOnce);
+        var (topology, last) = Serve(scope, sets, drain, headless, [.. workloads], rollout, restore);
         last = takeover.Run(last)[0];
         backups?.Schedule();
         MonitoringWatch.OfServers(
@@ -77,10 +78,9 @@ public sealed class RedisCluster : RedisComponent
     /// <summary>Forms the cluster, and declares its Service. With a restore, that comes last.</summary>
     private static (ClusterTopology Topology, Resource Last) Serve(
         ClusterScope scope, IReadOnlyList<ServerSet> sets, ClusterDrain drain, Resource headless, Resource[] workloads,
-        RestoreJob? restore)
+        Rollout rollout, RestoreJob? restore)
     {
         Resource[] early = restore is null ? [ClusterServices.Client(scope, workloads)] : [];
-        var rollout = Rollout.Of(scope, "rollout", sets, workloads, scope.Args.ShardsAtOnce);
         var topology = ClusterActions.Topology(scope, sets, drain, [headless, rollout, .. early]);
         return (topology, restore is null ? topology : ClusterServices.Client(scope, [restore.Run(topology)]));
     }

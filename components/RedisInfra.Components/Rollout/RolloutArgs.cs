@@ -26,4 +26,8 @@ internal sealed class RolloutArgs : ResourceArgs
     /// <summary>The most StatefulSets that restart a pod at the same time; 1 unless set.</summary>
     [Input("maxUnavailable")]
     public Input<int>? MaxUnavailable { get; set; }
+
+    /// <summary>Whether pods may be deleted with keys that no volume and no replica has; false unless set.</summary>
+    [Input("allowsLoss")]
+    public Input<bool>? AllowsLoss { get; set; }
 }

@@ -173,7 +173,7 @@ public sealed class RedisSentinel : RedisComponent
             scope, "sentinel-budget", layout.SentinelName, Labels.OfSentinel(name), Labels.SentinelSelector(name));
         return new SentinelTopology(
             scope.ChildName("topology"), SentinelActions.Args(scope, memberSet.Digest, sentinelSet.Digest),
-            scope.Child(Rollout.Of(scope, "rollout", [memberSet, sentinelSet], [members, sentinels])));
+            scope.Child(Rollout.Of(scope, "rollout", check, [memberSet, sentinelSet], [members, sentinels])));
     }
 
     private static Secret Set(RedisSentinelScope scope)

@@ -121,7 +121,7 @@ public sealed class TwemproxyPool : RedisComponent
                 [drain, config.Files, .. ofPods]);
             var servers = ShardWorkloads.Declare(
                 scope, ring, set, drain, [check, config.Files, scope.Credentials.Secret, .. ofPods]);
-            shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", [set], [servers])];
+            shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", check, [set], [servers])];
         }
 
         // A pool can be removed while its component stays.

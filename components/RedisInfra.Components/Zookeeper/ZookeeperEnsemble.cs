@@ -52,7 +52,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         declared.Workloads.Add(set.Digest);
         var topology = new ZookeeperTopology(
             scope.ChildName("topology"), declared,
-            scope.Child(Rollout.Of(scope, "rollout", [set], [servers]), founded));
+            scope.Child(Rollout.Of(scope, "rollout", check, [set], [servers]), founded));
         var service = ZookeeperServices.Client(scope, topology);
         ZookeeperServices.Each(scope, topology);
         if (args.Monitoring is { } monitoring)

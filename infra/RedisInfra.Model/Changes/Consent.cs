@@ -26,10 +26,15 @@ public sealed record Consent(string Allowed, string Change)
     public static IEnumerable<string> Invalid(string allowed) => Words(allowed).Where(word => word != Always
         && !(word.Length == Prefix.Length + Length && word.StartsWith(Prefix, StringComparison.Ordinal)));
 
+    /// <summary>Whether the user accepts that restarts lose the keys which no volume and no replica has.</summary>
+    public bool AllowsEmptyRestart =>
+        Words(Allowed).Intersect([Always, CodeFor(DataRules.EmptyRestartCode)]).Any();
+
     /// <summary>The refusal of a risk; null if it is allowed.</summary>
     public Diagnostic? Refusal(Risk risk)
     {
-        var (finding, code) = (risk.Finding, Prefix + Hash([Change, risk.Finding.Code]));
+        var finding = risk.Finding;
+        var code = CodeFor(finding.Code);
         var words = Words(Allowed);
         return risk.Kind switch
         {
@@ -42,6 +47,8 @@ public sealed record Consent(string Allowed, string Change)
 
         Diagnostic Offer(string advice) => finding with { Fix = $"{finding.Fix}. {advice}" };
     }
+
+    private string CodeFor(string findingCode) => Prefix + Hash([Change, findingCode]);
 
     private static string[] Words(string allowed) =>
         allowed.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);

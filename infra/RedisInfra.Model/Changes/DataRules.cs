@@ -11,6 +11,9 @@ namespace RedisInfra.Model.Changes;
 /// </summary>
 public static class DataRules
 {
+    /// <summary>The code of the finding that servers with keys would start empty.</summary>
+    internal const string EmptyRestartCode = "RI4801";
+
     private const int MostNamed = 4;
 
     /// <summary>The reasons to refuse the restart of these servers.</summary>
@@ -113,7 +116,8 @@ public static class DataRules
             ? ("without persistence, no restart keeps them", "Take the change back, or add replicas first")
             : ("the server fails to save them, or doesn't answer",
                 "Make sure that it answers, and that its volume has room");
-        return new(RiskKind.Loss, new("RI4801", subject, what, $"{amount} would be lost, because {why}", fix))
+        return new(RiskKind.Loss, new(
+            EmptyRestartCode, subject, what, $"{amount} would be lost, because {why}", fix))
         {
             Loss = $"{amount} on {Names(pods)}",
         };

@@ -9,4 +9,7 @@ public sealed record PodData(string Name, bool IsEphemeral, bool WasReady, Serve
 {
     /// <summary>Whether it is ready now.</summary>
     public bool IsReady { get; init; }
+
+    /// <summary>Whether the user has accepted that this change loses the keys which only the pod has.</summary>
+    public bool IsLossAllowed { get; init; }
 }

@@ -11,12 +11,12 @@ public static class PodDeletion
 {
     /// <summary>Whether the pod may be deleted. More other pods never turn a yes into a no.</summary>
     /// <param name="declared">What its workload declares. With <see cref="Durability.None"/>, every restart loses data,
-    /// and the preview has said so. Even then, a server that runs but isn't ready keeps what it has.</param>
+    /// which needs consent. Even then, a server that runs but isn't ready keeps what it has.</param>
     /// <param name="pod">The pod.</param>
     /// <param name="others">Servers of the same cluster, set or ensemble in pods that are ready. They must be asked
     /// after the pod, so that a master's offset isn't behind that of its replica.</param>
     public static bool IsAllowed(Durability declared, PodData pod, IReadOnlyCollection<ServerData> others) =>
-        (declared == Durability.None && (pod.IsReady || pod.Server is Stopped)) || pod.Server switch
+        (declared == Durability.None && IsDisposable(pod)) || pod.Server switch
         {
             Redis { IsEmpty: true, IsLoading: false } => true,
             Redis { IsSaved: true } or Redis { IsLoading: true } when !pod.IsEphemeral => true,
@@ -39,11 +39,19 @@ public static class PodDeletion
         + "the other pods from being ready, mend what it needs first. "
         + DestructiveAdvice.DeletePod(pod.Name, Evidence.None));
 
+    /// <summary>The reason why a pod stays whose server was empty when the change was checked.</summary>
+    public static Diagnostic ConsentRefusal(PodData pod) => new(
+        "RI4671", pod.Name, "the pod has to restart",
+        "it may have received keys since the data check, and neither a volume nor a replica would keep them",
+        "The pod wasn't deleted. Run up again: it says which keys would be lost, and asks for your consent");
+
     /// <summary>The reason why a pod stays that Kubernetes doesn't evict.</summary>
     public static Diagnostic BudgetRefusal(PodData pod) => new(
         "RI4671", pod.Name, "it has to restart to take up a change",
         "its data needs a copy in another pod, and their PodDisruptionBudget allows no eviction now",
         "It wasn't deleted. Run up again when all pods are ready and no node is being drained: it continues");
+
+    private static bool IsDisposable(PodData pod) => pod.Server is Stopped || (pod.IsReady && pod.IsLossAllowed);
 
     /// <summary>A master that stops waits until a linked replica has its last writes.</summary>
     private static bool HasCopy(Redis other, Redis server) => other is { IsEmpty: false, IsLoading: false }

@@ -47,6 +47,11 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         return restart is { Pods.Count: 0 } ? bag : bag.SetItem(RestartsName, new(true));
     }
 
+    /// <summary>Only the update needs the consent. An unknown value would hide the order of restarts.</summary>
+    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
+        PropertyBag bag, DataCheckInputs? inputs) =>
+        [("allowsLoss", new(inputs?.Consent?.AllowsEmptyRestart ?? false))];
+
     /// <summary>Looks again, because a check goes on without an answer, and may not start a server on trial.</summary>
     protected override async Task RunAsync(Change<DataCheckInputs> change, CancellationToken cancellationToken)
     {

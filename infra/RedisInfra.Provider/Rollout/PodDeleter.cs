@@ -22,6 +22,9 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
     private static readonly string[] s_servers =
         [ServerContainers.Redis, ServerContainers.Zookeeper, ServerContainers.Sentinel];
 
+    /// <inheritdoc cref="PodData.IsLossAllowed"/>
+    public bool IsLossAllowed { get; init; }
+
     /// <summary>Deletes a pod, unless data would be lost with it.</summary>
     /// <param name="pod">The pod.</param>
     /// <param name="set">Its StatefulSet.</param>
@@ -37,10 +40,13 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
 
         var declared = DurabilityAnnotation.Parse(
             (string?)set["metadata"]?["annotations"]?[DurabilityAnnotation.Key]) ?? Durability.Volume;
-        var data = await ReadAsync(environment, pods, pod, cancellationToken);
+        var data = await ReadAsync(environment, pods, pod, cancellationToken) with { IsLossAllowed = IsLossAllowed };
         var needsCopy = !PodDeletion.IsAllowed(declared, data, []);
         if (needsCopy && !await HasCopyAsync(declared, data, pod, cancellationToken))
-            return PodDeletion.Refusal(data);
+        {
+            var lacksConsent = PodDeletion.IsAllowed(declared, data with { IsLossAllowed = true }, []);
+            return lacksConsent ? PodDeletion.ConsentRefusal(data) : PodDeletion.Refusal(data);
+        }
 
         // The PVCs are read last, because asking the servers can take seconds.
         if (await VolumeFaults.FindAsync(objects, pod, cancellationToken) is [var fault, ..])

@@ -15,6 +15,9 @@ internal sealed record RolloutInputs(
 {
     public string Id => $"{Kubernetes.Namespace}/{Deployment}";
 
+    /// <summary>Whether the user has accepted that the restarts lose keys.</summary>
+    public bool AllowsLoss { get; init; }
+
     /// <summary>The names of the StatefulSets, in their order.</summary>
     public ImmutableArray<string> Workloads => [.. Digests.Select(NameIn)];
 
@@ -27,6 +30,9 @@ internal sealed record RolloutInputs(
         var kubernetes = KubernetesSettings.Read(reader);
         var digests = reader.Texts("workloads");
         var limit = reader.Number("maxUnavailable", 1, int.MaxValue) ?? 1;
-        return reader.IsComplete ? new RolloutInputs(deployment!, kubernetes!, pods!, digests, limit) : null;
+        var allowsLoss = reader.Flag("allowsLoss") ?? false;
+        if (!reader.IsComplete)
+            return null;
+        return new RolloutInputs(deployment!, kubernetes!, pods!, digests, limit) { AllowsLoss = allowsLoss };
     }
 }

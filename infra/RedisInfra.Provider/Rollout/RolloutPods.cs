@@ -32,7 +32,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         ProviderEnvironment environment, RolloutInputs inputs, IKubernetesObjects objects, IKubernetesPods pods)
     {
         (_inputs, _objects, _pods, _environment) = (inputs, objects, pods, environment);
-        _deleter = new PodDeleter(environment, objects, pods);
+        _deleter = new PodDeleter(environment, objects, pods) { IsLossAllowed = inputs.AllowsLoss };
     }
 
     /// <summary>The pods that couldn't be asked for their roles.</summary>

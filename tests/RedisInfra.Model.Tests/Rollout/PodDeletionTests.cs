@@ -69,11 +69,23 @@ public sealed class PodDeletionTests
         Assert.Equal(may, IsAllowed(new PodData("a-0", IsEphemeral: true, WasReady: false, s_servers[pod])));
 
     [Theory]
-    [InlineData(true, "master", true)]
-    [InlineData(false, "master", false)]
-    [InlineData(true, "stopped", false)]
-    public void IsAllowed_DeclaredToLoseItsData_UnlessItRunsUnready(bool may, string pod, bool isReady) => Assert.Equal(
-        may, PodDeletion.IsAllowed(Durability.None, new("a-0", true, true, s_servers[pod]) { IsReady = isReady }, []));
+    [InlineData(true, "master", true, true)]
+    [InlineData(false, "master", true, false)]
+    [InlineData(false, "silent", true, false)]
+    [InlineData(true, "empty master", true, false)]
+    [InlineData(false, "master", false, true)]
+    [InlineData(true, "stopped", false, false)]
+    public void IsAllowed_DeclaredToLoseItsData_NeedsConsentAndAReadyPod(
+        bool may, string server, bool isReady, bool isLossAllowed)
+    {
+        var pod = new PodData("a-0", IsEphemeral: true, WasReady: true, s_servers[server])
+        {
+            IsReady = isReady,
+            IsLossAllowed = isLossAllowed,
+        };
+
+        Assert.Equal(may, PodDeletion.IsAllowed(Durability.None, pod, []));
+    }
 
     [Theory]
     [InlineData("aof_enabled:1\r\naof_last_write_status:ok", "", true)]

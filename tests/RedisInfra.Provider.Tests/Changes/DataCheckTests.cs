@@ -152,6 +152,28 @@ public sealed class DataCheckTests
         Assert.StartsWith("RI4801 ", refused.Message);
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("change-00000000", false)]
+    [InlineData("always", true)]
+    public async Task Update_AnyChange_TellsTheRolloutWhetherALossIsAllowed(string allowed, bool expected)
+    {
+        var outputs = (await UpdateAsync(await CheckAsync(Inputs(), allowed))).Outputs!;
+
+        Assert.Equal(new PropertyValue(expected), outputs["allowsLoss"]);
+    }
+
+    [Fact]
+    public async Task Update_CodeOfTheRefusalIsAllowed_TellsTheRollout()
+    {
+        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
+        var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
+
+        var outputs = (await UpdateAsync(await CheckAsync(Inputs(), code))).Outputs!;
+
+        Assert.Equal(new PropertyValue(true), outputs["allowsLoss"]);
+    }
+
     private Task<UpdateResponse> UpdateAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
         _provider.Update(new UpdateRequest(s_urn, "cache", inputs, inputs, TimeSpan.Zero, [], false, inputs), default);
 

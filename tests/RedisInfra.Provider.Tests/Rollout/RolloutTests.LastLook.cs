@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Tests.Storage;
@@ -20,6 +22,26 @@ public sealed partial class RolloutTests
 
         Assert.StartsWith("RI4625 cache-1-1: ", stopped.Message);
         Assert.Equal(["cache-0-0", "cache-0-1"], _restarted);
+    }
+
+    [Fact]
+    public async Task Update_ServerWithoutVolumeOrReplicaHasKeysByNow_NeedsConsent()
+    {
+        _lastCopies.Add("cache-0-0");
+        _cluster.Standing["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
+            new JsonObject { [DurabilityAnnotation.Key] = "none" };
+
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.Contains("asks for your consent", stopped.Message);
+        Assert.Empty(_restarted);
+
+        var allowed = Inputs("2").SetItem("allowsLoss", new(true));
+        await _provider.Update(
+            new UpdateRequest(s_urn, "prod/cache", Inputs("1"), allowed, TimeSpan.Zero, [], false, Inputs("1")),
+            CancellationToken.None);
+
+        Assert.Equal(4, _restarted.Count);
     }
 
     [Fact]
