@@ -28,6 +28,10 @@ public static class PodDiagnosis
     public static bool IsRunning(JsonObject pod, string container) =>
         Containers(pod).Any(c => c["name"].Text() == container && c.At("state", "running") is not null);
 
+    /// <summary>The time that the pod's containers get to stop; 30 s if the pod doesn't say.</summary>
+    public static TimeSpan GracePeriod(JsonObject pod) =>
+        TimeSpan.FromSeconds(pod.At("spec", "terminationGracePeriodSeconds").Number(otherwise: 30));
+
     /// <summary>Whether the volume "data" or "log" is deleted with the pod.</summary>
     public static bool IsEphemeral(JsonObject pod) => DataVolumes(pod).Any(volume => volume["emptyDir"] is not null);
 

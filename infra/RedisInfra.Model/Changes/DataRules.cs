@@ -63,14 +63,21 @@ public static class DataRules
         select (server.Pod.Name, why);
 
     /// <summary>
-    /// The servers that must write a new append-only file before they restart: because they save nothing yet, or
-    /// because theirs has a history that the new server would replay in another way.
+    /// The servers that must write a new append-only file before they restart: because they save nothing yet, because
+    /// their final snapshot may take too long, or because theirs has a history that the new server would replay in
+    /// another way.
     /// </summary>
     public static IEnumerable<string> MustRewrite(DeclaredServers declared, IEnumerable<RunningServer> servers) =>
         from one in Answered(servers)
         where one.Server is { Restarts: true, Pod.IsEphemeral: false }
-            && (one.Data.IsLogged ? CannotReplay(declared, one) : declared.IsOnVolume && !one.Data.IsSaved)
+            && (one.Data.IsLogged ? CannotReplay(declared, one) : NeedsFirstAof(declared, one))
         select one.Server.Pod.Name;
+
+    private static bool NeedsFirstAof(DeclaredServers declared, Answer answer)
+    {
+        var reliesOnSlowSave = !declared.HasReplicas && FinalSave.MayBeTooSlow(answer.Server.Pod);
+        return declared.IsOnVolume && (!answer.Data.IsSaved || reliesOnSlowSave);
+    }
 
     /// <summary>The history has deleted keys, databases that are empty now, and commands of this version.</summary>
     private static bool CannotReplay(DeclaredServers declared, Answer one) =>

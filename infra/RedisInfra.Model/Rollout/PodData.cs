@@ -10,6 +10,9 @@ public sealed record PodData(string Name, bool IsEphemeral, bool WasReady, Serve
     /// <summary>Whether it is ready now.</summary>
     public bool IsReady { get; init; }
 
+    /// <summary>The time that its server gets to stop before it is killed; 30 s unless set, as in Kubernetes.</summary>
+    public TimeSpan GracePeriod { get; init; } = TimeSpan.FromSeconds(30);
+
     /// <summary>Whether the user has accepted that this change loses the keys which only the pod has.</summary>
     public bool IsLossAllowed { get; init; }
 }

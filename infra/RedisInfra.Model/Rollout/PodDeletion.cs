@@ -19,7 +19,8 @@ public static class PodDeletion
         (declared == Durability.None && IsDisposable(pod)) || pod.Server switch
         {
             Redis { IsEmpty: true, IsLoading: false } => true,
-            Redis { IsSaved: true } or Redis { IsLoading: true } when !pod.IsEphemeral => true,
+            Redis { IsLoading: true } when !pod.IsEphemeral => true,
+            Redis { IsSaved: true } when !pod.IsEphemeral && !FinalSave.MayBeTooSlow(pod) => true,
             Redis { IsLoading: false } server => others.OfType<Redis>().Any(other => HasCopy(other, server)),
             Redis => ServeEverything(others),
             Stopped => !pod.IsEphemeral || !pod.WasReady || ServeEverything(others),

@@ -22,6 +22,11 @@ public abstract record ServerData
         var isMaster = info.Text("role") == "master";
         var self = report.ClusterNodes.Split('\n').FirstOrDefault(
             line => line.Contains(" myself,", StringComparison.Ordinal));
+        // Until its first rewrite has ended, an AOF that was just switched on can't be loaded.
+        var isRewriting = info.Number("aof_rewrite_in_progress") == 1 || info.Number("aof_rewrite_scheduled") == 1;
+        var isFirstRewrite = isRewriting && info.Number("aof_base_size") == 0;
+        var hasAof = info.Number("aof_enabled") == 1 && !isFirstRewrite;
+        var saveSeconds = Math.Max(info.Number("rdb_last_bgsave_time_sec"), info.Number("rdb_current_bgsave_time_sec"));
         return new Redis(info.Text("master_replid"), info.Number("master_repl_offset"))
         {
             Holdings = Holdings.Of(report),
@@ -30,8 +35,9 @@ public abstract record ServerData
             FormerReplicationId = info.Text("master_replid2"),
             IsLoading = info.Number("loading") == 1,
             IsEmpty = info.KeyCount == 0 && info.Number("number_of_libraries") == 0,
-            IsLogged = info.Number("aof_enabled") == 1,
-            IsSaved = info.Number("aof_enabled") == 1
+            IsLogged = hasAof,
+            LastSaveDuration = TimeSpan.FromSeconds(Math.Max(0, saveSeconds)),
+            IsSaved = hasAof
                 ? info.Text("aof_last_write_status") == "ok"
                 : report.SavesSnapshots && info.Text("rdb_last_bgsave_status") == "ok",
             Slots = self is not null ? ClusterNodesText.ParseLine(self).Slots
@@ -77,6 +83,9 @@ public abstract record ServerData
 
         /// <summary>Whether its files have all data once it has stopped: persistence is on, and it works.</summary>
         public bool IsSaved { get; init; }
+
+        /// <summary>How long its last snapshot took, or the running one if that is longer; zero without any.</summary>
+        public TimeSpan LastSaveDuration { get; init; }
 
         /// <summary>The slots that it is the master of. A master outside of a Redis Cluster has all.</summary>
         public SlotSet Slots { get; init; } = SlotSet.Empty;

@@ -3,6 +3,7 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using static RedisInfra.Provider.Changes.DataCheckInputs;
 
@@ -98,6 +99,10 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
                 $"{risk.Finding.What}, but {risk.Finding.Why} ({risk.Finding.Code})");
         }
 
+        var slowPod = restart.Servers.Where(server => server is { Restarts: true, Pod.IsEphemeral: false })
+            .Select(server => server.Pod).FirstOrDefault(FinalSave.MayBeTooSlow);
+        if (slowPod is not null && restart.Inputs.Servers.IsOnVolume)
+            await log.WarnAsync(urn, $"{FinalSave.Warning(slowPod)}");
         if (DataRules.Conversion(restart.Inputs.Servers, restart.Servers) is { } conversion)
             await log.InfoAsync(urn, EffectKind.Data, conversion);
         if (restart.Open is { } open)

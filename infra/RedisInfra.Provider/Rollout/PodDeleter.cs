@@ -68,7 +68,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         ProviderEnvironment environment, IKubernetesPods pods, JsonObject pod, CancellationToken cancellationToken) =>
         new(pod.Name(), PodDiagnosis.IsEphemeral(pod), PodDiagnosis.WasReady(pod),
             await AskAsync(environment, pods, pod, cancellationToken))
-        { IsReady = PodDiagnosis.IsReady(pod) };
+        { IsReady = PodDiagnosis.IsReady(pod), GracePeriod = PodDiagnosis.GracePeriod(pod) };
 
     /// <summary>Asks no more pods than necessary, those of the same StatefulSet first.</summary>
     private async Task<bool> HasCopyAsync(

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Diagnostics;
@@ -69,6 +70,20 @@ public sealed class DataRulesTests
         var risks = DataRules.Of("q", s_same with { Persists = false, MaxMemory = 50 * Mi }, [server]);
 
         Assert.Equal(codes, string.Join(' ', risks.Select(risk => risk.Finding.Code)));
+    }
+
+    [Theory]
+    [InlineData(-1, false, false)]
+    [InlineData(59, false, false)]
+    [InlineData(61, false, true)]
+    [InlineData(61, true, false)]
+    public void MustRewrite_OnlySnapshots_NamesASlowServerWithoutReplicas(int seconds, bool hasReplicas, bool must)
+    {
+        var info = $"role:master\r\ndb0:keys=1\r\nrdb_last_bgsave_status:ok\r\nrdb_last_bgsave_time_sec:{seconds}";
+        var server = With(ServerData.Of(AgentReply.Done with { Server = new(info, "", SavesSnapshots: true, 16) }));
+        server = server with { Pod = server.Pod with { GracePeriod = TimeSpan.FromSeconds(120) } };
+
+        Assert.Equal(must, DataRules.MustRewrite(s_same with { HasReplicas = hasReplicas }, [server]).Any());
     }
 
     [Fact]

@@ -14,6 +14,10 @@ public sealed class PodDeletionTests
     {
         ["master"] = s_master,
         ["saved master"] = s_master with { IsSaved = true },
+        ["master that saves slowly"] = s_master with { IsSaved = true, LastSaveDuration = TimeSpan.FromSeconds(20) },
+        ["large master"] = s_master with { IsSaved = true, Holdings = new() { Bytes = 2L << 30 } },
+        ["large master with an AOF"] =
+            s_master with { IsSaved = true, IsLogged = true, Holdings = new() { Bytes = 2L << 30 } },
         ["empty master"] = s_master with { ReplicationId = "b", Offset = 500, IsEmpty = true },
         ["unrelated master"] = s_master with { ReplicationId = "b", Offset = 500 },
         ["promoted replica"] = s_master with { ReplicationId = "b", FormerReplicationId = "a" },
@@ -39,6 +43,10 @@ public sealed class PodDeletionTests
     [InlineData(true, "master", "linked replica that lags")]
     [InlineData(false, "master", "unlinked replica that lags")]
     [InlineData(true, "saved master")]
+    [InlineData(false, "master that saves slowly")]
+    [InlineData(true, "master that saves slowly", "replica")]
+    [InlineData(false, "large master")]
+    [InlineData(true, "large master with an AOF")]
     [InlineData(true, "empty master")]
     [InlineData(true, "loading")]
     [InlineData(true, "stopped")]
@@ -93,6 +101,8 @@ public sealed class PodDeletionTests
     [InlineData("aof_enabled:0\r\nrdb_last_bgsave_status:ok", "60 1", true)]
     [InlineData("aof_enabled:0\r\nrdb_last_bgsave_status:err", "60 1", false)]
     [InlineData("aof_enabled:0\r\nrdb_last_bgsave_status:ok", "", false)]
+    [InlineData("aof_enabled:1\r\naof_last_write_status:ok\r\naof_rewrite_in_progress:1\r\naof_base_size:0", "", false)]
+    [InlineData("aof_enabled:1\r\naof_last_write_status:ok\r\naof_rewrite_in_progress:1\r\naof_base_size:88", "", true)]
     public void Of_Persistence_IsSavedOnlyIfItWorks(string fields, string save, bool isSaved) =>
         Assert.Equal(isSaved, Reported(fields, save != "").IsSaved);
 

@@ -1,0 +1,35 @@
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>
+/// A server without an AOF saves a snapshot when it stops. If the grace period ends first, the server is killed, and
+/// loses the writes since its previous snapshot. Pure.
+/// </summary>
+public static class FinalSave
+{
+    /// <summary>The speed of a slow network disk. The data may have grown since the last snapshot.</summary>
+    private const long BytesPerSecond = 50 << 20;
+
+    /// <summary>Whether the pod's server depends on a final snapshot that may not be finished in time.</summary>
+    public static bool MayBeTooSlow(PodData pod)
+    {
+        if (pod.Server is not ServerData.Redis { IsSaved: true, IsLogged: false, IsEmpty: false } server)
+            return false;
+
+        // The other half is a margin for a busy disk, and for what the server does before it saves.
+        return Estimate(server) > pod.GracePeriod / 2;
+    }
+
+    /// <summary>The warning for a pod for which <see cref="MayBeTooSlow"/> is true.</summary>
+    public static Diagnostic Warning(PodData pod) => new(
+        "RI4672", pod.Name,
+        $"saving a snapshot may take {Estimate((ServerData.Redis)pod.Server).TotalSeconds:0} s",
+        $"the server only gets {pod.GracePeriod.TotalSeconds:0} s to stop",
+        "This restart loses nothing, because up waits for an AOF or a replica first. A node drain doesn't wait: raise "
+        + "pod.gracePeriod, or switch on persistence.appendOnly",
+        Severity.Warning);
+
+    private static TimeSpan Estimate(ServerData.Redis server) => TimeSpan.FromSeconds(
+        Math.Max(server.LastSaveDuration.TotalSeconds, server.Holdings.Bytes / BytesPerSecond));
+}
