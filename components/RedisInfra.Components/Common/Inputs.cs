@@ -21,12 +21,12 @@ internal static class Inputs
     public static InputMap<string> Map(IEnumerable<KeyValuePair<string, string>> values) =>
         values.ToImmutableDictionary(StringComparer.Ordinal);
 
-    /// <summary>The quantity in the notation of Kubernetes.</summary>
+    /// <summary>The quantity for Kubernetes. The same amount always gives the same string.</summary>
     public static Input<string>? Text(Input<Quantity>? quantity)
     {
         if (quantity is null)
             return null;
-        return quantity.Apply(value => value.ToString());
+        return quantity.Apply(value => value.ToCanonicalString());
     }
 
     /// <summary>The value for an output of a component; null if there is none.</summary>

@@ -10,6 +10,7 @@ namespace RedisInfra.Components;
 public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
 {
     private const decimal Kibi = 1024m;
+    private const decimal Milli = 1e-3m;
 
     private static readonly Dictionary<string, decimal> s_factors = new(StringComparer.Ordinal)
     {
@@ -106,6 +107,25 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
 
     /// <summary>The quantity as it was written, which is the notation of Kubernetes.</summary>
     public override string ToString() => _text;
+
+    /// <summary>
+    /// The shortest notation of the amount, whichever way it was written. Kubernetes and its Pulumi provider regard
+    /// only some notations of an amount as equal (1Gi and 1024Mi, but not 1073741824). With one notation for each
+    /// amount, they and RedisInfra always agree on whether something has changed.
+    /// </summary>
+    internal string ToCanonicalString()
+    {
+        // The API server rounds up to thousandths, too.
+        var amount = Math.Ceiling(Value / Milli) * Milli;
+        if (amount == 0)
+            return "0";
+        return s_factors
+            .Where(unit => unit.Value >= Milli && amount % unit.Value == 0)
+            .Select(unit => (amount / unit.Value).ToString("0", CultureInfo.InvariantCulture) + unit.Key)
+            .OrderBy(text => text.Length)
+            .ThenBy(text => text, StringComparer.Ordinal)
+            .First();
+    }
 
     private static bool TryFactor(string suffix, out decimal factor)
     {

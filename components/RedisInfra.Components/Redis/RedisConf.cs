@@ -30,7 +30,7 @@ internal sealed class RedisConf
     public void Memory(ServerConfigValues values)
     {
         var budget = values.Budget;
-        Section($"Memory: the parts of the limit of {values.Memory}.");
+        Section($"Memory: the parts of the limit of {values.Memory.ToCanonicalString()}.");
         Line("maxmemory", budget.Data);
         Line("maxmemory-clients", budget.Clients);
         // One client's replies can exceed maxmemory-clients many times before that is checked.

@@ -91,6 +91,13 @@ internal sealed class RolloutPods : IAsyncDisposable
         }
     }
 
+    /// <summary>The names of the declared StatefulSets that don't exist.</summary>
+    public async Task<IReadOnlyList<string>> MissingSetsAsync(CancellationToken cancellationToken)
+    {
+        var found = await _objects.ListAsync("apps/v1", "StatefulSet", _inputs.Pods, cancellationToken);
+        return [.. _inputs.Workloads.Except(found.Select(set => set.Name()))];
+    }
+
     /// <summary>The names of the pods that aren't ready.</summary>
     public async Task<IReadOnlyList<string>> UnreadyAsync(CancellationToken cancellationToken) =>
         [.. (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)).Select(pod => pod.Name())];

@@ -17,7 +17,9 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         RolloutInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
-        yield return (await pods.OutdatedAsync(null, cancellationToken)).Length > 0 ? Drift.Work : Drift.None;
+        var outdated = await pods.OutdatedAsync(null, cancellationToken);
+        var missing = await pods.MissingSetsAsync(cancellationToken);
+        yield return outdated.Length > 0 || missing.Count > 0 ? Drift.Work : Drift.None;
     }
 
     protected override Task PreviewAsync(Change<RolloutInputs> change, CancellationToken cancellationToken)
@@ -50,6 +52,15 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, either.Token);
+        // Growing volumes deletes a StatefulSet, and only Pulumi can create it again.
+        if (await pods.MissingSetsAsync(either.Token) is [_, ..] missing)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI4673", $"StatefulSet {Amounts.List(missing, RolloutWork.MostNamed)}", "it is in Pulumi's state",
+                "it doesn't exist in Kubernetes, so nothing would replace a pod that fails",
+                "Run up with --refresh, which creates the StatefulSet again. Running pods and their PVCs are kept"));
+        }
+
         await new RolloutWork(environment, log, pods, change).RunAsync(either.Token);
     }
 }

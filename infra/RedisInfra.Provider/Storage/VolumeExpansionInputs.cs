@@ -42,7 +42,10 @@ internal sealed record VolumeExpansionInputs(
     /// <summary>The declared claim with a name; null when there is none.</summary>
     public DeclaredClaim? Find(string name) => Claims.FirstOrDefault(claim => claim.Name == name);
 
-    /// <summary>Whether sizes or classes are written differently in <paramref name="old"/>.</summary>
+    /// <summary>
+    /// Whether <paramref name="old"/> has other sizes or classes. This must be true exactly when the Kubernetes
+    /// provider replaces the StatefulSet, so the components write each size in only one way.
+    /// </summary>
     public bool Differs(VolumeExpansionInputs old) =>
         Claims.Any(claim => old.Find(claim.Name) is { } was && was != claim);
 

@@ -45,4 +45,15 @@ public sealed class QuantityTests
         Assert.True(Quantity.Parse("1G").CompareTo(Quantity.Gibibytes(1)) < 0);
         Assert.Equal(1, Quantity.Parse("1m").Bytes);
     }
+
+    [Theory]
+    [InlineData("1Gi", "1024Mi", "1073741824", "1.0Gi", "1073741824e0")]
+    [InlineData("1536Mi", "1.5Gi")]
+    [InlineData("2G", "2000M", "2e9", "1953125Ki")]
+    [InlineData("500m", "0.5", "500000u")]
+    [InlineData("2", "2000m", "2.0")]
+    [InlineData("1m", "1n")]
+    [InlineData("0", "0Gi")]
+    public void ToCanonicalString_SameAmount_IsTheSame(string canonical, params string[] others) =>
+        Assert.All(others.Append(canonical), text => Assert.Equal(canonical, Quantity.Parse(text).ToCanonicalString()));
 }

@@ -25,6 +25,18 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
+    public async Task Update_DeclaredStatefulSetIsMissing_FailsAlsoWithoutAChange()
+    {
+        await UpdateAsync();
+        _cluster.Standing.Remove("StatefulSet prod/cache-1");
+
+        Assert.True((await DiffAsync()).Changes);
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.StartsWith("RI4673 StatefulSet cache-1: ", stopped.Message);
+    }
+
+    [Fact]
     public async Task Update_ServerWithoutVolumeOrReplicaHasKeysByNow_NeedsConsent()
     {
         _lastCopies.Add("cache-0-0");

@@ -39,14 +39,14 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
-    public async Task Diff_100Shards_MakesTwoCalls()
+    public async Task Diff_100Shards_MakesThreeCalls()
     {
         var inputs = Shards(100);
 
         var calls = await CallMeter.OfAsync(
             () => Unhurried().Diff(new(s_urn, "id", inputs, inputs, [], inputs), default));
 
-        Assert.Equal((2, 1), (calls.Depth, calls.MostAtOnce));
+        Assert.Equal((3, 1), (calls.Depth, calls.MostAtOnce));
     }
 
     [Theory]

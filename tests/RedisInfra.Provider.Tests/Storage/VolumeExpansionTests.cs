@@ -66,15 +66,13 @@ public sealed class VolumeExpansionTests
     }
 
     /// <summary>The template's text changes, so Kubernetes would replace the set with its pods.</summary>
-    [Theory]
-    [InlineData("1024Mi", null)]
-    [InlineData("1Gi", "lab")]
-    public async Task Update_SameSizeInOtherWordsOrTheClassNamed_OnlyLetsTheSetGo(string size, string? storageClass)
+    [Fact]
+    public async Task Update_TheDefaultClassIsNamed_OnlyLetsTheSetGo()
     {
         Stands("1Gi");
 
-        Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs(size, storageClass)));
-        await UpdateAsync(Inputs("1Gi"), Inputs(size, storageClass));
+        Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs("1Gi", "lab")));
+        await UpdateAsync(Inputs("1Gi"), Inputs("1Gi", "lab"));
 
         Assert.Equal(["let go orders-0"], _cluster.Done);
     }
