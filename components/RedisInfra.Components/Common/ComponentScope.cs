@@ -1,4 +1,5 @@
 using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 
 namespace RedisInfra.Components;
@@ -47,7 +48,7 @@ internal abstract record ComponentScope(
             Parent = Parent,
             // Ordinary changes replace or delete almost every kind of child, so only a guard inherits the option.
             Protect = false,
-            ResourceTransformations = { DeclaredObjects.LookFor(this), Note },
+            ResourceTransformations = { DeclaredObjects.LookFor(this), AllowReplacement, Note },
         };
         if (First is not null)
             options.DependsOn.Add(First);
@@ -89,6 +90,18 @@ internal abstract record ComponentScope(
         if (ns is not null)
             metadata.Namespace = ns;
         return metadata;
+    }
+
+    /// <summary>
+    /// A Secret or ConfigMap with new content is deleted and created again under the same name. That fails if it has
+    /// inherited RetainOnDelete from a parent of the component, whose options the component can't see.
+    /// </summary>
+    private static ResourceTransformationResult? AllowReplacement(ResourceTransformationArgs seen)
+    {
+        if (seen.Resource is not (Secret or ConfigMap))
+            return null;
+        seen.Options.RetainOnDelete = false;
+        return new ResourceTransformationResult(seen.Args, seen.Options);
     }
 
     private ResourceTransformationResult? Note(ResourceTransformationArgs seen)

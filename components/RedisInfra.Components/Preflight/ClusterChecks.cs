@@ -14,6 +14,15 @@ internal static class ClusterChecks
     public static (Output<string> Namespace, KubernetesAccessArgs Access) Accept(
         this ComponentResource component, Violations rules, ComponentArgs args, ComponentResourceOptions? options)
     {
+        if (options?.RetainOnDelete is true)
+        {
+            rules.Add(
+                "RI2063", "the option RetainOnDelete is set",
+                "its resources would inherit the option, so removed shards would keep running",
+                "Remove RetainOnDelete. Use Protect to prevent a deletion, and RetentionPolicy Retain to keep the "
+                + "PVCs after one");
+        }
+
         var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
         return (component.Accept(rules, args.Namespace), access);
     }

@@ -21,7 +21,8 @@ public sealed class ProtectTests
             && parent.GetResourceName() == "cache")
         .Select(child => child.Resource.GetResourceName()).Order(StringComparer.Ordinal);
 
-    private static async Task<List<ResourceTransformationArgs>> ChildrenAsync(Action<ComponentResourceOptions> declare)
+    internal static async Task<List<ResourceTransformationArgs>> ChildrenAsync(
+        Action<ComponentResourceOptions> declare)
     {
         var children = new List<ResourceTransformationArgs>();
         await ClusterRun.OfAsync(() => declare(new()
