@@ -20,7 +20,7 @@ internal static class ClusterActions
         // The number in a pod's name doesn't show its shard if the number of replicas has changed.
         if (scope.Spec.Workload == RedisWorkload.Single)
             args.KeepsShards = true;
-        return new ClusterDrain(scope.ChildName("drain"), args, scope.Child([scope.Credentials.Secret, .. dependsOn]));
+        return new ClusterDrain(scope.ChildName("drain"), args, scope.Guard([scope.Credentials.Secret, .. dependsOn]));
     }
 
     public static ClusterTopology Topology(

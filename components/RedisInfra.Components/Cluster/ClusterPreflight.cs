@@ -40,6 +40,6 @@ internal static class ClusterPreflight
         BackupRules.AddNeeds(needs, args.Backups);
         RestoreRules.AddNeeds(needs, "", args.Restore);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
-        return ClusterChecks.First(scope, needs);
+        return ClusterChecks.First(scope, needs, options);
     }
 }

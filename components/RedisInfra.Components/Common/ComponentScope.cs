@@ -58,8 +58,9 @@ internal abstract record ComponentScope(
     }
 
     /// <summary>
-    /// The options of a child that is protected if the component is. It must depend on all resources with the data that
-    /// it guards: Pulumi then deletes it first, and stops there.
+    /// The options of a child that is protected if the component is. Pulumi then deletes neither the child nor
+    /// what it depends on. No ordinary change may replace or delete such a child. There are several, because an update
+    /// that fails only protects those that it has reached.
     /// </summary>
     public CustomResourceOptions Guard(params Resource[] dependsOn)
     {

@@ -32,12 +32,14 @@ internal static class ClusterChecks
     /// finds that very object.
     /// </summary>
     /// <returns>The check, for which all other resources wait.</returns>
-    public static Resource First(ComponentScope scope, PreflightArgs needs)
+    public static Resource First(ComponentScope scope, PreflightArgs needs, ComponentResourceOptions? options)
     {
         var preflight = new Preflight(scope.ChildName("preflight"), needs, scope.Child());
         var name = scope.ChildName("mark");
         var metadata = scope.Meta(name, Labels.Of(scope.Name, "mark"));
         metadata.Annotations.Add(ImmutableAnnotation.Key, needs.Immutable.Apply(ImmutableAnnotation.Format));
+        if (options?.Protect is true)
+            metadata.Annotations.Add(ProtectedAnnotation.Key, "true");
         var mark = new ConfigMap(name, new ConfigMapArgs { Metadata = metadata }, scope.Child(preflight));
         var args = Args(scope);
         // Mocks of users' tests may return no metadata.

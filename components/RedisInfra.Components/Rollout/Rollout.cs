@@ -30,6 +30,6 @@ internal sealed class Rollout(string name, RolloutArgs args, CustomResourceOptio
             args.MaxUnavailable = maxUnavailable;
         foreach (var set in sets)
             args.Workloads.Add(set.Digest);
-        return new Rollout(scope.ChildName(role), args, scope.Child(declared));
+        return new Rollout(scope.ChildName(role), args, scope.Guard(declared));
     }
 }

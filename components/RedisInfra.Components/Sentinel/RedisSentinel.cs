@@ -157,7 +157,7 @@ public sealed class RedisSentinel : RedisComponent
         var memberSet = SentinelWorkloads.Members(scope, memberConfig);
         var sentinelSet = SentinelWorkloads.Sentinels(scope, sentinelConfig);
         var drain = new SentinelDrain(
-            scope.ChildName("drain"), SentinelActions.Args(scope), scope.Child(scope.Credentials.Secret));
+            scope.ChildName("drain"), SentinelActions.Args(scope), scope.Guard(scope.Credentials.Secret));
         Resource[] before = [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Credentials.Secret];
         var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
         var check = DataCheck.Of(

@@ -50,7 +50,7 @@ internal static class RedisSentinelPreflight
         BackupRules.AddNeeds(needs, args.Backups);
         RestoreRules.AddNeeds(needs, "", args.Restore);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
-        return ClusterChecks.First(scope, needs);
+        return ClusterChecks.First(scope, needs, options);
 
         void AddPlaces(string pods, int count, Dictionary<string, string> selector) =>
             PreflightBuilder.AddPlaces(needs, pods, count, scope.PlacementOf(selector));

@@ -30,6 +30,6 @@ internal static class RedisStandalonePreflight
         BackupRules.AddNeeds(needs, args.Backups);
         RestoreRules.AddNeeds(needs, "", args.Restore);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
-        return ClusterChecks.First(scope, needs);
+        return ClusterChecks.First(scope, needs, options);
     }
 }

@@ -39,7 +39,7 @@ internal static class RedisStandaloneVolumes
     private static ServerClaim Claim(
         RedisStandaloneScope scope, RedisStorage.Claims claims, Dictionary<string, string> labels)
     {
-        var options = scope.Child();
+        var options = scope.Guard();
         options.GrowBefore(
             scope, "claim", scope.Name, pods: [], drain: null, (scope.Spec.ClaimName, claims));
         return new ServerClaim(

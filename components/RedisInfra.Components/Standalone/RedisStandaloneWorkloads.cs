@@ -23,7 +23,7 @@ internal static class RedisStandaloneWorkloads
         var check = ServerConfig.CheckOf(scope.Namespace, scope.Args);
         check.Kind = $"{spec.Workload}";
         Resource[] before = [config.Files, scope.Credentials.Secret, .. dependsOn];
-        var options = scope.Child([DataCheck.Of("data-check", [set], check, before), .. before]);
+        var options = scope.Guard([DataCheck.Of("data-check", [set], check, before), .. before]);
         return spec.Workload == RedisStandaloneWorkload.Deployment
             ? OfDeployment(scope, set, options) : OfStatefulSet(scope, set, options);
     }

@@ -103,7 +103,7 @@ public sealed class TwemproxyPool : RedisComponent
     {
         var drain = new RingDrain(
             scope.ChildName($"{ring.Spec.Name}-drain"), RingActions.Args(scope, ring),
-            scope.Child(scope.Credentials.Secret));
+            scope.Guard(scope.Credentials.Secret));
         var args = RingActions.Args(scope, ring);
         IEnumerable<Resource> shards;
         if (ring.HasReplicas)

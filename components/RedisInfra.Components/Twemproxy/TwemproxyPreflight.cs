@@ -32,7 +32,7 @@ internal static class TwemproxyPreflight
         foreach (var pool in args.Pools)
             RestoreRules.AddNeeds(needs, RingValidation.Prefix(pool.Name), pool.Restore);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
-        return ClusterChecks.First(scope, needs);
+        return ClusterChecks.First(scope, needs, options);
 
         void AddPlaces(string pods, int count, Dictionary<string, string> selector) =>
             PreflightBuilder.AddPlaces(needs, pods, count, scope.PlacementOf(selector));

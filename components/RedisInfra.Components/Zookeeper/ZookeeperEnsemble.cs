@@ -26,7 +26,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         var scope = new ZookeeperScope(this, args, spec, accepted, access);
         scope = scope with { First = ZookeeperPreflight.Of(scope, options) };
         var auth = RedisAuth.Of(scope, args.Password, spec.AuthSecretName, scope.LabelsOf("auth"));
-        var drain = new ZookeeperDrain(scope.ChildName("drain"), Action(scope, auth), scope.Child());
+        var drain = new ZookeeperDrain(scope.ChildName("drain"), Action(scope, auth), scope.Guard());
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var config = ZookeeperConfig.Of(scope);
         var tls = ZookeeperTls.Of(scope);

@@ -28,6 +28,6 @@ internal static class ZookeeperPreflight
         if (spec.Storage is RedisStorage.Nfs || spec.LogStorage is RedisStorage.Nfs)
             PreflightBuilder.AddVolumes(needs);
         needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
-        return ClusterChecks.First(scope, needs);
+        return ClusterChecks.First(scope, needs, options);
     }
 }

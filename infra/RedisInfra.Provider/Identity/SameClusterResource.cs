@@ -1,3 +1,5 @@
+using Pulumi;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -25,5 +27,21 @@ internal sealed class SameClusterResource(ProviderEnvironment environment)
             "the cluster of the redisinfra provider doesn't have that object, so they may use different clusters",
             "Set Access to the kubeconfig and the context of the Kubernetes provider. If they are the same already, "
             + "the ConfigMap was deleted: run up with --refresh"));
+    }
+
+    /// <summary>The last check is deleted before all other resources, so its refusal keeps all of them.</summary>
+    protected override async Task RemoveAsync(Urn urn, SameClusterInputs inputs, CancellationToken cancellationToken)
+    {
+        if (inputs.Kubernetes.Deployment is null)
+            return;
+        var mark = inputs.Kubernetes.Own("ConfigMap", "mark");
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var found = await objects.GetAsync(mark, cancellationToken);
+        if (found?["metadata"]?["annotations"]?[ProtectedAnnotation.Key] is null)
+            return;
+        throw new DiagnosticException(new Diagnostic(
+            "RI4013", inputs.Subject, "this run would delete the deployment", "the deployment is protected",
+            "If you do want to delete it, remove protect and run up first. If up can't get that far, run kubectl "
+            + $"annotate configmap -n {mark.Namespace} {mark.Name} {ProtectedAnnotation.Key}-"));
     }
 }

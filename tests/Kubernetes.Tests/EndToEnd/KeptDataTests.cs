@@ -41,6 +41,32 @@ public sealed class KeptDataTests(LabCluster lab)
     }
 
     [LabFact]
+    public async Task Protect_TheUpThatAddsItFails_RefusesDeletion()
+    {
+        await using var project = await CliProject.CreateAsync(lab);
+        Declare("");
+        (await project.UpAsync()).Succeeded();
+        await project.RedisAsync("q-0", "SET key value");
+        Declare("protect: true\nconfig: { tcp-backlog: many }");
+        (await project.UpAsync()).Failed("RI4813 ");
+
+        (await project.RunAsync("destroy", "--yes", "--skip-preview")).Failed("RI4013 ");
+
+        Assert.Equal("value", await project.RedisAsync("q-0", "GET key"));
+        Declare("");
+        (await project.UpAsync()).Succeeded();
+        (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
+
+        void Declare(string more) => project.WriteDeployment("q", $$"""
+            topology: standalone
+            storage: { ephemeral: {} }
+            resources: { cpu: 10m, memory: 64Mi }
+            allowDataLoss: always
+            {{more}}
+            """);
+    }
+
+    [LabFact]
     public async Task Up_PoolWithFewerShardsThanItsKeptData_IsRefusedAndCanBeTakenBack()
     {
         const int Keys = 100, Port = 22121;

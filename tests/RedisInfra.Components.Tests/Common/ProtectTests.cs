@@ -1,5 +1,7 @@
+using System.Text.Json;
 using Pulumi;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components.Tests.Common;
 
@@ -7,13 +9,26 @@ namespace RedisInfra.Components.Tests.Common;
 public sealed class ProtectTests
 {
     [Theory]
-    [MemberData(nameof(MonitoredTopologies.Names), MemberType = typeof(MonitoredTopologies))]
-    public async Task Children_AnyTopology_OnlyThoseInheritThatAreDeletedBeforeData(string topology)
+    [InlineData("cluster", "drain last-check rollout")]
+    [InlineData("sentinel", "drain last-check rollout")]
+    [InlineData("zookeeper", "drain last-check rollout")]
+    [InlineData("standalone", "claim last-check server")]
+    [InlineData("twemproxy", "a-drain a-rollout a-topology b-drain b-topology last-check")]
+    public async Task Children_AnyTopology_OnlyThoseInheritThatGuardData(string topology, string roles)
     {
         var children = await ChildrenAsync(options => MonitoredTopologies.Declare(topology, new(), new(), options));
 
-        string[] pools = topology == "twemproxy" ? ["cache-a-topology", "cache-b-topology"] : [];
-        Assert.Equal([.. pools, "cache-last-check"], Heirs(children));
+        Assert.Equal(roles.Split(' ').Select(role => $"cache-{role}"), Heirs(children));
+    }
+
+    [Theory]
+    [MemberData(nameof(MonitoredTopologies.Names), MemberType = typeof(MonitoredTopologies))]
+    public async Task Mark_AnyTopology_NotesTheProtection(string topology)
+    {
+        var run = await ClusterRun.OfAsync(
+            () => MonitoredTopologies.Declare(topology, new(), new(), new() { Protect = true }));
+
+        Assert.Contains(ProtectedAnnotation.Key, JsonSerializer.Serialize(run.Mocks.InputsOf("cache-mark")));
     }
 
     private static IEnumerable<string> Heirs(List<ResourceTransformationArgs> children) => children
