@@ -42,6 +42,28 @@ public sealed partial class KubernetesProviderTests
         Assert.Equal(replaces, string.Join(",", diff.Replaces!));
     }
 
+    [Theory]
+    [InlineData("resources: {requests: {storage: 1Gi}}", "resources: {requests: {storage: 1024Mi}}", false)]
+    [InlineData("resources: {requests: {storage: 1.5Gi}}", "resources: {requests: {storage: 1536Mi}}", false)]
+    [InlineData("resources: {limits: {cpu: '0.5'}}", "resources: {limits: {cpu: 500m}}", false)]
+    [InlineData("resources: {requests: {storage: 1Gi}}", "resources: {requests: {storage: '1073741824'}}", true)]
+    [InlineData("resources: {requests: {storage: 1Gi}}", "resources: {requests: {storage: 2Gi}}", true)]
+    [InlineData("volumeName: 1Gi", "volumeName: 1024Mi", true)]
+    [InlineData("volumeName: a", "volumeName: a, accessModes: []", false)]
+    public async Task Diff_OtherNotation_IsNormalizedAsByTheOfficialProvider(string old, string now, bool differs)
+    {
+        var provider = await ProviderAsync();
+
+        var diff = await provider.Diff(
+            new(UrnOf("kubernetes:core/v1:PersistentVolumeClaim"), "ns/a", Bag.Empty, Claim(now), [], Claim(old)),
+            default);
+
+        Assert.Equal(differs, diff.Changes);
+
+        static Bag Claim(string spec) =>
+            Manifest.Of($"{{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: a}}, spec: {{{spec}}}}}");
+    }
+
     [Fact]
     public async Task Diff_IgnoredChange_IsNone()
     {

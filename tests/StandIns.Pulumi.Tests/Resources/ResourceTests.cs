@@ -141,6 +141,19 @@ public sealed class ResourceTests
     }
 
     [Fact]
+    public async Task Register_RetainOnDeleteOfAComponent_IsInheritedUnlessOverridden()
+    {
+        var monitor = await TestRun.OfAsync(() => _ = new Group("g", new() { RetainOnDelete = true }, outer =>
+        {
+            _ = new Thing("inherits", options: new() { Parent = outer });
+            _ = new Thing("free", options: new() { Parent = outer, RetainOnDelete = false });
+        }));
+
+        Assert.True(monitor.Request("inherits").RetainOnDelete);
+        Assert.False(monitor.Request("free").RetainOnDelete);
+    }
+
+    [Fact]
     public async Task Register_WithId_ReadsInsteadOfRegistering()
     {
         var monitor = await TestRun.OfAsync(() => _ = new Thing("t", null, new() { Id = "existing" }));

@@ -69,8 +69,8 @@ internal static class ObjectDiff
         ImmutableArray<object> path, PropertyValue? old, PropertyValue? now,
         ImmutableArray<FieldChange>.Builder changes)
     {
-        old = old is null || old.IsNull ? null : old;
-        now = now is null || now.IsNull ? null : now;
+        old = IsAbsent(old) ? null : old;
+        now = IsAbsent(now) ? null : now;
         if (old is null && now is null)
             return;
 
@@ -98,10 +98,14 @@ internal static class ObjectDiff
             return;
         }
 
-        if (!Properties.SameData(old, now))
+        if (!Properties.SameData(old, now) && !Quantities.AreSame(path, old, now))
         {
             changes.Add(new(path, old is null ? PropertyDiffKind.Add
                 : now is null ? PropertyDiffKind.Delete : PropertyDiffKind.Update));
         }
     }
+
+    /// <summary>The official provider drops empty lists before it compares.</summary>
+    private static bool IsAbsent(PropertyValue? value) =>
+        value is null || value.IsNull || (value.TryGetArray(out var items) && items.IsEmpty);
 }

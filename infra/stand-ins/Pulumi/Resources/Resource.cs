@@ -8,6 +8,7 @@ public class Resource
     private readonly string _type;
     private readonly string _name;
     private readonly bool? _protect;
+    private readonly bool? _retainOnDelete;
     private readonly ImmutableList<ResourceTransformation> _transformations;
     private readonly ImmutableDictionary<string, ProviderResource> _providers;
     private readonly HashSet<Resource> _children = [];
@@ -28,6 +29,9 @@ public class Resource
         options.Parent?.AddChild(this);
         options.Protect ??= options.Parent?._protect;
         _protect = options.Protect;
+        // Current engines pass this option on to children. The engine that runs the stand-ins may be older.
+        options.RetainOnDelete ??= options.Parent?._retainOnDelete;
+        _retainOnDelete = options.RetainOnDelete;
         _providers = Inherit(custom, options);
         Deployment.InternalInstance.Register(this, args, options);
     }

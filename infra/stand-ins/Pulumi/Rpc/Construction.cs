@@ -26,6 +26,7 @@ internal static class Construction
     {
         Parent = new ReferencedResource(call.Parent),
         Protect = call.Protect,
+        RetainOnDelete = call.Retain,
         DependsOn = call.Dependencies.Select(urn => new ReferencedResource(urn)).ToArray<Resource>(),
         Providers = [.. call.Providers.Select(provider => new ProviderResource(provider.Key, provider.Value))],
         Aliases = [.. call.Aliases.Select(AliasOf)],
