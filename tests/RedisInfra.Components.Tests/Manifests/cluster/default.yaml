@@ -335,6 +335,7 @@ rules:
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {resources: [pods/portforward], verbs: [get, create]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
+- {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
 service: cache
@@ -348,6 +349,7 @@ subject: RedisCluster "cache"
 {length: 32, special: false}
 ---
 # Rollout cache-rollout
+allowsLoss: false
 deployment: cache
 kubernetes: {namespace: default, deployment: cache}
 pods: app.kubernetes.io/instance=cache

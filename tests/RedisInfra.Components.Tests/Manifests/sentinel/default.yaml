@@ -519,6 +519,7 @@ rules:
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {resources: [pods/portforward], verbs: [get, create]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
+- {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
 service: cache
@@ -532,6 +533,7 @@ subject: RedisSentinel "cache"
 {length: 32, special: false}
 ---
 # Rollout cache-rollout
+allowsLoss: false
 deployment: cache
 kubernetes: {namespace: default, deployment: cache}
 pods: app.kubernetes.io/instance=cache

@@ -206,6 +206,7 @@ rules:
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {resources: [pods/portforward], verbs: [get, create]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
+- {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {resources: [persistentvolumeclaims], verbs: [get, create, patch, list, watch]}
 service: cache

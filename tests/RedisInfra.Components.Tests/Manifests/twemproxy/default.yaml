@@ -389,6 +389,7 @@ rules:
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {resources: [pods/portforward], verbs: [get, create]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
+- {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
 service: cache
@@ -443,7 +444,11 @@ username: redisinfra-provider
 workloads: [cache-main@(digest)]
 ---
 # Rollout cache-main-rollout
-{deployment: cache, kubernetes: {namespace: default, deployment: cache}, pods: app.kubernetes.io/instance=cache, workloads: [cache-main@(digest)]}
+allowsLoss: false
+deployment: cache
+kubernetes: {namespace: default, deployment: cache}
+pods: app.kubernetes.io/instance=cache
+workloads: [cache-main@(digest)]
 ---
 # SameCluster cache-first-check
 {kubernetes: {namespace: default, deployment: cache}, mark: cache-mark, markUid: "", subject: TwemproxyPool "cache"}

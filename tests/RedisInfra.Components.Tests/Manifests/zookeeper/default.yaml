@@ -199,6 +199,8 @@ rules:
 - {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
 - {resources: [pods/portforward], verbs: [get, create]}
 - {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
+- {resources: [persistentvolumeclaims], verbs: [get]}
+- {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
 service: zk
@@ -209,7 +211,7 @@ subject: ZookeeperEnsemble "zk"
 {length: 32, special: false}
 ---
 # Rollout zk-rollout
-{deployment: zk, kubernetes: {namespace: default, deployment: zk}, pods: app.kubernetes.io/instance=zk, workloads: [zk@(digest)]}
+{allowsLoss: false, deployment: zk, kubernetes: {namespace: default, deployment: zk}, pods: app.kubernetes.io/instance=zk, workloads: [zk@(digest)]}
 ---
 # SameCluster zk-first-check
 {kubernetes: {namespace: default, deployment: zk}, mark: zk-mark, markUid: "", subject: ZookeeperEnsemble "zk"}
