@@ -11,6 +11,7 @@ internal static class ClusterPreflight
         var needs = PreflightBuilder.Of(
             scope, RedisClusterValidation.Where(spec.Name), args, args.Service,
             options);
+        PreflightBuilder.AddSelectors(needs, Labels.Selector(scope.Name));
         needs.ClusterDomain = args.ClusterDomain;
         needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
         PreflightBuilder.AddStorage(needs, "", spec.Storage);

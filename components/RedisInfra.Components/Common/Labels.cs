@@ -161,8 +161,15 @@ internal static class Labels
         [Component] = ZookeeperComponent,
     };
 
-    /// <summary>A selector in the notation of <c>kubectl -l</c>.</summary>
-    internal static string Text(IReadOnlyDictionary<string, string> selector) => string.Join(
+    /// <summary>
+    /// A selector by which the provider finds pods, in the notation of <c>kubectl -l</c>. It never matches the pods of
+    /// others, although some Helm charts use the same labels.
+    /// </summary>
+    internal static string Text(IReadOnlyDictionary<string, string> selector) =>
+        Format(new Dictionary<string, string>(selector) { [ManagedBy] = "redisinfra" });
+
+    /// <summary>Exactly these labels, in the notation of <c>kubectl -l</c>.</summary>
+    internal static string Format(IReadOnlyDictionary<string, string> selector) => string.Join(
         ',', selector.OrderBy(label => label.Key, StringComparer.Ordinal)
             .Select(label => $"{label.Key}={label.Value}"));
 
@@ -171,7 +178,8 @@ internal static class Labels
     /// <c>kubectl -l</c>.
     /// </summary>
     internal static string Text(IEnumerable<string> instances, params string[] components) =>
-        $"{Instance} in ({string.Join(',', instances)}),{Component} in ({string.Join(',', components)})";
+        $"{Instance} in ({string.Join(',', instances)}),{Component} in ({string.Join(',', components)}),"
+        + Format(OwnSelector());
 
     /// <summary>The label selector of claims with these labels, in the notation of <c>kubectl -l</c>.</summary>
     internal static string ClaimSelector(IReadOnlyDictionary<string, string> labels) => string.Join(

@@ -29,6 +29,19 @@ internal sealed class PreflightArgs : ResourceArgs
     [Input("pods")]
     public Input<string>? Pods { get; set; }
 
+    /// <summary>
+    /// The selector of each kind of pod that the component has. No pod of others may match one of them, and no Service
+    /// or workload of others may select the component's pods.
+    /// </summary>
+    /// <value>Each is "key=value,key=value"; none unless set.</value>
+    [Input("selectors")]
+    public InputList<string> Selectors { get; set; } = new();
+
+    /// <summary>The labels that the user adds to all pods.</summary>
+    /// <value>None unless set.</value>
+    [Input("podLabels")]
+    public InputMap<string> PodLabels { get; set; } = new();
+
     /// <summary>The namespace of the objects for monitoring. Leftovers are also deleted there.</summary>
     /// <value>That of the component unless set.</value>
     [Input("monitoringNamespace")]

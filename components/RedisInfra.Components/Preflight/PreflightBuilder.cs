@@ -26,6 +26,7 @@ internal static class PreflightBuilder
             Kubernetes = scope.Kubernetes,
             Service = scope.Name,
             Pods = $"{Labels.Instance}={scope.Name}",
+            PodLabels = component.Pod.Labels,
             NamespaceDeclared = IsDeclared(component.Namespace ?? "", options),
             Immutable = { ["Name"] = scope.Name, ["Namespace"] = scope.Namespace },
         };
@@ -94,6 +95,13 @@ internal static class PreflightBuilder
         if (claims.StorageClass is not null)
             claim.StorageClass = claims.StorageClass;
         needs.Claims.Add(claim);
+    }
+
+    /// <summary>Adds kinds of pods, whose labels no object of others may have or select.</summary>
+    public static void AddSelectors(PreflightArgs needs, params Dictionary<string, string>[] selectors)
+    {
+        foreach (var selector in selectors)
+            needs.Selectors.Add(Labels.Format(selector));
     }
 
     /// <summary>Adds a StatefulSet and the number of its pods.</summary>

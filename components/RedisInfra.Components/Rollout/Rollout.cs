@@ -23,7 +23,7 @@ internal sealed class Rollout(string name, RolloutArgs args, CustomResourceOptio
         {
             Deployment = scope.Name,
             Kubernetes = scope.Kubernetes,
-            Pods = $"{Labels.Instance}={scope.Name}",
+            Pods = Labels.Text(new Dictionary<string, string> { [Labels.Instance] = scope.Name }),
             AllowsLoss = check.AllowsLoss,
         };
         if (maxUnavailable > 1)

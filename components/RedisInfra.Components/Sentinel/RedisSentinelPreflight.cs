@@ -12,6 +12,9 @@ internal static class RedisSentinelPreflight
             scope, RedisSentinelValidation.Where(scope.Name), args, service: null, options);
         needs.Service = spec.HasProxies ? scope.Layout.WriteName : scope.Layout.SentinelName;
         needs.Immutable.Add(nameof(args.MasterName), spec.MasterName);
+        PreflightBuilder.AddSelectors(needs, Labels.Selector(scope.Name), Labels.SentinelSelector(scope.Name));
+        if (spec.HasProxies)
+            PreflightBuilder.AddSelectors(needs, Labels.HaProxySelector(scope.Name));
         needs.ClusterDomain = args.ClusterDomain;
         needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
         PreflightBuilder.AddNodePort(needs, "SentinelService", args.SentinelService, scope.Layout.SentinelName);

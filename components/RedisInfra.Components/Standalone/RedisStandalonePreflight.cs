@@ -11,6 +11,7 @@ internal static class RedisStandalonePreflight
         var needs = PreflightBuilder.Of(
             scope, RedisStandaloneValidation.Where(scope.Name), args, args.Service,
             options);
+        PreflightBuilder.AddSelectors(needs, Labels.Selector(scope.Name));
         needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
         PreflightBuilder.AddStorage(needs, "", scope.Spec.Storage);
         // Each kind of workload uses its own folder on the volume.

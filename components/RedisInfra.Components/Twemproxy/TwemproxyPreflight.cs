@@ -13,8 +13,11 @@ internal static class TwemproxyPreflight
             options);
         // The pods of a shard with replicas have its name as their instance label.
         var sets = scope.Layout.Rings.Where(ring => ring.HasReplicas).SelectMany(ring => ring.Shards)
-            .Select(shard => shard.Pod).Prepend(scope.Name);
-        needs.Pods = $"{Labels.Instance} in ({string.Join(',', sets)})";
+            .Select(shard => shard.Pod).ToList();
+        needs.Pods = $"{Labels.Instance} in ({string.Join(',', sets.Prepend(scope.Name))})";
+        PreflightBuilder.AddSelectors(needs, Labels.Selector(scope.Name), Labels.ProxySelector(scope.Name));
+        foreach (var set in sets)
+            PreflightBuilder.AddSelectors(needs, Labels.Selector(set), Labels.SentinelSelector(set));
         needs.ClusterDomain = args.ClusterDomain;
         needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
         if (args.Proxy.Image is { } image)

@@ -11,6 +11,7 @@ internal static class ZookeeperPreflight
         var needs = PreflightBuilder.Of(
             scope, ZookeeperValidation.Where(scope.Name), args, args.Service,
             options);
+        PreflightBuilder.AddSelectors(needs, scope.Selector);
         needs.ClusterDomain = args.ClusterDomain;
         needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
         PreflightBuilder.AddStorage(needs, "", args.Storage);

@@ -18,10 +18,10 @@ internal static class FailedCreation
             async token =>
             {
                 var facts = await readFacts(settings, new PreflightInputs { Service = recorded.Service }, token);
-                if (facts.Stands is not false || recorded.Pods is null)
+                if (facts.Stands is not false || recorded.OwnPods is null)
                     return facts.Stands is false;
                 await using var objects = await environment.OpenObjects(settings, token);
-                return !(await objects.ListAsync("v1", "Pod", recorded.Pods, token)).Any(PodDiagnosis.WasReady);
+                return !(await objects.ListAsync("v1", "Pod", recorded.OwnPods, token)).Any(PodDiagnosis.WasReady);
             },
             _ => Task.CompletedTask, cancellationToken);
 }

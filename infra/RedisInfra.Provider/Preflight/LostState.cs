@@ -82,7 +82,7 @@ internal static class LostState
         }
 
         var sets = needs.Sizes.IsEmpty ? [] : await objects.ListAsync(
-            "apps/v1", "StatefulSet", $"{needs.Pods},app.kubernetes.io/managed-by=redisinfra", cancellationToken);
+            "apps/v1", "StatefulSet", needs.OwnPods, cancellationToken);
         string[] differences =
         [
             .. OtherArguments(needs, found.GetValueOrDefault(mark)),

@@ -33,6 +33,12 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         var found = PreflightRules.Evaluate(
             subject, settings?.Namespace ?? "", needs, facts with { Now = environment.Time.GetUtcNow() });
         List<Diagnostic> all = [.. changed, .. found];
+        // A cluster that can't be asked was reported above, or will be with the pods that aren't ready.
+        var conflicts = await environment.AskAsync(
+            Timeouts.Preview,
+            token => ForeignObjects.FindAsync(environment, old.IsEmpty ? null : Read(old), Read(inputs), token),
+            _ => Task.CompletedTask, cancellationToken);
+        all.AddRange(conflicts ?? []);
         if (KubernetesSettings.In(inputs) is not { } declared
             || !LostState.IsPossible(KubernetesSettings.In(old), declared))
         {

@@ -23,6 +23,15 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
     /// <summary>The label selector of the component's pods.</summary>
     public string? Pods { get; init; }
 
+    /// <summary>The same without the pods of others: those of a Helm release have its name as their instance.</summary>
+    public string? OwnPods => Pods is null ? null : $"{Pods},app.kubernetes.io/managed-by=redisinfra";
+
+    /// <summary>The selector of each kind of pod: "key=value,key=value".</summary>
+    public ImmutableArray<string> Selectors { get; init; } = [];
+
+    /// <summary>The labels that the user adds to all pods.</summary>
+    public ImmutableDictionary<string, string> PodLabels { get; init; } = ImmutableDictionary<string, string>.Empty;
+
     /// <summary>The namespace of the objects for monitoring; null for that of the component.</summary>
     public string? MonitoringNamespace { get; init; }
 
@@ -73,6 +82,8 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
         Kubernetes = KubernetesSettings.Read(reader),
         Service = reader.Text("service"),
         Pods = reader.Text("pods"),
+        Selectors = reader.Texts("selectors"),
+        PodLabels = reader.TextMap("podLabels"),
         MonitoringNamespace = reader.Text("monitoringNamespace"),
         Unready = reader.Texts(UnreadyName),
         IsNamespaceDeclared = reader.Flag("namespaceDeclared") ?? false,
@@ -87,6 +98,12 @@ internal sealed record PreflightInputs : IInputs<PreflightInputs>
         Certificates = reader.Items("certificates", CertificateNeed.Read),
         Rules = reader.Items("rules", AccessRule.Read),
     };
+
+    /// <summary>Whether the pods have the same labels, in the same namespace.</summary>
+    public bool HasSameLabelsAs(PreflightInputs old) =>
+        Kubernetes?.Namespace == old.Kubernetes?.Namespace
+        && Selectors.SequenceEqual(old.Selectors)
+        && PodLabels.ToHashSet().SetEquals(old.PodLabels);
 
     /// <summary>The needs that are new since <paramref name="old"/>. What exists already isn't checked again.</summary>
     public PreflightInputs Since(PreflightInputs old) => this with

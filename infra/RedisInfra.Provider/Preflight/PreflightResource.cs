@@ -38,7 +38,9 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         // values of nested properties as nil.
         var findings = await _check.RunAsync(request.Urn, request.OldInputs, request.NewInputs, cancellationToken);
         failures.AddRange(findings.Select(finding => new CheckFailure("", finding.ToString())));
-        if (failures.Count > 0 || inputs is not { Kubernetes: { Namespace.Length: > 0 } settings, Pods: { } selector })
+        if (failures.Count > 0)
+            return bag;
+        if (inputs is not { Kubernetes: { Namespace.Length: > 0 } settings, OwnPods: { } selector })
             return bag;
 
         var unready = await _unready.FindAsync(request.Urn, settings, selector, cancellationToken);
@@ -69,7 +71,11 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             throw new DiagnosticException(lost);
         }
 
-        if (needs is { Pods: { } selector, Unready.Length: > 0 })
+        // The check goes on if the cluster doesn't answer, so the update asks again.
+        if (await ForeignObjects.FindAsync(environment, change.Old, needs, cancellationToken) is [_, ..] conflicts)
+            throw new DiagnosticException([.. conflicts]);
+
+        if (needs is { OwnPods: { } selector, Unready.Length: > 0 })
             _ = _unready.WatchAsync(change.Urn, settings, selector, needs.Unready);
     }
 

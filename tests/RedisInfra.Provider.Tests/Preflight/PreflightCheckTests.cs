@@ -235,7 +235,8 @@ public sealed class PreflightCheckTests
         _answer = () => new PreflightFacts { Namespace = new("Active", null), Stands = false };
         _objects.Served.Add("v1/Pod");
         _objects.Standing["Pod prod/cache-0"] = JsonNode.Parse($$"""
-            { "kind": "Pod", "metadata": { "name": "cache-0", "labels": { "of": "cache" } },
+            { "kind": "Pod", "metadata": { "name": "cache-0",
+                "labels": { "of": "cache", "app.kubernetes.io/managed-by": "redisinfra" } },
               "status": { "conditions": [{ "type": "Ready", "status": "{{isReady}}" }] } }
             """)!.AsObject();
 

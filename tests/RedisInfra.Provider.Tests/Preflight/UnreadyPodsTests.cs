@@ -143,12 +143,13 @@ public sealed class UnreadyPodsTests : IDisposable
 
     private void PutSet(string revision) => _cluster.Standing["StatefulSet prod/cache"] = JsonNode.Parse($$$"""
         {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"cache","namespace":"prod","generation":1,
-        "labels":{"app.kubernetes.io/instance":"cache"} },
+        "labels":{"app.kubernetes.io/instance":"cache","app.kubernetes.io/managed-by":"redisinfra"} },
         "status":{"observedGeneration":1,"updateRevision":"{{{revision}}}"} }
         """)!.AsObject();
 
     private void PutPod(bool isReady) => _cluster.Standing[Pod] = JsonNode.Parse($$$"""
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"cache-0","namespace":"prod","labels":{
+        "app.kubernetes.io/managed-by":"redisinfra",
         "controller-revision-hash":"old","app.kubernetes.io/instance":"cache"},
         "ownerReferences":[{"kind":"StatefulSet","name":"cache"}]},"spec":{"containers":[{"name":"redis"}]},
         "status":{"phase":"Running","conditions":[{"type":"Ready","status":"{{{isReady}}}"}],

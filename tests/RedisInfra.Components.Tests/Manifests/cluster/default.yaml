@@ -62,7 +62,7 @@ masters: 3
 modules: []
 onNfs: false
 persists: true
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
 settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
 subject: RedisCluster "cache"
 template:
@@ -304,7 +304,7 @@ files:
   tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
 users:
   users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
@@ -322,6 +322,7 @@ kubernetes: {namespace: default, deployment: cache}
 namespaceDeclared: false
 nodePorts: []
 places: []
+podLabels: {}
 pods: app.kubernetes.io/instance=cache
 rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
@@ -338,6 +339,7 @@ rules:
 - {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+selectors: ['app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis']
 service: cache
 sizes: {cache-0: "2", cache-1: "2", cache-2: "2"}
 subject: RedisCluster "cache"
@@ -352,7 +354,7 @@ subject: RedisCluster "cache"
 allowsLoss: false
 deployment: cache
 kubernetes: {namespace: default, deployment: cache}
-pods: app.kubernetes.io/instance=cache
+pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
 workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
 ---
 # SameCluster cache-first-check

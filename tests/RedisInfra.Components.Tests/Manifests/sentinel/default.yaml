@@ -27,7 +27,7 @@ masters: 1
 modules: []
 onNfs: false
 persists: true
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
 settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
 subject: RedisSentinel "cache"
 template:
@@ -477,7 +477,7 @@ files:
   tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy)
+pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy),app.kubernetes.io/managed-by=redisinfra
 users:
   sentinel-users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
@@ -506,6 +506,7 @@ kubernetes: {namespace: default, deployment: cache}
 namespaceDeclared: false
 nodePorts: []
 places: []
+podLabels: {}
 pods: app.kubernetes.io/instance=cache
 rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
@@ -522,6 +523,10 @@ rules:
 - {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+selectors:
+- app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+- app.kubernetes.io/component=sentinel,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis-sentinel
+- app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/name=haproxy
 service: cache
 sizes: {cache: "3", cache-sentinel: "3"}
 subject: RedisSentinel "cache"
@@ -536,7 +541,7 @@ subject: RedisSentinel "cache"
 allowsLoss: false
 deployment: cache
 kubernetes: {namespace: default, deployment: cache}
-pods: app.kubernetes.io/instance=cache
+pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
 workloads: [cache@(digest), cache-sentinel@(digest)]
 ---
 # SameCluster cache-first-check

@@ -27,7 +27,7 @@ masters: 1
 modules: []
 onNfs: false
 persists: true
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
 settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
 subject: RedisStandalone "cache"
 template:
@@ -178,7 +178,7 @@ files:
   tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
 users:
   users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
@@ -193,6 +193,7 @@ kubernetes: {namespace: default, deployment: cache}
 namespaceDeclared: false
 nodePorts: []
 places: []
+podLabels: {}
 pods: app.kubernetes.io/instance=cache
 rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
@@ -209,6 +210,7 @@ rules:
 - {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {resources: [persistentvolumeclaims], verbs: [get, create, patch, list, watch]}
+selectors: ['app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis']
 service: cache
 sizes: {cache: "1"}
 subject: RedisStandalone "cache"

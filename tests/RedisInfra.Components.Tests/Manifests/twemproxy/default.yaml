@@ -26,7 +26,7 @@ masters: 3
 modules: []
 onNfs: false
 persists: true
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis,redisinfra.io/pool=main
+pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/pool=main
 settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
 subject: TwemproxyPool "cache"
 template:
@@ -355,7 +355,7 @@ files:
   tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
 labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy)
+pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy),app.kubernetes.io/managed-by=redisinfra
 users:
   users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
@@ -376,6 +376,7 @@ kubernetes: {namespace: default, deployment: cache}
 namespaceDeclared: false
 nodePorts: []
 places: []
+podLabels: {}
 pods: app.kubernetes.io/instance in (cache)
 rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
@@ -392,6 +393,9 @@ rules:
 - {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+selectors:
+- app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
+- app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/name=twemproxy
 service: cache
 sizes: {cache-main: "3"}
 subject: TwemproxyPool "cache"
@@ -415,7 +419,7 @@ members: {}
 onChange: move
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 pool: cache/main
-proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/name=twemproxy
+proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=twemproxy
 servers:
 - cache-main-0.cache-shards.default.svc.cluster.local.:6379:1 cache-main-0
 - cache-main-1.cache-shards.default.svc.cluster.local.:6379:1 cache-main-1
@@ -435,7 +439,7 @@ members: {}
 onChange: move
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 pool: cache/main
-proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/name=twemproxy
+proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=twemproxy
 servers:
 - cache-main-0.cache-shards.default.svc.cluster.local.:6379:1 cache-main-0
 - cache-main-1.cache-shards.default.svc.cluster.local.:6379:1 cache-main-1
@@ -447,7 +451,7 @@ workloads: [cache-main@(digest)]
 allowsLoss: false
 deployment: cache
 kubernetes: {namespace: default, deployment: cache}
-pods: app.kubernetes.io/instance=cache
+pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
 workloads: [cache-main@(digest)]
 ---
 # SameCluster cache-first-check

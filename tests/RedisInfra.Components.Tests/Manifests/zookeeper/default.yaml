@@ -27,7 +27,7 @@ kubernetes: {namespace: default, deployment: zk}
 modules: []
 onNfs: false
 persists: true
-pods: app.kubernetes.io/component=server,app.kubernetes.io/instance=zk,app.kubernetes.io/name=zookeeper
+pods: app.kubernetes.io/component=server,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=zookeeper
 settings: {}
 subject: ZookeeperEnsemble "zk"
 template:
@@ -186,6 +186,7 @@ kubernetes: {namespace: default, deployment: zk}
 namespaceDeclared: false
 nodePorts: []
 places: []
+podLabels: {}
 pods: app.kubernetes.io/instance=zk
 rules:
 - {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
@@ -203,6 +204,7 @@ rules:
 - {resources: [persistentvolumeclaims], verbs: [get]}
 - {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
 - {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+selectors: ['app.kubernetes.io/component=server,app.kubernetes.io/instance=zk,app.kubernetes.io/name=zookeeper']
 service: zk
 sizes: {zk: "3"}
 subject: ZookeeperEnsemble "zk"
@@ -211,7 +213,11 @@ subject: ZookeeperEnsemble "zk"
 {length: 32, special: false}
 ---
 # Rollout zk-rollout
-{allowsLoss: false, deployment: zk, kubernetes: {namespace: default, deployment: zk}, pods: app.kubernetes.io/instance=zk, workloads: [zk@(digest)]}
+allowsLoss: false
+deployment: zk
+kubernetes: {namespace: default, deployment: zk}
+pods: app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra
+workloads: [zk@(digest)]
 ---
 # SameCluster zk-first-check
 {kubernetes: {namespace: default, deployment: zk}, mark: zk-mark, markUid: "", subject: ZookeeperEnsemble "zk"}

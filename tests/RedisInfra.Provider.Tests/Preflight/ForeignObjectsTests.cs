@@ -1,0 +1,134 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Provider.Tests.Preflight;
+
+/// <summary>A deployment "cache" beside a Helm release of the same name.</summary>
+public sealed class ForeignObjectsTests
+{
+    private const string Release = "name=redis instance=cache";
+    private const string Servers = $"{Release} component=node";
+
+    private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
+
+    private static readonly ImmutableDictionary<string, PropertyValue> s_declared = Bags.Preflight().Add(
+        "selectors",
+        Bags.List(new PropertyValue(string.Join(',', Labels(Servers).Select(label => $"{label.Key}={label.Value}")))));
+
+    private readonly FakeObjects _cluster = new()
+    {
+        Served = { "v1/Pod", "v1/Service", "apps/v1/StatefulSet", "apps/v1/Deployment" },
+    };
+
+    [Theory]
+    [InlineData("Pod", Servers, "RI4720")]
+    [InlineData("StatefulSet", Servers, "RI4720")]
+    [InlineData("Deployment", Servers, "RI4720")]
+    [InlineData("Deployment", Release, "RI4721")]
+    [InlineData("Service", Servers, "RI4721")]
+    [InlineData("Service", Release, "RI4721")]
+    public async Task Create_AForeignObjectHasOrSelectsOurLabels_IsRefused(string kind, string labels, string code)
+    {
+        AddForeign(kind, labels);
+
+        var failure = Assert.Single(await PreviewAsync([], s_declared));
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(CreateAsync);
+
+        Assert.StartsWith(code, failure);
+        Assert.Contains($"{kind} other", failure);
+        Assert.DoesNotContain("allowDataLoss", failure);
+        Assert.Equal(failure, refused.Message);
+    }
+
+    [Theory]
+    [InlineData("Pod", "name=web instance=cache component=node")]
+    [InlineData("StatefulSet", $"{Release} component=master")]
+    [InlineData("Service", $"{Release} component=master")]
+    [InlineData("Service", $"{Servers} managed-by=redisinfra")]
+    [InlineData("Service", "")]
+    public async Task Create_OtherLabelsOrAServiceThatMeansUs_IsAccepted(string kind, string labels)
+    {
+        AddForeign(kind, labels);
+
+        Assert.Empty(await PreviewAsync([], s_declared));
+    }
+
+    [Fact]
+    public async Task Check_AnAddedLabelThatAForeignServiceSelects_IsRefused()
+    {
+        AddForeign("Service", "part-of=shop");
+        var labelled = s_declared.Add("podLabels", Bags.Map(("app.kubernetes.io/part-of", new("shop"))));
+
+        Assert.StartsWith("RI4721", Assert.Single(await PreviewAsync(s_declared, labelled)));
+    }
+
+    [Fact]
+    public async Task Check_AServiceThatAlreadySelectsOurPods_RefusesNoChange()
+    {
+        AddForeign("Service", Servers);
+        _cluster.Add("Pod", "cache-0")["metadata"]!["labels"] = Labels($"{Servers} managed-by=redisinfra");
+
+        Assert.Empty(await PreviewAsync(s_declared, s_declared.Add("podLabels", Bags.Map(("team", new("a"))))));
+    }
+
+    [Fact]
+    public async Task Check_AForeignPodHasAppearedSince_IsRefused()
+    {
+        AddForeign("Pod", Servers);
+
+        Assert.StartsWith("RI4720", Assert.Single(await PreviewAsync(s_declared, s_declared)));
+    }
+
+    [Fact]
+    public async Task Check_AForeignPodOfTheSameInstanceIsNotReady_IsNotWatchedForReplacement()
+    {
+        var pod = AddForeign("Pod", "name=postgres instance=cache");
+        pod["metadata"]!["ownerReferences"] =
+            JsonNode.Parse("""[{ "kind": "StatefulSet", "name": "postgres", "controller": true }]""");
+
+        var response = await _cluster.Provider(new()).Check(new(s_urn, s_declared, s_declared, []), default);
+
+        Assert.DoesNotContain("unready", response.Inputs!.Keys);
+    }
+
+    [Fact]
+    public async Task Create_PodsCantBeListed_Fails()
+    {
+        _cluster.Forbidden = ["Pod"];
+
+        await Assert.ThrowsAnyAsync<Exception>(CreateAsync);
+    }
+
+    private static JsonObject Labels(string labels) => new(
+        from label in labels.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        let parts = label.Split('=')
+        select KeyValuePair.Create($"app.kubernetes.io/{parts[0]}", (JsonNode?)parts[1]));
+
+    private JsonObject AddForeign(string kind, string labels)
+    {
+        var item = _cluster.Add(kind, "other");
+        item["metadata"]!["labels"] = Labels($"{(kind == "Pod" ? labels : "")} managed-by=Helm");
+        item["spec"] = kind switch
+        {
+            "Pod" => new JsonObject(),
+            "Service" => new JsonObject { ["selector"] = Labels(labels) },
+            _ => new JsonObject
+            {
+                ["selector"] = new JsonObject { ["matchLabels"] = Labels(labels) },
+                ["template"] = new JsonObject { ["metadata"] = new JsonObject { ["labels"] = Labels(labels) } },
+            },
+        };
+        return item;
+    }
+
+    private async Task<IEnumerable<string>> PreviewAsync(
+        ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs) =>
+        (await _cluster.Provider(new()).PreviewAsync(s_urn, old, inputs)).Select(failure => failure.Reason);
+
+    private Task<CreateResponse> CreateAsync() =>
+        _cluster.Provider(new()).Create(new CreateRequest(s_urn, s_declared, TimeSpan.Zero, false), default);
+}
