@@ -40,7 +40,9 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
             environment, inputs, old, inputs.Access, Timeouts.Make, cancellationToken);
         if (await _work.LookAsync(session, inputs, old, cancellationToken) is not { } view)
             return;
-        if (view.CanBegin && !view.Steps.IsEmpty)
+        if (view.Steps.IsEmpty)
+            await _work.RefuseSkippedMoveAsync(change, session, view, cancellationToken);
+        else if (view.CanBegin)
             await _work.RunAsync(change, session, view, cancellationToken);
         else
             RefuseLoss(inputs, view);
@@ -53,8 +55,6 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
     /// <summary>Refuses to remove shards whose keys can't be moved first.</summary>
     private static void RefuseLoss(RingInputs inputs, RingView view)
     {
-        if (view.CanBegin)
-            return;
         var stays = inputs.Ring.Servers.Select(server => server.Name).ToHashSet();
         var needed = view.Steps.SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
             .Select(server => server.Name).ToHashSet();

@@ -53,6 +53,14 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
             await log.InfoAsync(urn, $"{inputs.Where}: {Summary(inputs, outcome)}");
     }
 
+    /// <summary>Refuses a view without steps if the preview showed a move whose keys haven't moved.</summary>
+    public Task RefuseSkippedMoveAsync(
+        Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
+    {
+        var previewed = environment.Plans.Take(PlanKey(change.Urn), change.Inputs.Pool);
+        return session.Serving.RefuseOtherThanShownAsync(view, previewed, cancellationToken);
+    }
+
     /// <summary>Reports what would be done, unless the pool's other resource does and reports it.</summary>
     public Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {

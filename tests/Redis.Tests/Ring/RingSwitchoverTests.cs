@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
@@ -107,10 +108,7 @@ public sealed class RingSwitchoverTests : RingServingScene
     [Fact]
     public async Task LookAsync_KeysOfAnUnknownRing_Refused()
     {
-        Writers.Start();
-        while (Writers.Acknowledged < 100)
-            await Task.Delay(20, Token);
-        await Writers.StopAsync(Token);
+        await WriteSomeKeysAsync();
         for (var i = 0; i < 6; i++)
             await Servers.SendAsync(i, Token, "FUNCTION", "FLUSH");
 
@@ -120,6 +118,59 @@ public sealed class RingSwitchoverTests : RingServingScene
         // Who knows which ring it was moves them.
         await RunAsync(Large, new DirectConnector(), assumed: Small);
         await AssertAllAsync(Large);
+    }
+
+    [Fact]
+    public async Task RunAsync_JoiningShardHasTheFilesOfAnotherPool_IsRefusedUntilItIsEmpty()
+    {
+        await WriteSomeKeysAsync();
+        await WriteFenceAsync(5, Large);
+        await Servers.SendAsync(5, Token, "SET", "old", "1");
+
+        await AssertRefusedAsync("RI3472", () => RunAsync(Large, new DirectConnector(), assumed: Small));
+        await AssertRefusedAsync("RI3472", () => RunAsync(Large, new DirectConnector()));
+        Assert.Empty(await RunAsync(Small, new DirectConnector(), assumed: Large));
+        await Servers.SendAsync(5, Token, "FLUSHALL");
+        await AssertRefusedAsync("RI3473", () => RunAsync(Large, new DirectConnector(), assumed: Small));
+        await Servers.SendAsync(5, Token, "FUNCTION", "FLUSH");
+
+        Assert.Single(await RunAsync(Large, new DirectConnector(), assumed: Small));
+        await AssertAllAsync(Large);
+    }
+
+    [Fact]
+    public async Task RunAsync_ServingShardClaimsThatThePreviewedMoveIsDone_IsRefused()
+    {
+        await WriteSomeKeysAsync();
+        var shown = (await LookAsync(Large)).Fingerprint;
+
+        await WriteFenceAsync(1, Large);
+        await AssertRefusedAsync("RI3474", () => RunAsync(Large, new DirectConnector(), assumed: Small));
+
+        for (var server = 0; server < Large.Servers.Length; server++)
+            await WriteFenceAsync(server, Large);
+        await AssertRefusedAsync("RI3470", () => RunAsync(Large, new DirectConnector(), Small, expected: shown));
+    }
+
+    private static async Task AssertRefusedAsync(string code, Func<Task> run)
+    {
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(run);
+        Assert.Equal(code, Assert.Single(refused.Diagnostics).Code);
+    }
+
+    /// <summary>Writes a fence that is newer than all others.</summary>
+    private async Task WriteFenceAsync(int server, RingPool ring)
+    {
+        var fence = new RingFence(long.MaxValue / 2, IsClosed: false, ring, Other: null);
+        await Servers.SendAsync(server, ServerNote.Fence.Write(RingFenceText.Of(fence)), Token);
+    }
+
+    private async Task WriteSomeKeysAsync()
+    {
+        Writers.Start();
+        while (Writers.Acknowledged < 100)
+            await Task.Delay(20, Token);
+        await Writers.StopAsync(Token);
     }
 
     private async Task<long> KeysAsync(int server) => (await Servers.SendAsync(server, Token, "DBSIZE")).Integer;

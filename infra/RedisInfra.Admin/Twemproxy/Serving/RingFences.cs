@@ -34,7 +34,9 @@ internal static class RingFences
         INodes nodes, ImmutableArray<Member> members, RingFence? last, bool isClosed, RingPool ring, RingPool? other,
         CancellationToken cancellationToken)
     {
-        var write = ServerNote.Fence.Write(RingFenceText.Of(new((last?.Generation ?? 0) + 1, isClosed, ring, other)));
+        // With the time in it, the generation is also higher than any that a destroyed pool has left on a volume.
+        var generation = Math.Max((last?.Generation ?? 0) + 1, nodes.Time.GetUtcNow().ToUnixTimeSeconds());
+        var write = ServerNote.Fence.Write(RingFenceText.Of(new(generation, isClosed, ring, other)));
         var full = await Task.WhenAll(members.Select(async member =>
         {
             var replies = await nodes.SendAsync(member, [write], default, cancellationToken);

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Serving;
@@ -25,34 +27,38 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
     /// <param name="assumed">The ring that should be in use, in case no server stores one.</param>
     /// <param name="cancellationToken">Cancels reading.</param>
     /// <param name="exists">Whether another server exists that the stored ring names. By default, all do.</param>
-    /// <exception cref="DiagnosticException">There is an unknown unfinished move, or keys are where the ring doesn't
-    /// place them and no server stores the ring that did.</exception>
+    /// <exception cref="DiagnosticException">There is an unknown unfinished move, a joining server isn't empty, or the
+    /// servers don't agree on a ring and keys are where the ring doesn't place them.</exception>
     public async Task<RingView> LookAsync(
         IReadOnlyCollection<RingServer> known, RingPool? assumed, CancellationToken cancellationToken,
         Func<RingServer, bool>? exists = null)
     {
-        var asked = Members(known);
-        var fence = await RingFences.ReadAsync(target.Name, nodes, asked, cancellationToken);
-        if (fence is not null)
-        {
-            asked = Members(
-                known.Concat(fence.Ring.Servers.Where(exists ?? (_ => true))).DistinctBy(server => server.Name));
-        }
+        var shards = await ReadShardsAsync(known, cancellationToken);
+        var named = new RingMembership(shards, assumed, target).Fence?.Ring.Servers ?? [];
+        var others = named.ExceptBy(known.Select(server => server.Name), server => server.Name)
+            .Where(exists ?? (_ => true));
+        shards = [.. shards, .. await ReadShardsAsync(others, cancellationToken)];
+        var standing = shards.Select(shard => shard.Name).ToImmutableHashSet();
 
-        var marks = await RingMarks.ReadAsync(nodes, asked, cancellationToken);
-        var mark = marks.Select(one => one.Mark).OfType<RingMoveMark>().OrderByDescending(one => one.Phase)
-            .FirstOrDefault();
-        if (fence is null && assumed is not null)
-            fence = new RingFence(0, false, assumed, null);
-        if (fence is null && asked.Length > 0)
-            await RefuseMisplacedAsync(asked, cancellationToken);
+        var membership = new RingMembership(shards, assumed, target);
+        if (membership.Refusals(where) is { IsEmpty: false } refusals)
+            throw new DiagnosticException(refusals);
+        var fence = membership.Fence;
+        var mark = membership.Mark;
+        if (fence is null)
+            await RefuseUnknownRingAsync(standing, cancellationToken);
+        else if (membership.IsDisputed)
+            await RefuseDisputedRingAsync(fence.Ring, standing, cancellationToken);
         var steps = RingChangePlanner.Of(
             where, fence, mark?.Fingerprint, mark?.Phase ?? RingMovePhase.None, target, RingMover.FingerprintOf);
-        var standing = asked.Select(member => member.Name).ToImmutableHashSet();
         // A move is noted at all servers of both rings, so they existed when it started.
         if (mark is not null && fence?.Other is { } other)
             standing = standing.Union(other.Servers.Select(server => server.Name));
-        return new RingView(mark?.Phase ?? RingMovePhase.None, steps) { Standing = standing };
+        return new RingView(mark?.Phase ?? RingMovePhase.None, steps)
+        {
+            Standing = standing,
+            Known = [.. known],
+        };
     }
 
     /// <summary>Plans the moves, with the keys of the existing servers.</summary>
@@ -76,7 +82,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
     public async Task<ImmutableArray<RingMoveOutcome>> RunAsync(
         RingView view, IRingProxies proxies, RingMoveOptions options, CancellationToken cancellationToken)
     {
-        RefuseOtherThanShown(view, options.ExpectedFingerprint);
+        await RefuseOtherThanShownAsync(view, options.ExpectedFingerprint, cancellationToken);
         var done = ImmutableArray.CreateBuilder<RingMoveOutcome>();
         var isSwitched = view.Phase == RingMovePhase.Switched;
         foreach (var step in view.Steps)
@@ -101,17 +107,46 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
     }
 
     /// <summary>
-    /// Refuses steps that the preview didn't show. No steps at all are fine: another run has taken them.
+    /// Refuses steps that the preview didn't show. If no steps are left, the keys must show that another run has taken
+    /// them.
     /// </summary>
-    private void RefuseOtherThanShown(RingView view, string? expected)
+    /// <param name="view">The servers' state.</param>
+    /// <param name="expected">The <see cref="RingView.Fingerprint"/> of the preview; null if there was none.</param>
+    /// <param name="cancellationToken">Cancels counting keys.</param>
+    /// <exception cref="DiagnosticException">The servers have changed since the preview.</exception>
+    public async Task RefuseOtherThanShownAsync(RingView view, string? expected, CancellationToken cancellationToken)
     {
-        if (expected is null || view.Steps.IsEmpty || view.Fingerprint == expected)
+        if (expected is null || view.Fingerprint == expected)
+            return;
+        if (!view.Steps.IsEmpty)
+        {
+            throw new DiagnosticException(new Diagnostic("RI3470", where,
+                $"its shards use another ring, or have started another move, since the preview "
+                    + $"({view.Fingerprint}, not {expected})",
+                "only the previewed plan may be carried out", "Preview again, check the new plan, and run it"));
+        }
+
+        // Shards that leave count too, because their keys would be lost with them.
+        var withLeaving = target with { Servers = [.. target.Servers.UnionBy(view.Known, server => server.Name)] };
+        var misplaced = await CountMisplacedAsync(target, withLeaving, view.Standing, cancellationToken);
+        if (misplaced == 0)
             return;
         throw new DiagnosticException(new Diagnostic("RI3470", where,
-            $"its shards use another ring, or have started another move, since the preview "
-                + $"({view.Fingerprint}, not {expected})",
-            "only the previewed plan may be carried out", "Preview again, check the new plan, and run it"));
+            "the preview showed a move, and the shards now report that they already use the declared ring",
+            $"that ring doesn't find {Amounts.Count(misplaced, "key")}",
+            $"Find out which shard has changed before you run up again: see {RingMembership.Guide}"));
     }
+
+    private async Task<ShardState[]> ReadShardsAsync(
+        IEnumerable<RingServer> servers, CancellationToken cancellationToken) =>
+        await Task.WhenAll(Members(servers).Select(async member =>
+        {
+            // Keys are counted first: a move that starts meanwhile writes its fence before it copies keys.
+            var keyspace = await nodes.ExecuteAsync(member, [RespCommand.Of("INFO", "keyspace")], cancellationToken);
+            var marks = await RingMarks.ReadAsync(nodes, [member], cancellationToken);
+            var fence = await RingFences.ReadAsync(target.Name, nodes, [member], cancellationToken);
+            return new ShardState(member.Name, fence, marks[0].Mark, InfoText.Parse(keyspace[0].Text).KeyCount);
+        }));
 
     /// <summary>Writes the fence at servers that are new or have lost their data.</summary>
     private async Task AffirmAsync(CancellationToken cancellationToken)
@@ -126,20 +161,37 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
     }
 
     /// <summary>Refuses if there are keys that another, unknown ring has placed.</summary>
-    private async Task RefuseMisplacedAsync(ImmutableArray<Member> asked, CancellationToken cancellationToken)
+    private async Task RefuseUnknownRingAsync(ImmutableHashSet<string> standing, CancellationToken cancellationToken)
     {
-        if (!target.IsCertain)
-            return;
-        var change = RingChange.Of(target, target);
-        var standing = asked.Select(member => member.Name).ToHashSet();
-        var load = await RingReader.ReadAsync(nodes, change, cancellationToken, standing.Contains);
-        var strays = load.Strays.Sum();
-        if (strays == 0)
+        var misplaced = await CountMisplacedAsync(target, target, standing, cancellationToken);
+        if (misplaced == 0)
             return;
         throw new DiagnosticException(new Diagnostic("RI3466", where,
-            $"{Amounts.Count(strays, "key")} of {Amounts.Count(load.TotalKeys)} are where this ring doesn't place them",
-            "no shard stores the ring that did, and clients wouldn't find them",
+            $"this ring doesn't find {Amounts.Count(misplaced, "key")} that its shards have",
+            "no shard stores the ring with which they were written",
             "Declare the ring with which they were written, run up, and then change it. `ring verify` lists the keys"));
+    }
+
+    private async Task RefuseDisputedRingAsync(
+        RingPool ring, ImmutableHashSet<string> standing, CancellationToken cancellationToken)
+    {
+        var misplaced = await CountMisplacedAsync(ring, ring, standing, cancellationToken);
+        if (misplaced == 0)
+            return;
+        throw new DiagnosticException(new Diagnostic("RI3474", where,
+            "its shards don't all record the same ring",
+            $"the newest record can't be trusted, because its ring doesn't find {Amounts.Count(misplaced, "key")}",
+            $"Find out which shards have old files: see {RingMembership.Guide}"));
+    }
+
+    /// <summary>Counts the keys on the servers of both pools that <paramref name="ring"/> places elsewhere.</summary>
+    private async Task<long> CountMisplacedAsync(
+        RingPool ring, RingPool other, ImmutableHashSet<string> standing, CancellationToken cancellationToken)
+    {
+        if (!ring.IsCertain)
+            return 0;
+        var load = await RingReader.ReadAsync(nodes, RingChange.Of(ring, other), cancellationToken, standing.Contains);
+        return load.Strays.Sum();
     }
 
     private async Task<RingMoveOutcome> MoveAsync(

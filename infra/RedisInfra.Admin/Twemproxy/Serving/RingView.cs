@@ -12,6 +12,9 @@ public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep
     /// <summary>The names of servers that hold keys, or may.</summary>
     public ImmutableHashSet<string> Standing { get; init; } = [];
 
+    /// <summary>The existing servers of the declared ring and of the ring that was declared before.</summary>
+    public ImmutableArray<RingServer> Known { get; init; } = [];
+
     /// <summary>
     /// A digest of the steps, as a preview shows them: their kinds and rings. It includes neither the progress of a
     /// killed run nor the number of keys.

@@ -1,0 +1,148 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Diagnostics;
+
+namespace RedisInfra.Model.Twemproxy.Ring;
+
+/// <summary>
+/// Separates the shards that serve a pool from the shards that join it. Volumes outlive pools, so a joining shard may
+/// bring the fence and the keys of another time. Only the serving shards say which ring is in use.
+/// </summary>
+public sealed class RingMembership
+{
+    /// <summary>The page that explains how to find and repair shards with old files.</summary>
+    public const string Guide = "docs/reference/twemproxy.md#shards-with-old-files";
+
+    private readonly IReadOnlyList<ShardState> _shards;
+    private readonly RingPool? _previous;
+    private readonly RingPool _target;
+
+    /// <summary>Finds the ring that is in use.</summary>
+    /// <param name="shards">The shards that exist, beginning with the declared ones in their order.</param>
+    /// <param name="previous">The ring that was declared before; null for a new pool or after a lost state.</param>
+    /// <param name="target">The declared ring.</param>
+    public RingMembership(IReadOnlyList<ShardState> shards, RingPool? previous, RingPool target)
+    {
+        _shards = shards;
+        _previous = previous;
+        _target = target;
+        Fence = FindStoredFence();
+        if (Fence is null && previous is not null)
+            Fence = new RingFence(0, IsClosed: false, previous, Other: null);
+    }
+
+    /// <summary>The valid fence; null if no shard has a fence and no ring was declared before.</summary>
+    public RingFence? Fence { get; }
+
+    /// <summary>The most advanced record of a move on the shards that take part; null if there is none.</summary>
+    public RingMoveMark? Mark => _shards.Where(shard => Fence is null || Includes(Fence, shard))
+        .Select(shard => shard.Mark).OfType<RingMoveMark>().MaxBy(mark => mark.Phase);
+
+    /// <summary>
+    /// Whether only the places of the keys can show that <see cref="Fence"/> is right, because some shards of its ring
+    /// don't confirm it. During a move, the records of the move do that.
+    /// </summary>
+    public bool IsDisputed
+    {
+        get
+        {
+            if (Fence is not { } fence || Mark is not null)
+                return false;
+            var members = _shards.Where(shard => Includes(fence.Ring, shard)).ToList();
+            var isContradicted = members.Any(shard => shard.Fence is { } own && !HaveCommonRing(own, fence));
+            var wasDeclared = _previous is not null && RingChangePlanner.Same(fence.Ring, _previous);
+            if (!wasDeclared)
+                return isContradicted || members.Any(shard => shard.Fence is null);
+
+            // A shard that has restarted from an old snapshot must not block updates that move no keys.
+            return isContradicted && !RingChangePlanner.Same(fence.Ring, _target);
+        }
+    }
+
+    /// <summary>Lists the joining shards that aren't empty.</summary>
+    /// <param name="where">The pool, for messages.</param>
+    public ImmutableArray<Diagnostic> Refusals(string where)
+    {
+        if (Fence is not { } fence)
+            return [];
+        var refusals = ImmutableArray.CreateBuilder<Diagnostic>();
+        foreach (var shard in _shards.Where(shard => Includes(_target, shard) && !Includes(fence, shard)))
+        {
+            // A random distribution moves no keys, so its shards keep theirs when they leave.
+            if (shard.Keys > 0 && _target.IsCertain)
+                refusals.Add(HasKeys(where, shard));
+            else if (shard.Mark is not null || HasForeignFence(shard, fence))
+                refusals.Add(HasRecords(where, shard));
+        }
+
+        return refusals.ToImmutable();
+    }
+
+    /// <summary>
+    /// Starts with the shards that are certain to be members, and then also trusts the shards that their fence names:
+    /// any of them may have restarted from an old snapshot.
+    /// </summary>
+    private RingFence? FindStoredFence()
+    {
+        var fence = Newest(CertainMembers());
+        while (fence is not null)
+        {
+            var current = fence;
+            var newer = Newest(_shards.Where(shard => Includes(current, shard) || RecordsMoveOf(current.Ring, shard)));
+            if (newer is null || newer.Generation <= current.Generation)
+                break;
+            fence = newer;
+        }
+
+        return fence;
+    }
+
+    private IEnumerable<ShardState> CertainMembers()
+    {
+        var fenced = _shards.Where(shard => shard.Fence is not null);
+        // Pools grow and shrink at their end, so the first shard has been a member for the longest time.
+        if (_previous is null)
+            return fenced.Take(1);
+
+        // When a refused growth is rolled back, the previous declaration has shards that never joined.
+        var previous = fenced.Where(shard => Includes(_previous, shard)).ToList();
+        var staying = previous.FindAll(shard => Includes(_target, shard));
+        return staying.Count > 0 ? staying : previous;
+    }
+
+    private static RingFence? Newest(IEnumerable<ShardState> shards) =>
+        shards.Select(shard => shard.Fence).OfType<RingFence>().MaxBy(fence => fence.Generation);
+
+    /// <summary>A shard without free memory can't store a fence, so only the new shards may know of a move.</summary>
+    private static bool RecordsMoveOf(RingPool ring, ShardState shard) =>
+        shard.Fence is { Other: not null } own && Rings(own).Any(other => RingChangePlanner.Same(other, ring));
+
+    /// <summary>A shard that has left this pool has an older fence, which is simply replaced.</summary>
+    private static bool HasForeignFence(ShardState shard, RingFence valid)
+    {
+        var isStored = valid.Generation > 0;
+        return isStored && shard.Fence is { } own && own.Generation > valid.Generation && !HaveCommonRing(own, valid);
+    }
+
+    private static bool HaveCommonRing(RingFence first, RingFence second) =>
+        Rings(first).Any(ring => Rings(second).Any(other => RingChangePlanner.Same(ring, other)));
+
+    private static RingPool[] Rings(RingFence fence) => fence.Other is null ? [fence.Ring] : [fence.Ring, fence.Other];
+
+    private static bool Includes(RingFence fence, ShardState shard) => Rings(fence).Any(ring => Includes(ring, shard));
+
+    private static bool Includes(RingPool ring, ShardState shard) =>
+        ring.Servers.Any(server => server.Name == shard.Name);
+
+    private static Diagnostic HasKeys(string where, ShardState shard) => new(
+        "RI3472", where,
+        $"{shard.Name} isn't in the ring that the other shards record and has {Amounts.Count(shard.Keys, "key")}",
+        "only an empty shard can join a pool",
+        $"Find out where these keys come from: see {Guide}. "
+            + DestructiveAdvice.EmptyServer(shard.Name, Evidence.None));
+
+    private static Diagnostic HasRecords(string where, ShardState shard) => new(
+        "RI3473", where,
+        $"{shard.Name} is about to join and has the record of another ring or of an unfinished move",
+        "only the shards that serve the pool may say where its keys are",
+        $"Find out where its files come from, and remove the record: see {Guide}");
+}
