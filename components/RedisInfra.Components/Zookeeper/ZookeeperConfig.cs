@@ -35,14 +35,15 @@ internal static class ZookeeperConfig
 
     /// <summary>
     /// The Secret that marks the ensemble as formed. From then on, a server with an empty volume has lost its data
-    /// and copies it from the others. It never starts a new ensemble.
+    /// and copies it from the others. It never starts a new ensemble. The Secret has the number of servers that have
+    /// been ready together, so a server with a higher id knows that it is joining, whatever its files say.
     /// </summary>
     public static Secret Founded(ZookeeperScope scope, Resource servers) => new(
         scope.ChildName("founded"),
         new SecretArgs
         {
             Metadata = scope.Meta(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),
-            StringData = { [PodLayout.Founded] = "yes" },
+            StringData = { [PodLayout.Founded] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) },
         },
         scope.Child(servers));
 

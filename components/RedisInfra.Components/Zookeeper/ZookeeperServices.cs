@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Components;
 
@@ -55,7 +56,7 @@ internal static class ZookeeperServices
             "policy", scope.Name, scope.LabelsOf("policy"), scope.Selector,
             NetworkPolicies.Pods(
                 [scope.Selector], ZookeeperDefaults.ClientPort, ZookeeperDefaults.PeerPort,
-                ZookeeperDefaults.ElectionPort),
+                ZookeeperDefaults.ElectionPort, PodLayout.PeerPort),
             network.Clients(
                 [scope.Args.Service.Type, spec.ServerServices ?? RedisServiceType.ClusterIP],
                 scope.Ports.Open(ZookeeperDefaults.ClientPort)),

@@ -11,6 +11,9 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
 {
     private static readonly TimeSpan s_again = TimeSpan.FromSeconds(1);
 
+    /// <summary>A leader that has lost its followers notices that after syncLimit, which is 10 seconds.</summary>
+    private static readonly TimeSpan s_agreeWithin = TimeSpan.FromSeconds(20);
+
     /// <summary>Observes the declared servers and the present voters.</summary>
     public async Task<EnsembleView> LookAsync(
         IReadOnlyList<ZookeeperServer> desired, CancellationToken cancellationToken)
@@ -24,7 +27,9 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
         var others = newest.Servers.Where(server => !roles.ContainsKey(server.Id)).ToList();
         foreach (var (id, role) in await RolesAsync(others, cancellationToken))
             roles[id] = role;
-        return new EnsembleView(newest, roles);
+        var reported = serving.Zip(known).Where(pair => pair.Second is not null)
+            .ToDictionary(pair => pair.First.Id, pair => pair.Second!);
+        return new EnsembleView(newest, roles) { Split = ZookeeperPlanner.FindSplit(where, roles, reported) };
     }
 
     /// <summary>
@@ -46,7 +51,7 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
         var waiting = "no server reports the voters";
         while (access.Time.GetElapsedTime(start) < limit)
         {
-            var view = await LookAsync(desired, cancellationToken);
+            var view = await AwaitAgreementAsync(desired, cancellationToken);
             if (view.Configuration is { } now)
             {
                 var plan = ZookeeperPlanner.Plan(where, now, view.Roles, desired);
@@ -82,6 +87,23 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
             "RI3604", where, waiting,
             $"there was no progress for {Amounts.About(limit)}, and votes only change while all staying servers are up",
             "Check the servers that it waits for, and run up again: it continues"));
+    }
+
+    /// <exception cref="DiagnosticException">The servers keep reporting several leaders or configurations.</exception>
+    private async Task<EnsembleView> AwaitAgreementAsync(
+        IReadOnlyList<ZookeeperServer> desired, CancellationToken cancellationToken)
+    {
+        var start = access.Time.GetTimestamp();
+        var view = await LookAsync(desired, cancellationToken);
+        while (view.Split is { } split)
+        {
+            if (access.Time.GetElapsedTime(start) >= s_agreeWithin)
+                throw new DiagnosticException(split);
+            await Task.Delay(s_again, access.Time, cancellationToken);
+            view = await LookAsync(desired, cancellationToken);
+        }
+
+        return view;
     }
 
     private async Task<Dictionary<int, ZookeeperRole>> RolesAsync(

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Admin.Zookeeper;
@@ -6,4 +7,8 @@ namespace RedisInfra.Admin.Zookeeper;
 /// <param name="Configuration">The voters; null if no server reported them.</param>
 /// <param name="Roles">The role that each server reports.</param>
 public sealed record EnsembleView(
-    ZookeeperConfiguration? Configuration, IReadOnlyDictionary<int, ZookeeperRole> Roles);
+    ZookeeperConfiguration? Configuration, IReadOnlyDictionary<int, ZookeeperRole> Roles)
+{
+    /// <summary>The finding if there are several leaders or configurations; otherwise null.</summary>
+    public Diagnostic? Split { get; init; }
+}

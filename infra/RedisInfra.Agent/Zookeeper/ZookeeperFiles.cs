@@ -7,7 +7,7 @@ using RedisInfra.Model.Zookeeper.Members;
 
 namespace RedisInfra.Agent;
 
-/// <summary>The files of a ZooKeeper server. They are only touched while it doesn't run.</summary>
+/// <summary>The files of a ZooKeeper server. They are only changed while it doesn't run.</summary>
 internal static class ZookeeperFiles
 {
     private const string ListSetting = "dynamicConfigFile=";
@@ -22,7 +22,9 @@ internal static class ZookeeperFiles
     public static int Declared => int.Parse(
         File.ReadAllText(Pod.PathOf($"{PodLayout.SetFolder}/{PodLayout.Servers}")), CultureInfo.InvariantCulture);
 
-    public static bool IsFounded => Pod.Read(Pod.PathOf($"{PodLayout.FoundedFolder}/{PodLayout.Founded}")) is not null;
+    /// <inheritdoc cref="JoinTurn.FormedSize"/>
+    public static int FormedSize => int.Parse(
+        Pod.Read(Pod.PathOf($"{PodLayout.FoundedFolder}/{PodLayout.Founded}")) ?? "0", CultureInfo.InvariantCulture);
 
     /// <summary>The file with the list of servers. ZooKeeper writes another one for each change.</summary>
     private static string? List => (Pod.Read(s_config) ?? "").Split('\n')
@@ -32,36 +34,40 @@ internal static class ZookeeperFiles
     /// If the volume for data or that for the log was lost, the other is incomplete, and the server must not vote with
     /// it. Then both are set aside, and it copies the data from the others.
     /// </summary>
-    private static void KeepPair()
+    public static void KeepPair()
     {
         if (Pod.Read($"{s_data}/pair") is [_, ..] pair && pair == Pod.Read($"{s_log}/pair"))
             return;
-        var suffix = $".alone-{TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()}";
-        string[] folders = [$"{s_data}/version-2", $"{s_data}/conf", $"{s_log}/version-2"];
-        foreach (var folder in folders.Where(Path.Exists))
-        {
-            Log.Write("set-aside", $"the two volumes don't belong together, so {folder} becomes {folder}{suffix}");
-            Directory.Move(folder, folder + suffix);
-        }
-
+        SetAside("alone", "the two volumes don't belong together");
         pair = $"{Guid.NewGuid()}\n";
         Pod.Write($"{s_log}/pair", pair);
         Pod.Write($"{s_data}/pair", pair);
     }
 
-    /// <summary>What the volumes say.</summary>
-    public static JoinTurn Read(int id, string host)
+    /// <summary>What the volumes hold.</summary>
+    public static SavedState Read(int id)
     {
-        KeepPair();
-        return new(id, host)
+        var list = List;
+        // The version of a list is the extension of its file. One that the agent has written has none.
+        var extension = list?.Split('.')[^1];
+        var hasVersion = long.TryParse(
+            extension, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var version);
+        // ZooKeeper reports a damaged epoch itself.
+        var hasEpoch = long.TryParse(
+            Pod.Read($"{s_data}/version-2/currentEpoch"), CultureInfo.InvariantCulture, out var epoch);
+        return new SavedState(id)
         {
-            Servers = List is { } list ? Pod.Read(list) ?? "" : "",
             HasData = Has(s_data, "snapshot.*") || Has(s_log, "log.*"),
+            Servers = list is null ? "" : Pod.Read(list) ?? "",
+            Version = hasVersion ? version : 0,
+            Epoch = hasEpoch ? epoch : 0,
         };
     }
 
     public static void Prepare(int id, JoinDecision decision)
     {
+        if (decision.SetsDataAside)
+            SetAside("left", "the running ensemble doesn't count this server as a member");
         Directory.CreateDirectory($"{s_data}/conf");
         Pod.Write($"{s_data}/myid", $"{id}\n");
         // Without a version in its name, the file counts as older than that of the ensemble.
@@ -70,6 +76,8 @@ internal static class ZookeeperFiles
             Pod.Write(list!, servers);
         if (decision.VotesEmpty)
             Pod.Write($"{s_log}/initialize", "");
+        else
+            File.Delete($"{s_log}/initialize");
         var declared = File.ReadAllText(Pod.PathOf(PodLayout.ZookeeperConfig));
         var isOpen = declared.Contains("\nsecureClientPort=", StringComparison.Ordinal)
             && !declared.Contains("\nsslQuorum=", StringComparison.Ordinal);
@@ -89,6 +97,18 @@ internal static class ZookeeperFiles
             {s_config}
 
             """);
+    }
+
+    /// <summary>The list goes first, so that an interruption leaves no voter with half of its data.</summary>
+    private static void SetAside(string label, string reason)
+    {
+        var suffix = $".{label}-{TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()}";
+        string[] folders = [$"{s_data}/conf", $"{s_data}/version-2", $"{s_log}/version-2"];
+        foreach (var folder in folders.Where(Path.Exists))
+        {
+            Log.Write("set-aside", $"{reason}, so {folder} becomes {folder}{suffix}");
+            Directory.Move(folder, folder + suffix);
+        }
     }
 
     [SuppressMessage("Security", "CA5350", Justification = "ZooKeeper's digest authentication uses SHA-1.")]

@@ -17,7 +17,8 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
     private long? _silentSince;
 
     /// <summary>The files when the wait began. Somebody who copies those of another server mustn't start it.</summary>
-    private (JoinTurn Files, long Since)? _waiting;
+    private SavedState? _waiting;
+    private bool _isAhead;
 
     public override AgentStatus Status => _status;
 
@@ -25,6 +26,9 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
 
     /// <summary>Only read when a server starts: a pod on trial has no number, and starts none.</summary>
     private static int Ordinal => int.Parse(Pod.Name.Split('-')[^1], CultureInfo.InvariantCulture);
+
+    public override async Task RunAsync() => await await Task.WhenAny(
+        ZookeeperPeers.ListenAsync(() => ZookeeperFiles.Read(Ordinal + 1)), base.RunAsync());
 
     protected override async Task<TimeSpan> StepAsync()
     {
@@ -67,28 +71,49 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
     private async Task<TimeSpan> StartAsync()
     {
         (_status, _silentSince) = (_status with { IsReady = false }, null);
-        var (files, since) = _waiting ??= (ZookeeperFiles.Read(Ordinal + 1, HostOf(Ordinal)), Time.GetTimestamp());
-        var answers = await Task.WhenAll(Enumerable.Range(0, ZookeeperFiles.Declared).Except([Ordinal]).Select(
-            number => Network.OrNullAsync<string>(
-                s_answerWithin, async token => await AskAsync(HostOf(number), "conf", token))));
-        var turn = files with
-        {
-            Answers = [.. answers.OfType<string>()],
-            Waited = Time.GetElapsedTime(since),
-            IsFounded = ZookeeperFiles.IsFounded,
-        };
+        if (_waiting is null)
+            ZookeeperFiles.KeepPair();
+        _waiting ??= ZookeeperFiles.Read(Ordinal + 1);
+        var turn = await ObserveAsync(_waiting);
         var decision = JoinPlanner.Next(turn);
+        _isAhead = decision.IsAhead;
         Report(decision.Starts ? "start" : "wait", decision.Reason);
         if (!decision.Starts)
             return WhileServing;
         KeepCertificates();
-        ZookeeperFiles.Prepare(turn.Id, decision);
+        ZookeeperFiles.Prepare(turn.Own.Id, decision);
         _waiting = null;
         Gate.Send("start");
         // The files are the server's from now on, so no further step may begin while the script reads the line.
         for (var tries = 0; tries < 100 && Gate.IsWatched; tries++)
             await Task.Delay(WhileWaiting);
         return WhileServing;
+    }
+
+    private async Task<JoinTurn> ObserveAsync(SavedState own)
+    {
+        var declared = ZookeeperFiles.Declared;
+        var others = Enumerable.Range(0, declared).Except([Ordinal]).Select(HostOf).ToList();
+        var configurations = AskAllAsync<string>(others, async (host, token) => await AskAsync(host, "conf", token));
+        var statuses = AskAllAsync<string>(others, async (host, token) => await AskAsync(host, "srvr", token));
+        var peers = AskAllAsync(others, ZookeeperPeers.AskAsync);
+        return new JoinTurn(own, HostOf(Ordinal), declared)
+        {
+            Configurations = await configurations,
+            Statuses = await statuses,
+            Peers = await peers,
+            FormedSize = ZookeeperFiles.FormedSize,
+            WasAhead = _isAhead,
+        };
+    }
+
+    /// <summary>Asks all hosts at the same time, and returns the answers that arrive in time.</summary>
+    private static async Task<T[]> AskAllAsync<T>(List<string> hosts, Func<string, CancellationToken, Task<T?>> ask)
+        where T : class
+    {
+        var answers = await Task.WhenAll(
+            hosts.Select(host => Network.OrNullAsync(s_answerWithin, token => ask(host, token))));
+        return [.. answers.OfType<T>()];
     }
 
     /// <summary>ZooKeeper reads these files again when they change.</summary>

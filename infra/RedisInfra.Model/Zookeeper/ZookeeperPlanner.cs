@@ -29,6 +29,30 @@ public static class ZookeeperPlanner
             : new ZookeeperPlan.Steps(steps);
     }
 
+    /// <summary>Reports servers that don't form one ensemble; null if they do.</summary>
+    /// <param name="where">The ensemble, for messages.</param>
+    /// <param name="roles">The role that each server reports, by its id.</param>
+    /// <param name="configurations">The configuration that each server reports, by its id.</param>
+    /// <remarks>Servers also disagree for a moment after an election or a change of the voters.</remarks>
+    public static Diagnostic? FindSplit(
+        string where, IReadOnlyDictionary<int, ZookeeperRole> roles,
+        IReadOnlyDictionary<int, ZookeeperConfiguration> configurations)
+    {
+        var leaders = roles.Where(role => role.Value == ZookeeperRole.Leader).Select(role => role.Key).Order().ToList();
+        var groups = configurations.OrderBy(reported => reported.Key)
+            .GroupBy(reported => $"{reported.Value.Version} {string.Join(' ', reported.Value.Servers)}").ToList();
+        if (leaders.Count <= 1 && groups.Count <= 1)
+            return null;
+        var dissenters = groups.Select(group => group.First().Key);
+        var what = leaders.Count > 1
+            ? $"servers {string.Join(" and ", leaders)} each report that they are the leader"
+            : $"servers {string.Join(" and ", dissenters)} report different configurations";
+        return new Diagnostic(
+            "RI3606", where, what, "all servers must form one ensemble, or clients see different data",
+            "Stop the clients, because each part accepts writes that the other lacks. Then compare the parts: see "
+                + "docs/reference/zookeeper.md#servers-with-old-files");
+    }
+
     /// <summary>Lists the steps, whether they can be taken now or not.</summary>
     public static ImmutableArray<ZookeeperStep> Steps(
         ZookeeperConfiguration now, IReadOnlyList<ZookeeperServer> desired)

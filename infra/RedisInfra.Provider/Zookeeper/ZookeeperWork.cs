@@ -43,7 +43,9 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
                 await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, token);
                 var access = Access(pods, old.Password, Timeouts.Preview);
                 var view = await new EnsembleResizer(access, inputs.Where).LookAsync(inputs.Servers, token);
-                if (view.Configuration is { } now)
+                if (view.Split is { } split)
+                    await log.WarnAsync(urn, EffectKind.Data, split.ToString());
+                else if (view.Configuration is { } now)
                     await TellAsync(urn, inputs, now, view, joins);
                 else
                     await Unknown("no server reports who votes");
@@ -67,8 +69,9 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
                 yield return Drift.Unknown(Unchecked.Of(
                     "the state", silent.Select(server => (server.Pod, "no answer, or no leader"))));
             }
-            else if (view.Configuration is not { } now)
+            else if (view is not { Configuration: { } now, Split: null })
             {
+                // If that lasts, up runs, and reports it.
                 yield return Drift.Unsettled;
             }
             else

@@ -68,6 +68,31 @@ public sealed class ZookeeperTests(LabCluster lab) : IAsyncLifetime
         Assert.Empty(await _project.ObjectsAsync());
     }
 
+    [LabFact]
+    public async Task Up_AfterDestroy_AnEmptyFirstServerJoinsTheOthers_AndServersThatLeftJoinAgain()
+    {
+        (await _project.UpAsync()).Succeeded();
+        await using (var client = await ConnectAsync())
+            await client.CreateAsync(PathOf(0), ValueOf(0));
+        (await _project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
+        Directory.Delete(Path.Combine(Export, DataFolder, Pod(0), "version-2"), recursive: true);
+        Directory.Delete(Path.Combine(Export, $"{Pod(0)}-log", "version-2"), recursive: true);
+
+        foreach (var servers in new[] { 3, 1, 3 })
+        {
+            Write(servers);
+            (await _project.UpAsync()).Succeeded();
+            Assert.Single((await RolesAsync(servers)).Values, role => role == "leader");
+            await using var client = await ConnectAsync();
+            Assert.Equal(ValueOf(0), await client.ReadAsync(PathOf(0)));
+        }
+
+        Assert.Single(Directory.GetDirectories(Path.Combine(Export, DataFolder, Pod(2)), "version-2.left-*"));
+    }
+
+    private async Task<ZookeeperClient> ConnectAsync() =>
+        new(await _project.KubectlAsync("get", "service", _name, "-o", "jsonpath={.spec.clusterIP}"));
+
     private void Write(int servers) => _project.WriteDeployment(_name, $$"""
         topology: zookeeper
         servers: {{servers}}
@@ -196,8 +221,7 @@ public sealed class ZookeeperTests(LabCluster lab) : IAsyncLifetime
 
     private async Task<string> VotersAsync()
     {
-        await using var client = new ZookeeperClient(
-            await _project.KubectlAsync("get", "service", _name, "-o", "jsonpath={.spec.clusterIP}"));
+        await using var client = await ConnectAsync();
         var text = await client.ReadAsync("/zookeeper/config");
         return string.Join(' ', ZookeeperConfiguration.Read(text)!.Voters.Select(server => server.Id));
     }

@@ -29,6 +29,26 @@ public sealed class ZookeeperPlannerTests
 
     /// <summary>For all sizes, and whoever fails: after a step that may be done all voters serve, and any majority
     /// before it shares a server with any after it.</summary>
+    [Theory]
+    [InlineData(ZookeeperRole.Follower, 7, 3, null)]
+    [InlineData(ZookeeperRole.Leader, 7, 3, "servers 1 and 2 each report that they are the leader")]
+    [InlineData(ZookeeperRole.Follower, 6, 3, "servers 1 and 2 report different configurations")]
+    [InlineData(ZookeeperRole.Follower, 7, 1, "servers 1 and 2 report different configurations")]
+    public void FindSplit_SecondServer_MustAgreeWithTheLeader(ZookeeperRole role, int version, int size, string? what)
+    {
+        static ZookeeperConfiguration Configuration(int version, int size) =>
+            new(version, [.. Enumerable.Range(1, size).Select(id => new ZookeeperServer(id, $"zk-{id}"))]);
+
+        Dictionary<int, ZookeeperRole> roles = new() { [1] = ZookeeperRole.Leader, [2] = role };
+        var split = ZookeeperPlanner.FindSplit("zk", roles, new Dictionary<int, ZookeeperConfiguration>
+        {
+            [1] = Configuration(7, 3),
+            [2] = Configuration(version, size),
+        });
+
+        Assert.Equal(what, split?.What);
+    }
+
     [Fact]
     public void Plan_AnySizes_TheNextStepKeepsAMajorityThatServes()
     {

@@ -11,6 +11,12 @@ public sealed record JoinDecision(bool Starts, string Reason)
     /// <summary>Whether it may vote without data. Otherwise such servers could outvote those with data.</summary>
     public bool VotesEmpty { get; init; }
 
+    /// <summary>Whether its files are renamed first, so that it copies all data from the leader.</summary>
+    public bool SetsDataAside { get; init; }
+
+    /// <summary>Whether it waits because its files are newer than those of the ensemble that serves.</summary>
+    public bool IsAhead { get; init; }
+
     /// <summary>Whether the others accept TLS. Those that haven't restarted since it was switched on don't.</summary>
     public bool MayUseTls { get; init; }
 }

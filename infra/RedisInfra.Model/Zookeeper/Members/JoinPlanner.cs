@@ -3,52 +3,155 @@ using System.Globalization;
 namespace RedisInfra.Model.Zookeeper.Members;
 
 /// <summary>
-/// Decides how a ZooKeeper server starts. One that isn't in its own list of servers joins the others without a vote;
-/// the provider gives it one when it has the data. Only server 1 starts a new ensemble, and only once.
+/// Decides how a ZooKeeper server starts. If an ensemble serves, that ensemble says who votes, whatever the server's
+/// own files say. Server 1 starts a new ensemble only when every declared server has said that it is empty.
 /// </summary>
 public static class JoinPlanner
 {
     /// <summary>The ports of a server: for clients, for followers, and for elections.</summary>
     public const int ClientPort = 2181, PeerPort = 2888, ElectionPort = 3888;
 
-    /// <summary>The time in which other servers answer if they run.</summary>
-    private static readonly TimeSpan s_othersWithin = TimeSpan.FromSeconds(3);
+    private const string Guide = "docs/reference/zookeeper.md#servers-with-old-files";
+    private const string ServerPrefix = "server.";
+
+    /// <summary>The upper half of a zxid is the epoch of its leader.</summary>
+    private const int CounterBits = 32;
 
     /// <summary>The decision.</summary>
     public static JoinDecision Next(JoinTurn turn)
     {
-        var isFounder = turn is { Id: 1, IsFounded: false };
-        var start = new JoinDecision(true, "its volume has the list of servers")
-        {
-            VotesEmpty = isFounder && !turn.HasData,
-            MayUseTls = turn.Answers.All(answer => Lines(answer, "secureClientPort=") is [not "secureClientPort=-1"]),
-        };
-        if (Lines(turn.Servers, $"server.{turn.Id}=") is [_, ..])
-            return start;
-
         // Only a server that has a leader lists the others.
-        if (turn.Answers.Where(answer => Lines(answer, "server.") is [_, ..]).MaxBy(VersionOf) is { } newest)
+        var serving = turn.Configurations.Where(answer => Ids(answer).Count > 0).MaxBy(VersionOf);
+        var decision = serving is null ? WithoutLeader(turn) : Join(turn, serving);
+        var acceptsTls = turn.Configurations.All(
+            answer => Lines(answer, "secureClientPort=") is [not "secureClientPort=-1"]);
+        return decision with { MayUseTls = acceptsTls };
+    }
+
+    private static JoinDecision Join(JoinTurn turn, string serving)
+    {
+        var own = turn.Own;
+        if (own.HasData && (own.Version > VersionOf(serving) || own.Epoch > LeaderEpoch(turn)))
+            return Ahead();
+
+        var members = Ids(serving);
+        var list = string.Concat(Lines(serving, ServerPrefix).Select(line => $"{line}\n"));
+        if (!members.Contains(own.Id))
         {
-            var known = Lines(newest, "server.");
-            return start with
+            // A leader only compares zxids, so it could take the data of another ensemble for a part of its own.
+            return Start("it joins the running ensemble, and copies its data") with
             {
-                Reason = "it joins the running ensemble, and copies its data",
-                Servers = string.Concat(known.Select(line => $"{line}\n"))
-                    + (Lines(newest, $"server.{turn.Id}=") is [] ? LineOf(turn, "observer") : ""),
-                VotesEmpty = false,
+                Servers = list + LineOf(turn, "observer"),
+                SetsDataAside = own.HasData,
             };
         }
 
-        return isFounder && turn.Answers is [] && turn.Waited >= s_othersWithin
-            ? start with { Reason = "it starts a new ensemble", Servers = LineOf(turn, "participant") }
-            : new(false, $"server {turn.Id} has no configuration: it waits for the other servers");
+        if (members.SetEquals(Ids(own.Servers)))
+            return Start("its volume has the list of servers");
+        return Start("it returns to the running ensemble, and copies its list of servers") with { Servers = list };
     }
 
-    private static string LineOf(JoinTurn turn, string role) =>
-        $"server.{turn.Id}={turn.Host}:{PeerPort}:{ElectionPort}:{role};0.0.0.0:{ClientPort}\n";
+    private static JoinDecision WithoutLeader(JoinTurn turn)
+    {
+        var own = turn.Own;
+        // It would win the election that the others are holding.
+        if (turn.WasAhead)
+            return Ahead();
+        if (!own.HasData)
+            return Found(turn);
 
-    private static long VersionOf(string answer) => Lines(answer, "version=") is [var line]
-        ? long.Parse(line["version=".Length..], NumberStyles.HexNumber, CultureInfo.InvariantCulture) : 0;
+        var isFormed = turn.FormedSize > 0;
+        var isJoining = isFormed && own.Id > turn.FormedSize;
+        if (isJoining || !Ids(own.Servers).Contains(own.Id))
+            return Wait($"server {own.Id} has no vote yet: it waits for the other servers to elect a leader");
+        if (isFormed && Voters(own).IsSupersetOf(Enumerable.Range(1, turn.FormedSize)))
+            return Start("its volume has the list of servers");
+        return Reunite(turn);
+    }
+
+    private static JoinDecision Found(JoinTurn turn)
+    {
+        if (turn.Own.Id != 1 || turn.FormedSize > 0)
+            return Wait($"server {turn.Own.Id} has no data: it waits for the other servers");
+        if (turn.Peers.FirstOrDefault(peer => peer.HasData) is { } holder)
+            return Wait($"server {holder.Id} has data, so no new ensemble is started. If it stays so, see {Guide}");
+        if (Unreachable(turn) is [_, ..] missing)
+            return Wait($"a new ensemble only starts when all servers are known to be empty. {NoAnswer(missing)}");
+        return Start("all servers are empty, so it starts a new ensemble") with
+        {
+            Servers = LineOf(turn, "participant"),
+            VotesEmpty = true,
+        };
+    }
+
+    /// <summary>
+    /// Decides for a server whose list may be from another time than those of the others, as after a destroy. Two
+    /// lists can each have a majority of their own, so all lists are compared first.
+    /// </summary>
+    private static JoinDecision Reunite(JoinTurn turn)
+    {
+        var own = turn.Own;
+        if (Unreachable(turn) is [_, ..] missing)
+            return Wait($"it compares its files with those of all other servers first. {NoAnswer(missing)}");
+
+        var voters = turn.Peers.Append(own).Where(server => server.HasData && Votes(server)).ToList();
+        foreach (var older in voters.OrderBy(server => server.Id))
+        {
+            if (voters.Find(server => Contradicts(server, older)) is { } newer)
+                return Wait($"servers {older.Id} and {newer.Id} have the files of different ensembles: see {Guide}");
+        }
+
+        var hasLeft = voters.Exists(other => other.Version >= own.Version && !Voters(other).Contains(own.Id));
+        return hasLeft
+            ? Wait($"server {own.Id} has left the ensemble: it waits for the other servers to elect a leader")
+            : Start("its volume has the list of servers");
+    }
+
+    /// <summary>
+    /// Whether a server claims a vote in a newer configuration than that of a server which doesn't know it. Votes only
+    /// change while all voters are up, so a voter of the same ensemble misses one change at most.
+    /// </summary>
+    private static bool Contradicts(SavedState newer, SavedState older) =>
+        newer.Version > older.Version && !Voters(older).Contains(newer.Id)
+        && Voters(newer).Except(Voters(older)).Count() > 1;
+
+    private static List<int> Unreachable(JoinTurn turn) =>
+        [.. Enumerable.Range(1, turn.Declared).Except(turn.Peers.Append(turn.Own).Select(server => server.Id))];
+
+    private static string NoAnswer(List<int> ids) => $"No answer from the agent of server {string.Join(", ", ids)}";
+
+    private static JoinDecision Ahead()
+    {
+        var reason = $"its files are newer than those of the running ensemble, and would replace them: see {Guide}";
+        return Wait(reason) with { IsAhead = true };
+    }
+
+    private static JoinDecision Start(string reason) => new(Starts: true, reason);
+
+    private static JoinDecision Wait(string reason) => new(Starts: false, reason);
+
+    private static bool Votes(SavedState server) => Voters(server).Contains(server.Id);
+
+    private static HashSet<int> Voters(SavedState server) =>
+        [.. Parse(server.Servers).Where(listed => listed.Votes).Select(listed => listed.Id)];
+
+    private static HashSet<int> Ids(string list) => [.. Parse(list).Select(listed => listed.Id)];
+
+    private static IEnumerable<ZookeeperServer> Parse(string list) =>
+        list.Split('\n').Select(ZookeeperServer.Read).OfType<ZookeeperServer>();
+
+    private static string LineOf(JoinTurn turn, string role) =>
+        $"{ServerPrefix}{turn.Own.Id}={turn.Host}:{PeerPort}:{ElectionPort}:{role};0.0.0.0:{ClientPort}\n";
+
+    /// <summary>Null if no leader has answered. A follower shows the previous epoch until the next write.</summary>
+    private static long? LeaderEpoch(JoinTurn turn) => turn.Statuses
+        .Where(status => Lines(status, "Mode: leader").Length > 0)
+        .Max(status => HexNumber(status, "Zxid: 0x") >> CounterBits);
+
+    private static long VersionOf(string answer) => HexNumber(answer, "version=") ?? 0;
+
+    private static long? HexNumber(string text, string start) => Lines(text, start) is [var line]
+        ? long.Parse(line[start.Length..], NumberStyles.HexNumber, CultureInfo.InvariantCulture) : null;
 
     private static string[] Lines(string text, string start) =>
         Array.FindAll(text.Split('\n'), line => line.StartsWith(start, StringComparison.Ordinal));

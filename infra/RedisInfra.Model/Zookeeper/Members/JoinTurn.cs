@@ -1,22 +1,26 @@
 namespace RedisInfra.Model.Zookeeper.Members;
 
 /// <summary>What the agent of a ZooKeeper server knows while its server waits for the start.</summary>
-/// <param name="Id">The server's id, from 1.</param>
+/// <param name="Own">What the server's volumes hold.</param>
 /// <param name="Host">Its host name.</param>
-public sealed record JoinTurn(int Id, string Host)
+/// <param name="Declared">The declared number of servers.</param>
+public sealed record JoinTurn(SavedState Own, string Host, int Declared)
 {
     /// <summary>The answers to <c>conf</c> of the other servers that run.</summary>
-    public IReadOnlyList<string> Answers { get; init; } = [];
+    public IReadOnlyList<string> Configurations { get; init; } = [];
 
-    /// <summary>For how long it has waited.</summary>
-    public TimeSpan Waited { get; init; }
+    /// <summary>The answers to <c>srvr</c> of the other servers that run.</summary>
+    public IReadOnlyList<string> Statuses { get; init; } = [];
 
-    /// <summary>The list of servers on its volume; "" if there is none.</summary>
-    public string Servers { get; init; } = "";
+    /// <summary>What the agents of the other servers have answered about their volumes.</summary>
+    public IReadOnlyList<SavedState> Peers { get; init; } = [];
 
-    /// <summary>Whether its volumes have a snapshot or a log.</summary>
-    public bool HasData { get; init; }
+    /// <summary>
+    /// The number of servers when all of them were last ready; 0 if that hasn't happened since the deployment was
+    /// created. Servers with a higher id have no vote yet.
+    /// </summary>
+    public int FormedSize { get; init; }
 
-    /// <summary>Whether the ensemble has ever been formed.</summary>
-    public bool IsFounded { get; init; }
+    /// <summary>The <see cref="JoinDecision.IsAhead"/> of the previous decision.</summary>
+    public bool WasAhead { get; init; }
 }

@@ -122,7 +122,7 @@ spec:
   - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
   ingress:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}}]
-    ports: [{port: 2181, protocol: TCP}, {port: 2888, protocol: TCP}, {port: 3888, protocol: TCP}]
+    ports: [{port: 2181, protocol: TCP}, {port: 2888, protocol: TCP}, {port: 3888, protocol: TCP}, {port: 6376, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 2181, protocol: TCP}]}
   podSelector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
   policyTypes: [Ingress, Egress]
@@ -254,7 +254,7 @@ metadata:
   namespace: default
   annotations: {pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
-stringData: {founded: yes}
+stringData: {founded: "3"}
 ---
 # Service zk-servers
 apiVersion: v1

@@ -5,51 +5,134 @@ namespace RedisInfra.Model.Tests.Zookeeper.Members;
 public sealed class JoinPlannerTests
 {
     private const string Leaderless = "This ZooKeeper instance is not currently serving requests\n";
-    private const string First = "server.1=zk-0:2888:3888:participant;0.0.0.0:2181\n";
-    private const string Third = "server.3=zk-2:2888:3888:participant;0.0.0.0:2181\n";
-
-    private static readonly JoinTurn s_first = new(1, "zk-0") { Waited = TimeSpan.FromMinutes(1) };
-
-    [Fact]
-    public void Next_FirstServerOfANewEnsemble_StartsItWithTheOnlyVote() =>
-        Assert.True(JoinPlanner.Next(s_first) is { Starts: true, Servers: First, VotesEmpty: true });
-
-    [Fact]
-    public void Next_EmptyServerThatMayHaveLostItsDisk_Waits() => Assert.All(
-        [
-            s_first with { IsFounded = true }, s_first with { Id = 2 }, s_first with { Answers = [Leaderless] },
-            s_first with { Waited = TimeSpan.Zero }, s_first with { Id = 2, Servers = First },
-        ],
-        turn => Assert.False(JoinPlanner.Next(turn).Starts));
+    private const string LeaderOfEpochTwo = "Zxid: 0x200000007\nMode: leader\n";
 
     [Theory]
-    [InlineData(1, "")]
-    [InlineData(2, "server.2=host:2888:3888:observer;0.0.0.0:2181\n")]
-    public void Next_OthersHaveALeader_JoinsTheNewestListWithoutVotingEmpty(int id, string added)
+    [InlineData(1)]
+    [InlineData(3)]
+    public void Next_AllDeclaredServersAreEmpty_TheFirstStartsWithTheOnlyVote(int declared)
     {
-        var decision = JoinPlanner.Next(new(id, "host")
-        {
-            Answers = [$"membership: \n{First}version=f", Leaderless, $"membership: \n{First}{Third}version=10"],
-        });
+        var decision = Next([.. Enumerable.Range(1, declared).Select(Empty)], id: 1);
 
-        Assert.Equal((true, First + Third + added, false), (decision.Starts, decision.Servers, decision.VotesEmpty));
+        Assert.True(decision is { Starts: true, VotesEmpty: true });
+        Assert.Equal(List(1), decision.Servers);
+    }
+
+    [Fact]
+    public void Next_EmptyServerThatMayHaveLostItsDisk_Waits()
+    {
+        var turn = new JoinTurn(Empty(1), "zk-1", Declared: 3) { Peers = [Empty(2), Empty(3)] };
+        JoinTurn[] turns =
+        [
+            turn with { Peers = [] },
+            turn with { Peers = [Empty(2)] },
+            turn with { Peers = [Empty(2), Empty(2)] },
+            turn with { Peers = [Empty(2), Kept(3, size: 3, version: 5)] },
+            turn with { Peers = [], Own = Empty(1) with { Servers = List(1) } },
+            turn with { FormedSize = 3 },
+            turn with { Own = Empty(2), Peers = [Empty(1), Empty(3)] },
+        ];
+
+        Assert.All(turns, waiting => Assert.False(JoinPlanner.Next(waiting).Starts));
+    }
+
+    [Fact]
+    public void Next_AfterADestroy_ServersWithDataStart_WhenAllHaveAnswered()
+    {
+        SavedState[] servers = [Empty(1), Kept(2, size: 3, version: 5), Kept(3, size: 3, version: 5)];
+
+        Assert.Equal([2, 3], Starting(servers));
+        Assert.False(JoinPlanner.Next(new(servers[1], "zk-2", Declared: 3) { Peers = [servers[2]] }).Starts);
     }
 
     [Theory]
-    [InlineData(false, false, true)]
-    [InlineData(false, true, false)]
-    [InlineData(true, false, false)]
-    public void Next_OwnList_IsKept_AndOnlyAnUnfinishedFoundingVotesEmpty(bool isFounded, bool hasData, bool votesEmpty)
-    {
-        var decision = JoinPlanner.Next(s_first with { Servers = First, IsFounded = isFounded, HasData = hasData });
+    [InlineData(9, new[] { 1 })]
+    [InlineData(2, new int[0])]
+    public void Next_AfterADestroy_TwoListsNeverBothStart(int versionOfFirst, int[] starting) => Assert.Equal(
+        starting,
+        Starting([Kept(1, size: 1, versionOfFirst), Kept(2, size: 3, version: 5), Kept(3, size: 3, version: 5)]));
 
-        Assert.Equal((true, null, votesEmpty), (decision.Starts, decision.Servers, decision.VotesEmpty));
+    [Fact]
+    public void Next_AfterADestroy_AVoterThatMissedOneChange_StartsWithTheOthers() => Assert.Equal(
+        [1, 2, 3],
+        Starting([Kept(1, size: 3, version: 5), Kept(2, size: 2, version: 4), Kept(3, size: 3, version: 5)]));
+
+    [Theory]
+    [InlineData(3, 3, true)]
+    [InlineData(3, 1, false)]
+    [InlineData(1, 3, false)]
+    public void Next_NobodyAnswers_OnlyAVoterOfTheFormedEnsembleStarts(int listed, int formed, bool starts)
+    {
+        var turn = new JoinTurn(Kept(id: listed, listed, version: 5), "zk", Declared: 3) { FormedSize = formed };
+
+        Assert.Equal(starts, JoinPlanner.Next(turn).Starts);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Next_RunningEnsembleDoesNotListIt_JoinsWithoutAVoteAndWithoutItsOldData(bool hasFiles)
+    {
+        var decision = JoinPlanner.Next(Running(hasFiles ? Kept(4, size: 5, version: 5) : Empty(4)));
+
+        Assert.True(decision is { Starts: true, VotesEmpty: false });
+        Assert.Equal($"{List(3)}server.4=host:2888:3888:observer;0.0.0.0:2181\n", decision.Servers);
+        Assert.Equal(hasFiles, decision.SetsDataAside);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, true)]
+    [InlineData(3, false)]
+    public void Next_RunningEnsembleListsIt_KeepsItsDataAndGetsThatList(int ownSize, bool getsList)
+    {
+        var decision = JoinPlanner.Next(Running(Kept(1, ownSize, version: 5)));
+
+        Assert.True(decision is { Starts: true, VotesEmpty: false, SetsDataAside: false });
+        Assert.Equal(getsList ? List(3) : null, decision.Servers);
+    }
+
+    [Theory]
+    [InlineData(1, 0x11, 2)]
+    [InlineData(1, 0x10, 3)]
+    [InlineData(4, 0x11, 2)]
+    public void Next_FilesNewerThanTheRunningEnsemble_WaitsAlsoDuringItsElections(int id, int version, int epoch)
+    {
+        var turn = Running(Kept(id, size: 5, version) with { Epoch = epoch });
+        var election = turn with { Configurations = [Leaderless], Statuses = [Leaderless], WasAhead = true };
+
+        Assert.True(JoinPlanner.Next(turn) is { Starts: false, IsAhead: true });
+        Assert.True(JoinPlanner.Next(election) is { Starts: false, IsAhead: true });
     }
 
     [Theory]
     [InlineData("secureClientPort=2182\n", true)]
     [InlineData("secureClientPort=-1\n", false)]
     [InlineData(Leaderless, false)]
-    public void Next_AnotherServerRuns_UsesTlsOnlyIfThatAcceptsIt(string answer, bool usesTls) =>
-        Assert.Equal(usesTls, JoinPlanner.Next(s_first with { Servers = First, Answers = [answer] }).MayUseTls);
+    public void Next_AnotherServerRuns_UsesTlsOnlyIfThatAcceptsIt(string answer, bool usesTls)
+    {
+        var turn = new JoinTurn(Kept(1, size: 3, version: 5), "zk-1", Declared: 3) { Configurations = [answer] };
+
+        Assert.Equal(usesTls, JoinPlanner.Next(turn).MayUseTls);
+    }
+
+    private static SavedState Empty(int id) => new(id);
+
+    private static SavedState Kept(int id, int size, long version) => new(id, true, List(size), version, Epoch: 2);
+
+    private static string List(int size) => string.Concat(
+        Enumerable.Range(1, size).Select(id => $"server.{id}=zk-{id}:2888:3888:participant;0.0.0.0:2181\n"));
+
+    private static JoinTurn Running(SavedState own) => new(own, "host", Declared: 5)
+    {
+        Configurations = [$"membership: \n{List(2)}version=f", Leaderless, $"membership: \n{List(3)}version=10"],
+        Statuses = ["Zxid: 0x100000009\nMode: follower\n", Leaderless, LeaderOfEpochTwo],
+        FormedSize = 3,
+    };
+
+    private static JoinDecision Next(SavedState[] servers, int id) => JoinPlanner.Next(
+        new(servers[id - 1], $"zk-{id}", servers.Length) { Peers = [.. servers.Where(server => server.Id != id)] });
+
+    private static int[] Starting(SavedState[] servers) =>
+        [.. servers.Select(server => server.Id).Where(id => Next(servers, id).Starts)];
 }

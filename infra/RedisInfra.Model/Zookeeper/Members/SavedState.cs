@@ -1,0 +1,9 @@
+namespace RedisInfra.Model.Zookeeper.Members;
+
+/// <summary>What the volumes of a ZooKeeper server hold. Agents send it to each other as JSON.</summary>
+/// <param name="Id">The server's id, from 1.</param>
+/// <param name="HasData">Whether there is a snapshot or a transaction log.</param>
+/// <param name="Servers">The lines "server.N=…" of its last configuration; "" if there is none.</param>
+/// <param name="Version">The version of that configuration; 0 if no leader has confirmed it.</param>
+/// <param name="Epoch">The epoch of the last leader that it has synchronized with; 0 if there was none.</param>
+public sealed record SavedState(int Id, bool HasData = false, string Servers = "", long Version = 0, long Epoch = 0);
