@@ -50,7 +50,7 @@ internal static class FormationRefusals
         }
     }
 
-    /// <summary>Reports owners of the same slots that have never met: they are parts of two clusters.</summary>
+    /// <summary>Reports owners of the same slots that are parts of two clusters.</summary>
     private static IEnumerable<Diagnostic> Strangers(FormationSituation situation)
     {
         var owners = situation.Owners.ToList();
@@ -59,21 +59,41 @@ internal static class FormationRefusals
             for (var j = i + 1; j < owners.Count; j++)
             {
                 var both = owners[i].Self.Slots.Intersect(owners[j].Self.Slots);
-                if (both.IsEmpty || owners[i].Knows(owners[j].Self.Id) || owners[j].Knows(owners[i].Self.Id))
+                if (both.IsEmpty || AreOfOneCluster(situation, owners[i], owners[j]))
                     continue;
                 yield return new Diagnostic("RI3012", Where(situation),
                     $"{owners[i].Member.Name} and {owners[j].Member.Name} both own slots {both}",
-                    "they have never met, so they are parts of two clusters",
+                    "one of them isn't known to the cluster of the other, so they are parts of two clusters",
                     OneStartsOver(situation, [owners[i], owners[j]]));
             }
         }
+    }
+
+    /// <summary>
+    /// A former master may not know its successor yet. But a member that only knows the others from an old nodes.conf
+    /// is no member: if it met them, its epoch could take their slots.
+    /// </summary>
+    private static bool AreOfOneCluster(FormationSituation situation, NodeView.Live first, NodeView.Live second)
+    {
+        var haveMet = first.Knows(second.Self.Id) || second.Knows(first.Self.Id);
+        return haveMet && !IsOutsider(situation, first) && !IsOutsider(situation, second);
+    }
+
+    /// <summary>Whether most of the other masters don't know a member.</summary>
+    private static bool IsOutsider(FormationSituation situation, NodeView.Live view)
+    {
+        var others = situation.Owners.Where(owner => owner.Self.Id != view.Self.Id).ToList();
+        return 2 * others.Count(owner => !owner.Knows(view.Self.Id)) > others.Count;
     }
 
     private static IEnumerable<Diagnostic> Data(FormationSituation situation)
     {
         foreach (var view in situation.Observed.Live.Where(view => view.KeyCount > 0))
         {
-            var isPart = situation.IsCovered && (!view.Self.Slots.IsEmpty || view.Self.IsReplica);
+            // The keys of a joining replica are only a copy if its master is one of the members.
+            var hasMaster = view.Self.Master is { } master && situation.Observed.ById(master) is not null;
+            var isReplica = view.Self.IsReplica && (hasMaster || !IsOutsider(situation, view));
+            var isPart = situation.IsCovered && (!view.Self.Slots.IsEmpty || isReplica);
             if (isPart)
                 continue;
             var why = situation.IsCovered

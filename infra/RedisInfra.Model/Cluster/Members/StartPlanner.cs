@@ -53,7 +53,8 @@ public static class StartPlanner
     /// </summary>
     private static NodeDecision Recall(MemberNames names, Answers answers)
     {
-        foreach (var (host, report) in answers.OrderByDescending(answer => answer.Value.Nodes?.CurrentEpoch))
+        var members = answers.Where(answer => !IsOutsider(answer.Value, answers));
+        foreach (var (host, report) in members.OrderByDescending(answer => answer.Value.Nodes?.CurrentEpoch))
         {
             var lines = report.Nodes?.Lines ?? [];
             if (lines.Where(line => !line.IsSelf && names.Of(line) == names.Host).MaxBy(line => line.Pong) is { } self)
@@ -70,6 +71,18 @@ public static class StartPlanner
             .Where(host => answers.GetValueOrDefault(host) is not ({ IsNew: true } or { Nodes: not null })).ToList();
         return silent is [] ? new(NodeStep.Start, "this member is new")
             : Wait($"this member is new or has lost its disk. No answer from {string.Join(' ', silent)}");
+    }
+
+    /// <summary>
+    /// Whether most members that have answered don't know this one. It may have started with the nodes.conf of an
+    /// earlier cluster, whose members had the same names and may have had higher epochs.
+    /// </summary>
+    private static bool IsOutsider(NodeReport report, Answers answers)
+    {
+        var tables = answers.Values.Select(answer => answer.Nodes).OfType<NodeTable>().Where(nodes => nodes.IsMember)
+            .ToList();
+        var unaware = tables.Count(nodes => nodes.Find(report.Nodes?.Self?.Id) is null);
+        return 2 * unaware > tables.Count;
     }
 
     /// <summary>

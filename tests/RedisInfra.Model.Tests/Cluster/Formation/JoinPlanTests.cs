@@ -138,6 +138,33 @@ public sealed class JoinPlanTests
         AssertRefused(cluster, "RI3011");
     }
 
+    [Theory]
+    [InlineData("it owns slots, and knows nobody", "RI3012")]
+    [InlineData("it owns slots, and the cluster has forgotten it", "RI3012")]
+    [InlineData("it is the replica of an earlier cluster", "RI3013")]
+    [InlineData("it is the replica of a master that is gone", "RI3013")]
+    public void Plan_AJoiningMemberWithOldFilesAndAHigherEpoch_IsRefused(string what, string code)
+    {
+        var cluster = Grown(3, 4, 1);
+        var joining = cluster["m-3-1"];
+        (joining.Epoch, joining.Keys) = (90, 5);
+        if (what.Contains("owns slots", StringComparison.Ordinal))
+        {
+            joining.Slots = SlotSet.Parse("100");
+        }
+        else
+        {
+            var slots = what.Contains("gone", StringComparison.Ordinal) ? SlotSet.Empty : SlotSet.Parse("5");
+            joining.Foreign.Add(Foreign(isConnected: false) with { Flags = NodeFlags.NoAddress, Slots = slots });
+            joining.Master = joining.Foreign[0].Id;
+        }
+
+        if (what.Contains("forgotten", StringComparison.Ordinal))
+            joining.Known.UnionWith(cluster["m-0-1"].Known);
+
+        AssertRefused(cluster, code);
+    }
+
     [Fact]
     public void Check_AnEmptyMaster_IsAnErrorExceptWhileItsShardJoins()
     {

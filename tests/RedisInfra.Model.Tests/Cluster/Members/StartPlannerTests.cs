@@ -104,6 +104,24 @@ public sealed class StartPlannerTests
             $"{StartPlanner.Next(turn, new Dictionary<string, NodeReport> { ["other"] = other }).Nodes}");
     }
 
+    [Fact]
+    public void MemberWithoutADisk_IgnoresAJoiningMemberWithTheNodesOfAnEarlierCluster()
+    {
+        const string Earlier = """
+            x 10.0.0.2:6379@16379,master master - 0 7 50 connected 0-9
+            y 10.0.0.9:6379@16379,joining master - 0 9 51 connected 10-200
+            """;
+        var turn = new StartTurn(s_names, new([]), new SavedData.None(), TimeSpan.FromSeconds(5), TimeSpan.Zero);
+        var answers = new Dictionary<string, NodeReport>
+        {
+            ["replica"] = Report("r", "cluster_current_epoch:4"),
+            ["other"] = Report("o", "cluster_current_epoch:4"),
+            ["joining"] = Report("y", "cluster_current_epoch:51", Earlier),
+        };
+
+        Assert.Equal("m", StartPlanner.Next(turn, answers).Nodes?.Self?.Id);
+    }
+
     [Theory]
     [InlineData(-1, "FA0161C001" + "F7810102030405060708020205016100" + "F50161" + "FF")]
     [InlineData(500, "FA0161C3020500" + "61" + "FA0B7265706C2D6F6666736574C1F401" + "FE00")]
