@@ -225,6 +225,7 @@ internal sealed class MemberSupervisor : ServerSupervisor
         return _running with
         {
             Phase = phase,
+            PastTerms = _terms.History.Numbers(),
             IsFromLog = state.IsFromLog,
             HasJoined = state.HasJoined,
             IsLeaving = File.Exists(Pod.PathOf(PodLayout.Leaving)),

@@ -103,6 +103,22 @@ public sealed class EmptyMemberTests : SetTest
         await Set.UntilAsync(async () => await Set.AskAsync(First, "GET", "key") == "1");
     }
 
+    [Fact]
+    public async Task Member_StartsWithALaterTermOfAnotherSet_KeepsItsKeys_AndTheMasterStays()
+    {
+        var master = await FillAsync();
+        var joining = Set.Members.First(member => member != master);
+        await Set.KillAsync(joining, withDisk: true);
+        SetServers.Seed(joining, new Term(long.MaxValue / 2, joining.Address), "SET|other|1");
+
+        await Set.StartAsync(joining);
+        await joining.UntilLoggedAsync("are from another set", Set.Deadline);
+
+        Assert.Equal("OK", await Set.AskAsync(master, "SET", "key", "1"));
+        Assert.Equal("1", await Set.AskAsync(joining, "GET", "other"));
+        Assert.DoesNotContain("has replaced it", master.Log);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

@@ -52,6 +52,10 @@ public static class MasterElection
             return turn.After(10, s_missing, Stand("the Sentinels haven't replaced it"));
         }
 
+        // Nobody knows the last master, as after a destroy: the files of all that answer may be outdated.
+        if (set.Named == Term.None && !set.Running.Any(member => member.HasJoined))
+            return Hold(s_missing);
+
         // If all that answer have restarted, the master may have taken writes after they had stopped.
         var hasWitness = set.Running.Any(one => one.HasJoined || one.Host == set.Latest.Master);
         return hasWitness && IsMajority(set.Running.Count(), set.DeclaredMembers)

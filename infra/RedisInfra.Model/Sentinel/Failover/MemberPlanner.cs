@@ -103,6 +103,13 @@ public static class MemberPlanner
     private static MemberDecision AsReplica(MemberTurn turn)
     {
         var (self, master) = (turn.Self, turn.Set.Master);
+        // Without data it has nothing to lose, and copies the master like a new member.
+        if (turn.Set.HasForeignTerm(self) && (master is null || self.Contents != Contents.Nothing))
+        {
+            return Hold("its files have a later term than the set, and are from another set: see \"If a member has the "
+                + "files of another set\" in docs/explanation/sentinel-failover.md");
+        }
+
         if (master is null)
         {
             return self.IsLinkUp && self.UpstreamPort != turn.Port ? Follow(self.Upstream!, "the port has changed")

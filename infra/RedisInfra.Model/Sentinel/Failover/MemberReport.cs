@@ -11,6 +11,9 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>A replica confirms its offset every second.</summary>
     private const int MaxLagSeconds = 2;
 
+    /// <summary>The numbers of the last terms that its data has been in; null if its agent didn't answer.</summary>
+    public IReadOnlyList<long>? PastTerms { get; init; }
+
     /// <summary>Whether it is a master.</summary>
     public bool IsMaster { get; init; }
 

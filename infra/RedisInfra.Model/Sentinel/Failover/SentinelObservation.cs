@@ -9,14 +9,14 @@ public sealed record SentinelObservation(
     IReadOnlyList<string> DeclaredMembers, IReadOnlyList<string> DeclaredSentinels,
     IReadOnlyList<MemberReport> Members, IReadOnlyList<SentinelReport> Sentinels)
 {
-    /// <summary>The members whose servers answer.</summary>
-    public IEnumerable<MemberReport> Running => Members.Where(member => member.Phase == MemberPhase.Running);
+    /// <summary>The members whose servers answer, without those that have <see cref="HasForeignTerm"/>.</summary>
+    public IEnumerable<MemberReport> Running => Trusted.Where(member => member.Phase == MemberPhase.Running);
 
     /// <summary>The latest term that a Sentinel knows.</summary>
     public Term Named => Term.Latest(Sentinels.Select(sentinel => sentinel.Term));
 
     /// <summary>The latest term that anybody knows.</summary>
-    public Term Latest => Term.Latest(Members.Select(member => member.Term).Append(Named));
+    public Term Latest => Term.Latest(Trusted.Select(member => member.Term).Append(Named));
 
     /// <summary>The master of the latest term; null unless it answers as a master.</summary>
     public MemberReport? Master => Running.FirstOrDefault(member => member.IsMaster && member.Host == Latest.Master);
@@ -26,6 +26,24 @@ public sealed record SentinelObservation(
 
     /// <summary>Whether a Sentinel that knows the latest term tries to promote a replica.</summary>
     public bool IsPromoting => Sentinels.Any(sentinel => sentinel.IsPromoting && !Named.IsAfter(sentinel.Term));
+
+    private IEnumerable<MemberReport> Trusted => Members.Where(member => !HasForeignTerm(member));
+
+    /// <summary>
+    /// Whether a member has just started with a later term than the members that serve, although its data has never
+    /// been in their term. Such files are from another life of the set, and their term must not depose the master.
+    /// </summary>
+    public bool HasForeignTerm(MemberReport member)
+    {
+        if (member.HasJoined || member.IsMaster || member.PastTerms is null || !member.Term.IsAfter(Named))
+            return false;
+
+        // The term of the serving members only counts if the Sentinels confirm it: otherwise they may be behind.
+        var served = Term.Latest(Members.Where(other => other.HasJoined).Select(other => other.Term));
+        var confirmations = Sentinels.Count(sentinel => sentinel.Term.Number == served.Number);
+        var isConfirmed = served != Term.None && 2 * confirmations > DeclaredSentinels.Count;
+        return isConfirmed && !member.PastTerms.Contains(served.Number);
+    }
 
     /// <summary>
     /// A new term. Its number is at least the time in seconds, so it is also after the terms that only absent members

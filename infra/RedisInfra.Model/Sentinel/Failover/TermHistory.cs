@@ -12,6 +12,9 @@ public sealed record TermHistory(IReadOnlyList<Term> Terms)
         Terms.FirstOrDefault(term => term.ReplicationId == replicationId)
         ?? (Terms is [var last, ..] ? last : Term.None);
 
+    /// <summary>The numbers of all its terms, the latest first.</summary>
+    public IReadOnlyList<long> Numbers() => [.. Terms.Select(term => term.Number)];
+
     /// <summary>The history after the data has reached a term.</summary>
     public TermHistory With(Term term) => new([term, .. Terms.Take(MaxTerms - 1)]);
 }

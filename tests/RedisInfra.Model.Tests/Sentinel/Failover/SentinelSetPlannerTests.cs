@@ -69,6 +69,52 @@ public sealed class SentinelSetPlannerTests
         Assert.Equal(step, StepAfterWaiting(self, set, 3_600));
     }
 
+    [Fact]
+    public void FirstElection_WhileADeclaredMemberIsAway_Waits_EvenForAFormerMasterWithKeys()
+    {
+        var former = Replica("m1", s_second) with { IsFromLog = true };
+        var empty = new MemberReport("m2", MemberPhase.Running, Term.None);
+        var set = Set(s_sentinel, former, empty) with { Sentinels = [] };
+
+        Assert.Equal(MemberStep.Wait, StepAfterWaiting(former, set, 3_600));
+    }
+
+    [Theory]
+    [InlineData(Contents.Keys, MemberStep.Wait)]
+    [InlineData(Contents.Nothing, MemberStep.Follow)]
+    public void Member_WithALaterTermOfAnotherSet_DoesNotDeposeTheMaster(Contents contents, MemberStep step)
+    {
+        var master = s_master with { HasJoined = true, Contents = Contents.Keys };
+        var joining = Replica("m2", new(9, "m2", "x")) with { PastTerms = [9, 1], Contents = contents };
+        var set = Set(s_sentinel, master, joining) with { Sentinels = [s_sentinel, s_sentinel] };
+
+        Assert.Equal(MemberStep.Stay, StepAfterWaiting(master, set, 3_600));
+        Assert.Equal(step, StepAfterWaiting(joining, set, 3_600));
+        Assert.Equal(s_second.Number, SentinelPlanner.ToMonitor(set).Number);
+    }
+
+    [Fact]
+    public void Member_WithALaterTermOfAnotherSet_IsNotElectedWhenTheMasterEnds()
+    {
+        var ended = s_master with { Phase = MemberPhase.Stopped, InSync = ["m0"] };
+        var replica = Replica("m0", s_second) with { HasJoined = true };
+        var joining = Replica("m2", new(9, "m2", "x")) with { PastTerms = [9] };
+        var set = Set(s_sentinel, replica, ended, joining) with { Sentinels = [s_sentinel, s_sentinel] };
+
+        Assert.Equal(MemberStep.Promote, StepAfterWaiting(replica, set, 0));
+        Assert.Equal(MemberStep.Wait, StepAfterWaiting(joining, set, 3_600));
+    }
+
+    [Fact]
+    public void Member_WhoseLaterTermContinuesThatOfTheMaster_DeposesIt()
+    {
+        var master = s_master with { HasJoined = true };
+        var successor = Replica("m2", new(9, "m2", "x")) with { PastTerms = [9, s_second.Number] };
+        var set = Set(s_sentinel, master, successor) with { Sentinels = [s_sentinel, s_sentinel] };
+
+        Assert.Equal(MemberStep.Detach, StepAfterWaiting(master, set, 0));
+    }
+
     private static MemberReport Replica(string host, Term term) =>
         new(host, MemberPhase.Running, term) { Contents = Contents.Keys, ReplicationId = term.ReplicationId };
 

@@ -41,6 +41,7 @@ internal sealed class SimulatedServer(SetWorld world, string host) : SimulatedNo
     public MemberReport Report(Term? term = null) =>
         new(Host, Phase, term ?? History.Of(_isFromLog ? null : _stream.Id))
         {
+            PastTerms = term is null ? History.Numbers() : null,
             IsMaster = IsMaster,
             Upstream = Upstream,
             UpstreamPort = Port,
