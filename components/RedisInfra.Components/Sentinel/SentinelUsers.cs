@@ -39,12 +39,9 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         var lines = args.DefaultUser
             ? ServerUsers.LinesOf(password, previous, sentinels, ofSentinels: true)
             : ServerUsers.LinesWithoutDefault(sentinels);
-        // Proxies from before there were agents need it to follow the handover in the update that replaces them.
-        IEnumerable<SystemUser> proxy = scope.Spec.HasProxies ? [SystemUser.Proxy] : [];
         return new SentinelUsers(members, sentinels, PodCredentials.Of(
             scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
-            [SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, SystemUser.Sentinel, .. proxy,
-                .. scope.OptionalUsers],
+            [SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, SystemUser.Sentinel, .. scope.OptionalUsers],
             members.Lines,
             [(LiveSettings.File, LiveSettings.Of(scope, args))], args.SystemUsersRevision, lines,
             tls: ServerTls.Of(

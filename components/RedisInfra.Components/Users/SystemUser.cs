@@ -45,12 +45,9 @@ internal sealed record SystemUser(string Task, string? Rules, string? SentinelRu
         + " +client|kill +script|kill",
         "&* +ping +publish +client|setname +sentinel|is-master-down-by-addr");
 
-    /// <summary>
-    /// The user with which proxies follow the master, and ask which ring they must use. Only those from before there
-    /// were agents need the rules after <c>+function|list</c>, until the update has replaced them.
-    /// </summary>
+    /// <summary>The user with which twemproxy's agents follow the master, and ask which ring they must use.</summary>
     public static SystemUser Proxy { get; } = new(
-        "proxy", "resetchannels +client|kill +function|list ~redisinfra:* +get +info +ping",
+        "proxy", "resetchannels +client|kill +function|list",
         "resetchannels &+switch-master +subscribe +sentinel|get-master-addr-by-name");
 
     /// <summary>

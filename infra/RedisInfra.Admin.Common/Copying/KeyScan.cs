@@ -1,5 +1,4 @@
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Admin.Copying;
 
@@ -23,7 +22,7 @@ internal sealed class KeyScan(KeyServer server, string? pattern = null)
             token);
         _cursor = reply.Items[0].Text;
         IsDone = _cursor == "0";
-        return [.. reply.Items[1].Items.Select(key => key.Bytes).Where(key => !RingOwnKeys.Contains(key.Span))];
+        return [.. reply.Items[1].Items.Select(key => key.Bytes)];
     }
 
     /// <summary>Calls <paramref name="act"/> with each part until the end.</summary>

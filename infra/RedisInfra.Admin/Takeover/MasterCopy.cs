@@ -7,7 +7,6 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
-using RedisInfra.Model.Twemproxy.Ring;
 using static RedisInfra.Admin.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
@@ -114,10 +113,7 @@ internal sealed class MasterCopy : IAsyncDisposable
         await (_tracker?.CatchUpAsync(token) ?? Task.CompletedTask);
         var (changed, isFlushed) = _changed.Take();
         var replies = await Server.SendAsync(
-            [
-                Of("INFO", "all"), FunctionLibrary.Question, _master.Node is null ? Of("PING") : Of("CLUSTER", "NODES"),
-                .. RingOwnKeys.Names.Select(name => Of("PTTL", name)),
-            ],
+            [Of("INFO", "all"), FunctionLibrary.Question, _master.Node is null ? Of("PING") : Of("CLUSTER", "NODES")],
             token);
         var (before, info) = (_info, _info = InfoText.Parse(replies[0].Text));
         if (ChangeIn(info, replies[2].Text, isFlushed) is { } change)
@@ -125,7 +121,7 @@ internal sealed class MasterCopy : IAsyncDisposable
         Libraries = replies[1].IsError && info.Number("number_of_libraries") > 0
             ? throw new RedisErrorException($"FUNCTION LIST at {Server.Name}", replies[1].Text)
             : [.. TargetServers.LibrariesIn(replies[1])];
-        Lasting = info.KeyCount - info.ExpiringKeyCount - replies[3..].Count(reply => reply.Integer == -1);
+        Lasting = info.KeyCount - info.ExpiringKeyCount;
 
         // A server that doesn't count its commands may have run any.
         var usesGroups = GroupCalls(info) != GroupCalls(before) || info.Calls("info") == 0;

@@ -57,9 +57,6 @@ internal sealed partial record NodeMessage
             RespCommand.Of("CONFIG", "GET", NodeTimeout, NoFailover), RespCommand.Of("PING"),
         ]);
 
-        // In pods from before there were agents, such a server answers for a member without a disk.
-        if (replies[0].IsError && replies[0].Text.StartsWith("ERR unknown command", StringComparison.Ordinal))
-            return new() { IsEmpty = true, IsNew = true };
         return replies[..4].Any(reply => reply.IsError) || InfoText.Parse(replies[2].Text).Number("loading") == 1
             ? new() : new()
             {

@@ -9,7 +9,7 @@ namespace RedisInfra.Agent;
 
 /// <summary>
 /// Asks other members of the cluster: their agents, and only if those don't answer their servers, because TLS costs
-/// memory. Then the agent is restarting, has another password, or the pod is from before there were agents.
+/// memory. Then the agent is restarting, or has another password.
 /// </summary>
 internal sealed class NodePeers(Pod pod)
 {

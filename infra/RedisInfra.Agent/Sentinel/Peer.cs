@@ -51,8 +51,8 @@ internal sealed class Peer(Pod pod, string host)
     }
 
     /// <summary>
-    /// Its agent is restarting, has another password, or the pod is from before there were agents. Without its term, a
-    /// member's data can't be compared, so it only counts if it is a master.
+    /// Its agent is restarting, or has another password. Without its term, a member's data can't be compared, so it
+    /// only counts if it is a master.
     /// </summary>
     private async Task<PeerMessage?> AskServerAsync(bool isSentinel, CancellationToken token)
     {

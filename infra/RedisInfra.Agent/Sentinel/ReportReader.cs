@@ -2,7 +2,6 @@ using System.Globalization;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
-using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Agent;
 
@@ -16,9 +15,7 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
         var replies = await send(
             [RespCommand.Of("INFO", "replication", "persistence", "memory", "keyspace"), RespCommand.Of("PING")]);
         var info = InfoText.Parse(Checked(replies[0]).Text);
-        var ownKeys = info.KeyCount == 0 || info.KeyCount > RingOwnKeys.Names.Count || info.Number("loading") == 1
-            ? 0 : Checked((await send([RespCommand.Of(["EXISTS", .. RingOwnKeys.Names])]))[0]).Integer;
-        return MemberReport.Of(host, info, ownKeys) with { HasDiskError = replies[1].ErrorCode == "MISCONF" };
+        return MemberReport.Of(host, info) with { HasDiskError = replies[1].ErrorCode == "MISCONF" };
     }
 
     /// <summary>Null if it doesn't monitor this master.</summary>

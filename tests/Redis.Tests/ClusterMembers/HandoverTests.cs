@@ -25,7 +25,6 @@ public sealed class HandoverTests : IAsyncLifetime
 
     public async Task DisposeAsync() => await _pods.DisposeAsync();
 
-    /// <summary>A pod from before there were agents is like one whose agent is down.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

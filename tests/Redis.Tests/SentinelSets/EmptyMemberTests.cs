@@ -61,9 +61,9 @@ public sealed class EmptyMemberTests : SetTest
     }
 
     [Fact]
-    public async Task Member_WithOnlyOwnKeysAndFunctions_WaitsForTheOthers_AndFollowsKeysOfALowerTerm()
+    public async Task Member_WithOnlyFunctions_WaitsForTheOthers_AndFollowsKeysOfALowerTerm()
     {
-        SetServers.Seed(First, TermOf(2, First), "SET|redisinfra:ring|1", "SET|redisinfra:ring-move|1", Function);
+        SetServers.Seed(First, TermOf(2, First), Function);
         SetServers.Seed(Third, TermOf(1, Third), "SELECT|3", "SET|key|1");
         await Task.WhenAll(Set.StartAsync(First), Set.StartAsync(Second));
         await NobodyIsElectedAsync(First);

@@ -4,7 +4,6 @@ using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tracking;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
@@ -71,9 +70,13 @@ internal sealed class RingKeyMover
     }
 
     /// <summary>The server that a key leaves for; -1 if it doesn't leave this one.</summary>
-    private int NewOwner(ReadOnlySpan<byte> key) => !RingOwnKeys.Contains(key)
-        && _context.Change.OldOwner(key) == _source && _context.Change.NewOwner(key) is var owner && owner != _source
-            ? owner : -1;
+    private int NewOwner(ReadOnlySpan<byte> key)
+    {
+        if (_context.Change.OldOwner(key) != _source)
+            return -1;
+        var owner = _context.Change.NewOwner(key);
+        return owner == _source ? -1 : owner;
+    }
 
     /// <summary>Checks all copies after the server was emptied: their keys may not exist any more.</summary>
     private async Task LookAtCopiesAsync(CancellationToken cancellationToken)

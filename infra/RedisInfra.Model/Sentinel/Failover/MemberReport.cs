@@ -71,8 +71,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>What a server says, without what only its agent knows.</summary>
     /// <param name="host">Its host name.</param>
     /// <param name="info">The sections replication, persistence, memory and keyspace of its INFO.</param>
-    /// <param name="ownKeys">How many of its keys are those of RedisInfra.</param>
-    public static MemberReport Of(string host, InfoText info, long ownKeys) =>
+    public static MemberReport Of(string host, InfoText info) =>
         new(host, info.Number("loading") == 1 ? MemberPhase.Loading : MemberPhase.Running, Term.None)
         {
             IsMaster = info.Text("role") == "master",
@@ -80,7 +79,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             UpstreamPort = (int)info.Number("master_port"),
             IsLinkUp = info.Text("master_link_status") == "up",
             IsHandingOver = info.Text("master_failover_state") is not ("no-failover" or ""),
-            Contents = info.KeyCount > ownKeys ? Contents.Keys
+            Contents = info.KeyCount > 0 ? Contents.Keys
                 : info.Number("number_of_functions") > 0 ? Contents.Functions : Contents.Nothing,
             ReplicationId = info.Text("master_replid"),
             Offset = info.Number("master_repl_offset"),

@@ -468,7 +468,6 @@ files:
   internal: plain
   ports: plain
   provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-  proxy: e6c2b3eb33e8350e602c22c025ac5f5a9bcfe3e7495641a81e8c2235b1d4ce59
   replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
   sentinel: e61cb5c178866c284b11040b953dc6e869c2402203803e6b521183e65e4b6991
   settings: |
@@ -484,14 +483,12 @@ users:
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 &* +@all
     user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels +@connection +info +role +sentinel
     user redisinfra-sentinel reset on #ef73f6ea9edf921ac5c1b86c2b67d2f21d7f78aba6bd38a7dbd0411cdcb48646 &* +ping +publish +client|setname +sentinel|is-master-down-by-addr
-    user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels &+switch-master +subscribe +sentinel|get-master-addr-by-name
   users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
     user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
     user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +replconf +ping
     user redisinfra-sentinel reset on #ef73f6ea9edf921ac5c1b86c2b67d2f21d7f78aba6bd38a7dbd0411cdcb48646 &* +multi +slaveof +ping +exec +subscribe +psubscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill
-    user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels +client|kill +function|list ~redisinfra:* +get +info +ping
 ---
 # Preflight cache-preflight
 certificates: []
