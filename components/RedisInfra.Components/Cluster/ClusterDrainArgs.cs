@@ -32,11 +32,6 @@ internal sealed class ClusterDrainArgs : ResourceArgs
     [Input("username")]
     public Input<string>? Username { get; set; }
 
-    /// <summary>The TLS settings of connections to the members.</summary>
-    /// <value>Off unless set.</value>
-    [Input("tls")]
-    public Input<ServerTlsArgs>? Tls { get; set; }
-
     /// <summary>The Kubernetes cluster through which the members are reached.</summary>
     /// <value>Direct connections to host:port unless set.</value>
     [Input("kubernetes")]

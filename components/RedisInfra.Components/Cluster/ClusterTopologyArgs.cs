@@ -23,11 +23,6 @@ internal sealed class ClusterTopologyArgs : ResourceArgs
     [Input("username")]
     public Input<string>? Username { get; set; }
 
-    /// <summary>The TLS settings of connections to the members.</summary>
-    /// <value>Off unless set.</value>
-    [Input("tls")]
-    public Input<ServerTlsArgs>? Tls { get; set; }
-
     /// <summary>
     /// The cluster-node-timeout of the members. It is reduced while the cluster is formed, and then restored.
     /// </summary>

@@ -80,11 +80,6 @@ internal sealed class SentinelTopologyArgs : ResourceArgs
     [Input("sentinelUsername")]
     public Input<string>? SentinelUsername { get; set; }
 
-    /// <summary>The TLS settings of connections to servers and Sentinels.</summary>
-    /// <value>Off unless set.</value>
-    [Input("tls")]
-    public Input<ServerTlsArgs>? Tls { get; set; }
-
     /// <summary>The Kubernetes cluster through which the pods are reached, and what to do with their claims.</summary>
     /// <value>Direct connections to host:port unless set.</value>
     [Input("kubernetes")]

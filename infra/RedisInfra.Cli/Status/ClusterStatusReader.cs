@@ -59,9 +59,6 @@ internal static class ClusterStatusReader
     {
         User = record.Username,
         Password = record.Password,
-        Tls = record.UsesTls
-            ? new TlsSettings { CaCertificate = record.CaCertificate, SkipNameCheck = record.SkipsNameCheck }
-            : null,
     };
 
     private static async Task<(string Name, InfoText? Info)> AskInfoAsync(

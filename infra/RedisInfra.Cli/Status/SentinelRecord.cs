@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Sentinel.Declared;
 
 namespace RedisInfra.Cli.Status;
@@ -26,9 +25,6 @@ internal sealed record SentinelRecord
     /// <summary>Reads the inputs of a SentinelTopology, secrets in clear.</summary>
     public static SentinelRecord Parse(JsonObject inputs)
     {
-        var tls = inputs["tls"] is JsonObject one && Flag(one, "enabled")
-            ? new TlsSettings { CaCertificate = Text(one, "caCertificate"), SkipNameCheck = Flag(one, "skipNameCheck") }
-            : null;
         return new SentinelRecord
         {
             Set = new DeclaredSet(Text(inputs, "masterName") ?? "", Members(inputs, "members"),
@@ -37,13 +33,11 @@ internal sealed record SentinelRecord
             {
                 User = Text(inputs, "username"),
                 Password = Text(inputs, "password"),
-                Tls = tls,
             },
             Sentinels = new ClusterAccess
             {
                 User = Text(inputs, "sentinelUsername"),
                 Password = Text(inputs, "sentinelPassword"),
-                Tls = tls,
             },
             Pods = PodPlace.Read(inputs["kubernetes"]),
         };
@@ -60,6 +54,4 @@ internal sealed record SentinelRecord
     // All numbers of a state are doubles.
     private static int Number(JsonObject of, string name) =>
         of[name] is JsonValue value ? (int)value.GetValue<double>() : 0;
-
-    private static bool Flag(JsonObject of, string name) => of[name] is JsonValue value && value.GetValue<bool>();
 }

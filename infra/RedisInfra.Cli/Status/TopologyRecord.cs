@@ -18,12 +18,6 @@ internal sealed record TopologyRecord
 
     public string? Username { get; init; }
 
-    public bool UsesTls { get; init; }
-
-    public string? CaCertificate { get; init; }
-
-    public bool SkipsNameCheck { get; init; }
-
     /// <summary>The cluster and the namespace of the pods; null: members are reached at their host and port.</summary>
     public PodPlace? Pods { get; init; }
 
@@ -32,16 +26,12 @@ internal sealed record TopologyRecord
     /// <summary>Reads the inputs of a ClusterTopology, secrets in clear.</summary>
     public static TopologyRecord Parse(JsonObject inputs)
     {
-        var tls = inputs["tls"] as JsonObject;
         return new TopologyRecord
         {
             Name = Text(inputs, "clusterName") ?? "",
             Members = [.. (inputs["members"] as JsonArray ?? []).OfType<JsonObject>().Select(ParseMember)],
             Password = Text(inputs, "password"),
             Username = Text(inputs, "username"),
-            UsesTls = Flag(tls, "enabled"),
-            CaCertificate = Text(tls, "caCertificate"),
-            SkipsNameCheck = Flag(tls, "skipNameCheck"),
             Pods = PodPlace.Read(inputs["kubernetes"]),
         };
     }
@@ -50,10 +40,8 @@ internal sealed record TopologyRecord
         Text(member, "name") ?? "", Number(member, "shard"), Number(member, "index"), Text(member, "host") ?? "",
         Number(member, "port"));
 
-    private static string? Text(JsonObject? of, string name) => of?[name] is JsonValue v ? v.ToString() : null;
+    private static string? Text(JsonObject of, string name) => of[name] is JsonValue v ? v.ToString() : null;
 
     // All numbers of a state are doubles.
     private static int Number(JsonObject of, string name) => of[name] is JsonValue v ? (int)v.GetValue<double>() : 0;
-
-    private static bool Flag(JsonObject? of, string name) => of?[name] is JsonValue v && v.GetValue<bool>();
 }

@@ -46,7 +46,6 @@ internal sealed record TopologyInputs(DesiredCluster Desired, ClusterAccess Acce
             User = user,
             Password = password,
             Other = reader.OtherLogin("username", "password"),
-            Tls = TlsInputs.Read(reader),
         };
     }
 }

@@ -40,7 +40,6 @@ internal sealed record SentinelInputs(
             MinReplicas = reader.Number("minReplicas", 0, MostMembers),
             MinReplicasMaxLagSeconds = reader.Number("minReplicasMaxLagSeconds", 1, MostMilliseconds / 1000),
         };
-        var tls = TlsInputs.Read(reader);
         var (password, user) = (reader.Text("password"), reader.Text("username"));
         var (watchPassword, watchUser) = (reader.Text("watchPassword"), reader.Text("watchUsername"));
         var own = new ClusterAccess
@@ -48,7 +47,6 @@ internal sealed record SentinelInputs(
             User = reader.Text("sentinelUsername"),
             Password = reader.Text("sentinelPassword"),
             Other = reader.OtherLogin("sentinelUsername", "sentinelPassword"),
-            Tls = tls,
         };
         var kubernetes = KubernetesSettings.Read(reader);
         if (name is not null && members is not null && sentinels is not null && quorum is not null)
@@ -64,7 +62,6 @@ internal sealed record SentinelInputs(
                 User = user,
                 Password = password,
                 Other = reader.OtherLogin("username", "password"),
-                Tls = tls,
             },
             own,
             watchUser ?? user, watchPassword ?? password, kubernetes);

@@ -13,7 +13,6 @@ public class TopologyRecordTests
             {
               "clusterName": "orders", "password": "sesame", "username": "admin",
               "members": [{ "name": "orders-2-1", "shard": 2.0, "index": 1.0, "host": "orders-2-1.n", "port": 6379.0 }],
-              "tls": { "enabled": true, "caCertificate": "PEM", "skipNameCheck": true },
               "kubernetes": { "namespace": "shop", "context": "lab", "claimPolicy": "retain" }
             }
             """)!);
@@ -21,17 +20,14 @@ public class TopologyRecordTests
         Assert.Equal("orders", record.Name);
         Assert.Equal(new Member("orders-2-1", 2, 1, "orders-2-1.n", 6379), Assert.Single(record.Members));
         Assert.Equal(("sesame", "admin"), (record.Password, record.Username));
-        Assert.True(record.UsesTls && record.SkipsNameCheck);
-        Assert.Equal("PEM", record.CaCertificate);
         Assert.Equal(new PodPlace("shop", "lab", null), record.Pods);
     }
 
     [Fact]
-    public void Parse_OptionalInputsAbsent_MeansDirectAndPlain()
+    public void Parse_OptionalInputsAbsent_MeansDirect()
     {
         var record = TopologyRecord.Parse((JsonObject)JsonNode.Parse("""{ "clusterName": "c", "members": [] }""")!);
         Assert.Null(record.Password);
-        Assert.False(record.UsesTls);
         Assert.Null(record.Pods);
     }
 

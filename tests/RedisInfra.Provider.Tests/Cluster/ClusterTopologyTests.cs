@@ -34,7 +34,6 @@ public sealed class ClusterTopologyTests
             ("password", new PropertyValue("short")),
             ("nodeTimeoutMs", new PropertyValue(3)),
             ("replicas", new PropertyValue(1)),
-            ("tls", Bags.Map(("enabled", new PropertyValue("yes")), ("caCertificate", new PropertyValue("none")))),
             ("kubernetes", Bags.Map(("claimPolicy", new PropertyValue("keep"))))));
 
         Assert.Equal(
@@ -43,7 +42,6 @@ public sealed class ClusterTopologyTests
                 "members[0].port RI3103",
             "members[1].colour RI3102", "members[1].host RI3103", "members[1].index RI3103", "members[1].port RI3103",
             "members[1].shard RI3103", "nodeTimeoutMs RI3103", "password RI3106", "replicas RI3102",
-            "tls.caCertificate RI3111", "tls.enabled RI3103",
         ], failures);
     }
 

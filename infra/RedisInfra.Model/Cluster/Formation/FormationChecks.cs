@@ -120,7 +120,7 @@ internal static class FormationChecks
                 "Set cluster-enabled yes in its redis.conf and restart it"),
             _ => new Diagnostic("RI3004", where, $"TLS failed: {view.Detail}",
                 "the server's certificate must be trusted and contain the member's host name",
-                "Set the CA that signed it, or skipNameCheck if only the name differs"),
+                "Set the CA that signed it, or pass --skip-name-check if only the name differs"),
         };
     }
 
