@@ -33,7 +33,7 @@ public sealed class RedisCluster : RedisComponent
         ClusterServices.Protect(scope);
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var takeover = new TakeoverSteps(
-            scope, BackupTopology.Cluster, args, spec.Shards,
+            scope, BackupTopology.Cluster, args, spec.Shards, spec.ReplicasPerShard,
             TakeoverSteps.RouteOf(scope, scope.Layout.ServiceName, Labels.Selector(name)));
         scope = takeover.After(scope);
         (scope, var restore, var backups) = ServerBackups.Of(scope, args, BackupTopology.Cluster, scope.Hosts);

@@ -61,7 +61,7 @@ internal static class SentinelServices
         var sentinels = TakeoverSteps.RouteOf(
             scope, layout.SentinelName, Labels.SentinelSelector(name), "sentinel", SentinelDefaults.Port);
         return new(
-            scope, BackupTopology.Sentinel, scope.Args, 1, writes,
+            scope, BackupTopology.Sentinel, scope.Args, 1, scope.Args.ReplicasPerShard, writes,
             (sentinels, layout.MasterName, scope.Args.SentinelPassword));
     }
 

@@ -45,7 +45,8 @@ public sealed class RedisStandalone : RedisComponent
             scope.FromJobs());
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var takeover = new TakeoverSteps(
-            scope, BackupTopology.Standalone, args, 1, TakeoverSteps.RouteOf(scope, spec.ServiceName, spec.Selector));
+            scope, BackupTopology.Standalone, args, shards: 1, replicas: 0,
+            TakeoverSteps.RouteOf(scope, spec.ServiceName, spec.Selector));
         scope = takeover.After(scope);
         // The pod of a Deployment has no DNS name, so backups and the exporter use the Service.
         var host = HostOf(scope);

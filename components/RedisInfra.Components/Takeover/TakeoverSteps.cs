@@ -22,10 +22,11 @@ internal sealed class TakeoverSteps
     /// <param name="topology">Its topology.</param>
     /// <param name="server">The arguments of its servers.</param>
     /// <param name="shards">The number of its masters.</param>
+    /// <param name="replicas">The number of replicas of each master.</param>
     /// <param name="data">Its Service for writes; null if it has none.</param>
     /// <param name="sentinels">The Service of its Sentinels, the name of their master, and their password.</param>
     public TakeoverSteps(
-        RedisScope scope, BackupTopology topology, IRedisServer server, int shards, AliasRoute? data,
+        RedisScope scope, BackupTopology topology, IRedisServer server, int shards, int replicas, AliasRoute? data,
         (AliasRoute Route, string MasterName, Input<string>? Password)? sentinels = null)
     {
         var args = scope.Shared;
@@ -49,6 +50,7 @@ internal sealed class TakeoverSteps
                 {
                     Name = $"{scope.Parent.GetType().Name} \"{scope.Name}\"",
                     Topology = topology,
+                    ReplicasPerShard = replicas,
                     Memory = config.Budget.Data * shards,
                     Databases = RestoreJob.DatabasesOf(topology, config.Extra),
                     Policy = policy,

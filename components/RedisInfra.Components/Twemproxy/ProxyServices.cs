@@ -38,6 +38,7 @@ internal static class ProxyServices
     /// <summary>Declares the first step of a takeover, which needs a single pool. Aliases lead to all pools.</summary>
     public static TakeoverSteps Takeover(TwemproxyScope scope) => new(
         scope, BackupTopology.Twemproxy, scope.Args.Pools[0], scope.Args.Pools[0].Shards,
+        scope.Args.Pools[0].ReplicasPerShard,
         new(
             scope.Layout.ServiceName, Labels.ProxySelector(scope.Name),
             [.. scope.Spec.Rings.Select(ring => new ServicePort(ring.Name, ring.Port, $"{ring.Port}"))], ""));

@@ -1,4 +1,6 @@
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Admin.Copying;
 
@@ -7,36 +9,57 @@ namespace RedisInfra.Admin.Copying;
 /// crash or a failover soon after a copy could lose them.
 /// </summary>
 /// <param name="server">The server.</param>
+/// <param name="replicas">The number of replicas that it should have.</param>
 /// <param name="time">The clock.</param>
-/// <param name="failed">Makes the exception for a reason why they aren't kept.</param>
-internal sealed class DurabilityWait(KeyServer server, TimeProvider time, Func<string, Exception> failed)
+/// <param name="failed">Makes the exception for a reason why the keys aren't safe.</param>
+internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvider time, Func<string, Exception> failed)
 {
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The time for appendfsync everysec: one second, and another one if the disk is busy (aof.c).</summary>
     private static readonly TimeSpan s_everySecond = TimeSpan.FromSeconds(2);
 
-    /// <summary>
-    /// The time for replicas. One that takes longer has lost its connection, or copies all data again.
-    /// </summary>
-    private static readonly TimeSpan s_replicas = TimeSpan.FromMinutes(2);
+    /// <summary>The time for a replica to connect again, which includes a restart of its pod.</summary>
+    private static readonly TimeSpan s_reconnectTimeout = TimeSpan.FromMinutes(2);
 
-    public Task UntilAsync(CancellationToken token) => Task.WhenAll(OnDiskAsync(token), AtReplicasAsync(token));
+    /// <summary>The time for work that grows with the data: a snapshot, or a full synchronization.</summary>
+    private static readonly TimeSpan s_transferTimeout = TimeSpan.FromMinutes(30);
+
+    /// <summary>A replica acknowledges once a second, so a shorter wait isn't worth a message.</summary>
+    private static readonly TimeSpan s_reportAfter = TimeSpan.FromSeconds(2);
+
+    /// <summary>Receives a message when the wait for replicas takes long, and when their state changes.</summary>
+    public Action<string>? Report { get; init; }
+
+    public Task UntilAsync(CancellationToken token) => Task.WhenAll(OnDiskAsync(token), OnReplicasAsync(token));
 
     /// <summary>Waits until each replica has acknowledged the offset that the server had at the start.</summary>
-    private async Task AtReplicasAsync(CancellationToken token)
+    public async Task OnReplicasAsync(CancellationToken token)
     {
         var start = time.GetTimestamp();
-        long? goal = null;
-        while (true)
+        var allConnectedAt = start;
+        var first = await server.InfoAsync("default", token);
+        ReplicaProgress? reported = null;
+        for (var info = first; ; info = await server.InfoAsync("default", token))
         {
-            var info = await server.InfoAsync("replication", token);
-            goal ??= info.Number("master_repl_offset");
-            var behind = info.ReplicaOffsets.Count(offset => offset < goal);
-            if (behind == 0)
+            // The offsets of another master say nothing about the keys that this one has received.
+            if (info.Text("role") != "master" || info.Text("run_id") != first.Text("run_id"))
+                throw failed("it has restarted, or is no longer a master");
+            var progress = ReplicaProgress.FromInfo(info, first.Number("master_repl_offset"), replicas);
+            if (progress.IsComplete)
                 return;
-            if (time.GetElapsedTime(start) > s_replicas)
-                throw failed($"{behind} of its replicas don't receive them");
+
+            if (!progress.IsReplicaMissing)
+                allConnectedAt = time.GetTimestamp();
+            var waited = time.GetElapsedTime(start);
+            if (time.GetElapsedTime(allConnectedAt) > s_reconnectTimeout || waited > s_transferTimeout)
+                throw failed($"after {Amounts.Time(waited)}, {progress}");
+            if (waited > s_reportAfter && progress != reported)
+            {
+                Report?.Invoke($"waiting for the replicas of {server.Name}: {progress}");
+                reported = progress;
+            }
+
             await Task.Delay(s_poll, time, token);
         }
     }
@@ -47,8 +70,7 @@ internal sealed class DurabilityWait(KeyServer server, TimeProvider time, Func<s
         if (info.Number("aof_enabled") == 1)
         {
             await Task.Delay(s_everySecond, time, token);
-            while ((info = await server.InfoAsync("persistence", token)).Number("aof_pending_bio_fsync") > 0)
-                await Task.Delay(s_poll, time, token);
+            info = await UntilZeroAsync("aof_pending_bio_fsync", token);
             if (info.Text("aof_last_write_status") != "ok")
                 throw failed("aof_last_write_status is err");
             return;
@@ -64,29 +86,36 @@ internal sealed class DurabilityWait(KeyServer server, TimeProvider time, Func<s
     /// <summary>Waits for a snapshot that started after the last copy.</summary>
     private async Task SaveAsync(CancellationToken token)
     {
+        var start = time.GetTimestamp();
         while (true)
         {
-            var replies = await server.SendAsync([RespCommand.Of("BGSAVE")], token);
-            if (!replies[0].IsError)
+            var reply = (await server.SendAsync([RespCommand.Of("BGSAVE")], token))[0];
+            if (!reply.IsError)
                 break;
-            // An earlier snapshot is still running.
-            if ((await server.InfoAsync("persistence", token)).Number("rdb_bgsave_in_progress") == 0
-                && !replies[0].Text.Contains("in progress", StringComparison.OrdinalIgnoreCase))
-            {
-                throw failed(replies[0].Text);
-            }
-
+            var isEarlierSaveRunning = reply.Text.Contains("in progress", StringComparison.OrdinalIgnoreCase)
+                || (await server.InfoAsync("persistence", token)).Number("rdb_bgsave_in_progress") == 1;
+            if (!isEarlierSaveRunning || time.GetElapsedTime(start) > s_transferTimeout)
+                throw failed(reply.Text);
             await Task.Delay(s_poll, time, token);
         }
 
-        var info = await server.InfoAsync("persistence", token);
-        while (info.Number("rdb_bgsave_in_progress") == 1)
-        {
-            await Task.Delay(s_poll, time, token);
-            info = await server.InfoAsync("persistence", token);
-        }
-
+        var info = await UntilZeroAsync("rdb_bgsave_in_progress", token);
         if (info.Text("rdb_last_bgsave_status") != "ok")
             throw failed("rdb_last_bgsave_status is err");
+    }
+
+    /// <returns>The first INFO persistence in which the field is 0.</returns>
+    private async Task<InfoText> UntilZeroAsync(string field, CancellationToken token)
+    {
+        var start = time.GetTimestamp();
+        while (true)
+        {
+            var info = await server.InfoAsync("persistence", token);
+            if (info.Number(field) == 0)
+                return info;
+            if (time.GetElapsedTime(start) > s_transferTimeout)
+                throw failed($"its disk is still busy after {Amounts.Time(s_transferTimeout)} ({field})");
+            await Task.Delay(s_poll, time, token);
+        }
     }
 }

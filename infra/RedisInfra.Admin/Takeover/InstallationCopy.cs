@@ -40,8 +40,8 @@ internal sealed class InstallationCopy(Installation source, TargetServers target
         EachAsync((master, limit) => master.CopyAllAsync(limit), progress, token);
 
     /// <summary>Keeps up with the clients until the target has saved and replicated what it has.</summary>
-    public Task KeepAsync(CancellationToken token) => EachAsync(
-        (_, _) => Task.CompletedTask, () => { }, token, target.KeepAsync(token));
+    public Task KeepAsync(int replicas, Action<string> report, CancellationToken token) => EachAsync(
+        (_, _) => Task.CompletedTask, () => { }, token, target.KeepAsync(replicas, report, token));
 
     /// <summary>Copies the changes of all masters, and their functions.</summary>
     public async Task RoundAsync(CancellationToken token)

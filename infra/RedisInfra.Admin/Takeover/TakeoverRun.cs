@@ -161,7 +161,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         CancellationToken token)
     {
         Progress("waiting until the keys are saved and replicated");
-        await copy.KeepAsync(token);
+        await copy.KeepAsync(request.Target.ReplicasPerShard, Progress, token);
         await RefuseClientsAsync(target, record, token);
         var (access, now) = await SourceAsync(token);
         if (now.Problems().Any() || !now.HasMastersOf(source))

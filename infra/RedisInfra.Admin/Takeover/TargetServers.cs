@@ -108,9 +108,15 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
         Task.WhenAll(Masters.Select(master => LoadAsync(master, libraries, token)));
 
     /// <summary>Waits until the keys are on the disks and at the replicas.</summary>
-    public Task KeepAsync(CancellationToken token) => Task.WhenAll(Masters.Select(master =>
-        new DurabilityWait(master, time, why => new IOException($"{master.Name} can't keep the keys: {why}"))
-            .UntilAsync(token)));
+    /// <param name="replicas">The number of replicas that each master should have.</param>
+    /// <param name="report">Receives a message if the wait takes long.</param>
+    /// <param name="token">Cancels it.</param>
+    public Task KeepAsync(int replicas, Action<string> report, CancellationToken token) =>
+        Task.WhenAll(Masters.Select(master =>
+        {
+            Exception Failure(string why) => new IOException($"the keys at {master.Name} aren't safe: {why}");
+            return new DurabilityWait(master, replicas, time, Failure) { Report = report }.UntilAsync(token);
+        }));
 
     /// <returns>The number of keys that don't expire.</returns>
     /// <exception cref="ChangedServersException">One is no master any more.</exception>

@@ -70,9 +70,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     /// <exception cref="IOException">They aren't those that got the keys any more.</exception>
     public async Task<List<ServerReading>> SettleAsync()
     {
-        await Task.WhenAll(Masters.Select(master => new DurabilityWait(
-            master.Server, TimeProvider.System,
-            why => new IOException($"the keys at {master.Server.Name} aren't safe: {why}")).UntilAsync(default)));
+        await Task.WhenAll(Masters.Select(master => UntilDurableAsync(master.Server, master.Reading.Server.Shard)));
         var now = await ReadMastersAsync();
         return now.Select(Identity).SequenceEqual(Masters.Select(master => Identity(master.Reading))) ? now
             : throw new IOException("a master has changed, or has other keys now");
@@ -85,6 +83,18 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     {
         foreach (var connection in _open)
             await connection.DisposeAsync();
+    }
+
+    private Task UntilDurableAsync(KeyServer master, string shard)
+    {
+        var replicas = settings.Servers.Count(server => server.Shard == shard) - 1;
+        var wait = new DurabilityWait(
+            master, replicas, TimeProvider.System,
+            why => new IOException($"the keys at {master.Name} aren't safe: {why}"))
+        {
+            Report = message => Log.Write("wait", message),
+        };
+        return wait.UntilAsync(default);
     }
 
     private async Task<List<ServerReading>> ReadMastersAsync()

@@ -36,10 +36,9 @@ public sealed class InfoText
     public IEnumerable<int> Databases => _fields.Keys.Where(name => IsNumbered(name, "db"))
         .Select(name => int.TryParse(name.AsSpan("db".Length), CultureInfo.InvariantCulture, out var n) ? n : 0);
 
-    /// <summary>The replication offset of each replica, from the lines <c>slave0:…,offset=…</c> of a master.</summary>
-    public IEnumerable<long> ReplicaOffsets => Replicas.Select(replica => replica.Number("offset"));
-
-    /// <summary>The fields of each of these lines, such as ip, state and lag.</summary>
+    /// <summary>
+    /// The fields of each connected replica, such as ip, state and offset, from the lines <c>slave0:…</c> of a master.
+    /// </summary>
     public IEnumerable<InfoText> Replicas => _fields.Where(entry => IsNumbered(entry.Key, "slave"))
         .Select(entry => Parse(entry.Value.Replace(',', '\n').Replace('=', ':')))
         .Where(replica => replica.Text("port") != PortOfBackups);

@@ -11,6 +11,9 @@ public sealed record TakeoverTarget
     /// <summary>Its topology.</summary>
     public BackupTopology Topology { get; set; }
 
+    /// <summary>The declared number of replicas of each master. The switch waits for all of them.</summary>
+    public int ReplicasPerShard { get; set; }
+
     /// <summary>The bytes for keys at all its masters together; 0 for no limit.</summary>
     public long Memory { get; set; }
 

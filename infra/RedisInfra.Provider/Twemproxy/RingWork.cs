@@ -45,6 +45,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
         var done = await session.Serving.RunAsync(view, session.Proxies, new RingMoveOptions
         {
             Mode = inputs.OnChange == "remap" ? RingMoveMode.Cache : RingMoveMode.Exact,
+            Replicas = ReplicaCounts(inputs, change.Old),
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), inputs.Pool),
             Say = line => log.Progress(urn, line),
             Progress = ProgressPace.Of<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
@@ -109,6 +110,14 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
                 await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {text}");
         }
     }
+
+    /// <summary>
+    /// The replicas that each shard must have. The same update may add or remove some before or after the move, so only
+    /// those count that both declarations have.
+    /// </summary>
+    private static Dictionary<string, int> ReplicaCounts(RingInputs inputs, RingInputs? old) =>
+        inputs.Members.Concat((old ?? inputs).Members).GroupBy(shard => shard.Key, shard => shard.Value.Length - 1)
+            .ToDictionary(counts => counts.Key, counts => counts.Min());
 
     private string PlanKey(Urn urn) => PlanMemory.KindOf(resource, urn);
 

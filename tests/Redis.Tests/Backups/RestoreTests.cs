@@ -205,6 +205,9 @@ public sealed class RestoreTests : IDisposable
             .FindIndex(info => info.Number("master_port") == desired[0].Port) + 3;
         desired[0].Kill();
         await desired.SendAsync(heir, "CLUSTER FAILOVER TAKEOVER");
+        await pod.UntilLoggedAsync("0 of 1 replica (0 connected)");
+        Assert.False(agent.HasExited);
+        desired[0].Restart();
         await agent.WaitForExitAsync(Token);
 
         Assert.True(agent.ExitCode == 0 && pod.Log.Contains("\"wait\""), pod.Log);

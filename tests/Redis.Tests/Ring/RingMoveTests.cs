@@ -170,31 +170,47 @@ public sealed class RingMoveTests : RingScene
         await AssertAllAsync();
     }
 
-    /// <summary>A new server's replica lags: what moved stays where it was until the replica has it as well.</summary>
-    [Fact]
-    public async Task RunAsync_ANewServersReplicaLags_WaitsForItBeforeAnythingGoes()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task RunAsync_ANewServersReplicaIsDisconnected_WaitsForItBeforeAnythingGoes(bool isDeclared)
     {
         var port = FreePorts.Next();
         using var replica = RedisServer.Start(
             Path.Combine(Servers.Folder, $"{port}"), port, "--port", $"{port}", "--replicaof", "127.0.0.1",
-            $"{Servers.Servers[5].Port}", "--repl-diskless-sync-delay", "0", "--save", "");
-        await replica.WaitUntilListeningAsync(Token);
+            $"{Servers.Servers[5].Port}", "--save", "");
+        await Servers.SendAsync(5, Token, "CONFIG", "SET", "repl-diskless-sync-delay", "0");
         while (!(await Servers.SendAsync(5, Token, "INFO", "replication")).Text.Contains("state=online"))
             await Task.Delay(50, Token);
         await Proxies.PrepareAsync(Six, Token);
         var before = await OldKeysAsync();
-        replica.Suspend();
+        var waiting = new TaskCompletionSource();
+        var options = new RingMoveOptions
+        {
+            Say = message =>
+            {
+                if (message.Contains("0 of 1 replica (0 connected)"))
+                    waiting.TrySetResult();
+            },
+            // A declared replica may be down from the start. Another one loses its link during the move.
+            Progress = progress =>
+            {
+                if (!isDeclared && progress.Step == "waiting for disks")
+                    replica.Kill();
+            },
+        };
+        if (isDeclared)
+        {
+            replica.Kill();
+            options = options with { Replicas = new Dictionary<string, int> { [Six.Servers[5].Name] = 1 } };
+        }
 
-        var running = RunAsync(Six, new RingMoveOptions());
-        while (Proxies.Stops == 0)
-            await Task.Delay(20, Token);
-        // Longer than it waits for the disk alone.
-        await Task.Delay(TimeSpan.FromSeconds(4), Token);
-        Assert.False(running.IsCompleted);
-        Assert.Equal(before, await OldKeysAsync());
-        replica.Continue();
+        var running = RunAsync(Six, options);
+
+        Assert.Same(waiting.Task, await Task.WhenAny(waiting.Task, running));
+        Assert.Equal((before, isDeclared ? 0 : 1), (await OldKeysAsync(), Proxies.Stops));
+        replica.Restart();
         await running;
-
         Assert.True(await OldKeysAsync() < before);
         Proxies.Settle();
         await AssertAllAsync();

@@ -25,7 +25,13 @@ internal sealed class TakeoverScene : IDisposable
             AllowClientChanges = true,
             // Other tests share the cores.
             MaxPause = TimeSpan.FromSeconds(20),
-            Target = new() { Name = "new", Topology = target.Topology, Databases = target.Shards == 1 ? 16 : 1 },
+            Target = new()
+            {
+                Name = "new",
+                Topology = target.Topology,
+                Databases = target.Shards == 1 ? 16 : 1,
+                ReplicasPerShard = (target.Declared.Count / target.Shards) - 1,
+            },
         };
     }
 
@@ -35,8 +41,11 @@ internal sealed class TakeoverScene : IDisposable
 
     public List<Diagnostic> Warnings { get; } = [];
 
+    public Action<string> Progress { get; set; } = _ => { };
+
     public TakeoverRun Run => new(Site, Request, TimeProvider.System)
     {
+        Progress = Progress,
         Warn = warning =>
         {
             Warnings.Add(warning);

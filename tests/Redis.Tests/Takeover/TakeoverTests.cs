@@ -174,6 +174,30 @@ public sealed class TakeoverTests : IDisposable
     }
 
     [Fact]
+    public async Task TargetsReplicaIsDisconnected_TheSourceIsOnlyFencedWhenItHasTheKeys()
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await old.SendAsync(0, "SET a 1");
+        await desired.SendAsync(1, "REPLICAOF NO ONE");
+        var waiting = new TaskCompletionSource();
+        scene.Progress = message =>
+        {
+            if (message.Contains("0 of 1 replica"))
+                waiting.TrySetResult();
+        };
+
+        var running = scene.Run.RunAsync(Token);
+
+        Assert.Same(waiting.Task, await Task.WhenAny(waiting.Task, running));
+        Assert.Equal("", await WriteAsync(old));
+        await desired.SendAsync(1, $"REPLICAOF 127.0.0.1 {desired[0].Port}");
+        await running;
+        Assert.Equal("1", (await desired.SendAsync(1, "GET a")).Text);
+    }
+
+    [Fact]
     public async Task GivenUpWhileFenced_TheSourceIsAsItWas()
     {
         await using var old = await StartAsync(Standalone);

@@ -117,7 +117,8 @@ internal sealed class RingCopy : IAsyncDisposable
             await tracker.DisposeAsync();
     }
 
-    private async Task SettleAsync(CancellationToken cancellationToken)
+    /// <summary>Copies changed keys until few are left.</summary>
+    public async Task SettleAsync(CancellationToken cancellationToken)
     {
         var time = _context.Nodes.Time;
         var start = time.GetTimestamp();

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
 /// <summary>Options for moving a ring's keys.</summary>
@@ -38,6 +40,12 @@ public sealed record RingMoveOptions
 
     /// <summary>The timeout for each of the two steps of <see cref="IRingSwitch"/>. 2 min.</summary>
     public TimeSpan SwitchTimeout { get; init; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>
+    /// The declared number of replicas, by the name of a server. They must have the keys before the old copies are
+    /// deleted. For a server that isn't listed, the replicas count that are connected at the start. Empty by default.
+    /// </summary>
+    public IReadOnlyDictionary<string, int> Replicas { get; init; } = ImmutableDictionary<string, int>.Empty;
 
     /// <summary>
     /// Whether to delete keys that are where the old ring doesn't place them, which no client can read, instead of

@@ -5,6 +5,7 @@ using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
@@ -49,10 +50,13 @@ public sealed class RingMover(
     {
         if (change.Shares().IsEmpty)
             return new RingMoveOutcome(RingMoveResult.Same);
-        await RingReader.LookAsync(nodes, change.Members, cancellationToken);
+        var infos = await RingReader.LookAsync(nodes, change.Members, cancellationToken);
         var claim = new RingLock(nodes, change.Members, _options);
         var run = new Run(claim, new RingContext(
-            claim, change, _options, new RingTally(nodes.Time, _options)));
+            claim, change, _options, new RingTally(nodes.Time, _options)))
+        {
+            Durability = [.. Receivers().Select(server => DurabilityAt(change.Members[server], infos[server]))],
+        };
         try
         {
             await claim.EnterAsync(cancellationToken);
@@ -101,8 +105,7 @@ public sealed class RingMover(
         if (_options.Mode == RingMoveMode.Exact)
         {
             context.Tally.Step("waiting for disks");
-            await Task.WhenAll(change.Shares().Select(share => share.Desired).Distinct()
-                .Select(server => KeptAt(change.Members[server]).UntilAsync(cancellationToken)));
+            await Task.WhenAll(run.Durability.Select(wait => wait.UntilAsync(cancellationToken)));
         }
 
         context.Tally.Step("deleting moved keys");
@@ -117,11 +120,19 @@ public sealed class RingMover(
         };
     }
 
-    private DurabilityWait KeptAt(Member server) => new(nodes.At(server), nodes.Time, why => new DiagnosticException(
-        new Diagnostic(
-            "RI3454", $"server {server.Name} at {server.Endpoint}", $"its new keys aren't saved yet: {why}",
-            "the copies at the old servers are kept until then; clients already use the new one",
-            "Correct this, and run again: it continues")));
+    /// <summary>The indexes of the servers that get keys.</summary>
+    private HashSet<int> Receivers() => [.. change.Shares().Select(share => share.Desired)];
+
+    private DurabilityWait DurabilityAt(Member server, InfoText atStart)
+    {
+        var replicas = _options.Replicas.GetValueOrDefault(server.Name, atStart.Replicas.Count());
+        return new(nodes.At(server), replicas, nodes.Time, Failure) { Report = _options.Say };
+
+        DiagnosticException Failure(string why) => new(new Diagnostic(
+            "RI3454", $"server {server.Name} at {server.Endpoint}", "it has received keys",
+            $"they aren't safe there yet: {why}",
+            "The old servers still have these keys. Check this server's disk and replicas, and run again"));
+    }
 
     /// <summary>Does everything until the new proxies are in use.</summary>
     private async Task<RingMoveOutcome> SwitchAsync(
@@ -137,7 +148,13 @@ public sealed class RingMover(
         await using var copy = new RingCopy(context, run.Claim);
         var start = time.GetTimestamp();
         if (isExact)
+        {
             await copy.CopyAsync(reach, cancellationToken);
+            // A bulk copy can break the link of a replica. Clients only switch to shards that survive a failover.
+            await Task.WhenAll(run.Durability.Select(wait => wait.OnReplicasAsync(cancellationToken)));
+            await copy.SettleAsync(cancellationToken);
+        }
+
         var copied = time.GetElapsedTime(start);
         await MarkAsync(run, RingMovePhase.Stopping, cancellationToken);
         context.Tally.Step("switching");
@@ -185,7 +202,7 @@ public sealed class RingMover(
         Run run, bool isUndo, CancellationToken cancellationToken)
     {
         var marks = await RingMarks.ReadAsync(run.Claim, change.Members, cancellationToken);
-        var begun = RingMoveStart.Of(Fingerprint, marks, isUndo);
+        var begun = RingMoveStart.Of(Fingerprint, marks, isUndo, Receivers());
         if (begun.Id is { } id)
             (run.Id, run.Phase) = (id, begun.Phase);
         return (begun, begun.IsDoubtful ? RingMoveStart.Doubt(marks) : null);
@@ -195,9 +212,8 @@ public sealed class RingMover(
     {
         // Set in advance: if writing is interrupted, some servers may already have the note.
         run.Phase = phase;
-        var gets = change.Shares().Select(share => share.Desired).ToHashSet();
         return RingMarks.WriteAsync(
-            run.Context, new RingMoveMark(Fingerprint, phase, run.Id), gets.Contains, cancellationToken);
+            run.Context, new RingMoveMark(Fingerprint, phase, run.Id), Receivers().Contains, cancellationToken);
     }
 
     /// <summary>
@@ -234,6 +250,9 @@ public sealed class RingMover(
         public RingLock Claim { get; } = claim;
 
         public RingContext Context { get; } = context;
+
+        /// <summary>The waits for the disk and the replicas of each server that gets keys.</summary>
+        public required ImmutableArray<DurabilityWait> Durability { get; init; }
 
         /// <summary>The id of the run; taken from the run that it continues, else a new one.</summary>
         public string Id { get; set; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));

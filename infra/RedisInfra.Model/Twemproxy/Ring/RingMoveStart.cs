@@ -14,9 +14,11 @@ public static class RingMoveStart
     /// <param name="fingerprint">The fingerprint of this move.</param>
     /// <param name="marks">The servers' notes; null for none.</param>
     /// <param name="isUndo">Whether the move should be undone.</param>
+    /// <param name="receivers">The indexes in <paramref name="marks"/> of the servers that get keys.</param>
     /// <exception cref="DiagnosticException">The run can't start.</exception>
     public static RingMoveBegun Of(
-        string fingerprint, ImmutableArray<(Member Server, RingMoveMark? Mark)> marks, bool isUndo)
+        string fingerprint, ImmutableArray<(Member Server, RingMoveMark? Mark)> marks, bool isUndo,
+        IEnumerable<int> receivers)
     {
         var others = marks.Where(one => one.Mark is { } mark && mark.Fingerprint != fingerprint).ToList();
         if (others.Count > 0)
@@ -37,7 +39,11 @@ public static class RingMoveStart
                 "Finish it without --undo, then move back with --from and --to swapped"));
         }
         var ids = marks.Select(one => one.Mark?.Id).Distinct().ToList();
-        return new RingMoveBegun(phase, ids.Count == 1 ? ids[0] : null);
+        // Each receiver has noted "stopping" before any server notes "switched". A note is saved and replicated in
+        // order with the keys, so a receiver that is back at "copying" has also lost keys in a crash or a failover.
+        var hasLostKeys = phase == RingMovePhase.Switched
+            && receivers.Any(server => marks[server].Mark?.Phase == RingMovePhase.Copying);
+        return new RingMoveBegun(phase, ids.Count == 1 && !hasLostKeys ? ids[0] : null);
     }
 
     /// <summary>The error for notes that disagree, so that a key may be a copy or the only one.</summary>

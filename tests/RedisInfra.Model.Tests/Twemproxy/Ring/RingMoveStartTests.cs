@@ -15,7 +15,7 @@ public sealed class RingMoveStartTests
     [InlineData("copying", "stopping", RingMovePhase.Stopping)]
     [InlineData("switched", "stopping", RingMovePhase.Switched)]
     public void Of_Marks_TheHighestCounts(string? one, string? two, RingMovePhase expected) =>
-        Assert.Equal(expected, RingMoveStart.Of(Ours, Marks(Ours, one, two), isUndo: false).Phase);
+        Assert.Equal(expected, RingMoveStart.Of(Ours, Marks(Ours, one, two), isUndo: false, []).Phase);
 
     [Theory]
     [InlineData(null, null, false)]
@@ -24,16 +24,24 @@ public sealed class RingMoveStartTests
     [InlineData("copying:1", "switched:2", true)]
     public void Of_NotesThatDoNotAgree_AreDoubtful(string? one, string? two, bool expected)
     {
-        var begun = RingMoveStart.Of(Ours, Marks(Ours, one, two), isUndo: false);
+        var begun = RingMoveStart.Of(Ours, Marks(Ours, one, two), isUndo: false, []);
 
         Assert.Equal(expected, begun.IsDoubtful);
     }
+
+    [Theory]
+    [InlineData("copying:1", 1, true)]
+    [InlineData("copying:1", 0, false)]
+    [InlineData("stopping:1", 1, false)]
+    public void Of_AReceiverIsBackBeforeTheEndOfTheCopy_IsDoubtful(string second, int receiver, bool expected) =>
+        Assert.Equal(
+            expected, RingMoveStart.Of(Ours, Marks(Ours, "switched:1", second), isUndo: false, [receiver]).IsDoubtful);
 
     [Fact]
     public void Of_AnotherMove_RefusesAndNamesIt()
     {
         var refused = Assert.Throws<DiagnosticException>(
-            () => RingMoveStart.Of(Ours, Marks("other", "copying", null), isUndo: false));
+            () => RingMoveStart.Of(Ours, Marks("other", "copying", null), isUndo: false, []));
 
         Assert.StartsWith(
             "RI3444 servers s0: another move is in progress there (other, copying), but", refused.Message);
@@ -43,7 +51,7 @@ public sealed class RingMoveStartTests
     public void Of_UndoOfWhatIsSwitched_Refuses()
     {
         var refused = Assert.Throws<DiagnosticException>(
-            () => RingMoveStart.Of(Ours, Marks(Ours, "copying", "switched"), isUndo: true));
+            () => RingMoveStart.Of(Ours, Marks(Ours, "copying", "switched"), isUndo: true, []));
 
         Assert.StartsWith("RI3446 servers s1: the new proxies may already be in use, but", refused.Message);
     }
