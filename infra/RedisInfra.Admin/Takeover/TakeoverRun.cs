@@ -17,6 +17,9 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     /// <summary>The time in which a failover should be over.</summary>
     private static readonly TimeSpan s_healthy = TimeSpan.FromMinutes(2), s_poll = TimeSpan.FromSeconds(1);
 
+    /// <summary>The time for updating the record after a failure, which may be a cancellation.</summary>
+    private static readonly TimeSpan s_recordTimeout = TimeSpan.FromSeconds(10);
+
     /// <summary>The errors of servers that restart, fail over or move slots.</summary>
     private static readonly string[] s_passing =
         ["MOVED", "ASK", "TRYAGAIN", "CLUSTERDOWN", "LOADING", "READONLY", "NOREPLICAS", "MASTERDOWN", "BUSY"];
@@ -98,56 +101,90 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         var survey = await SourceSurveyor.ReadAsync(access, source, time, token);
         var clients = await site.CheckClientsAsync(access, source, token);
         var plan = new TakeoverPlanner(request, source, survey).Plan(clients, record?.Fence);
-        var (_, target) = await _recovery.TargetAsync(token);
+        var (targetAccess, target) = await _recovery.TargetAsync(token);
         if (target.Servers.IntersectBy(source.Servers.Select(server => server.Id), server => server.Id).Any())
             throw new DiagnosticException(TakeoverPlanner.Unhealthy(request, ["it leads to this deployment itself"]));
-        Diagnostic[] ofTarget =
-            record is null && target.Keys > 0 ? [NotEmpty($"they have {Amounts.Count(target.Keys, "key")}")] : [];
-        if (record is not null && target.Keys > 0)
-        {
-            var left = $"it first deletes {Amounts.Count(target.Keys, "key")} that an unfinished copy left here";
-            plan = plan with { Warnings = [left, .. plan.Warnings] };
-        }
+        if (target.Keys > 0)
+            plan = await PlanEmptyingAsync(plan, record, targetAccess, target, token);
+        return new(plan, access, source, survey, clients);
+    }
 
-        return new(plan with { Refusals = [.. ofTarget, .. plan.Refusals] }, access, source, survey, clients);
+    /// <summary>Adds to a plan what happens to the keys that the target already has.</summary>
+    private async Task<TakeoverPlan> PlanEmptyingAsync(
+        TakeoverPlan plan, TakeoverRecord? record, ServerAccess access, Installation found, CancellationToken token)
+    {
+        var keys = Amounts.Count(found.Keys, "key");
+        if (record is null)
+            return WithRefusal(NotEmpty($"they have {keys}"));
+        if (found.Problems().Any())
+            return WithWarning($"the servers have {keys}, which up only deletes if it finds that they are all copies");
+
+        await using var target = new TargetServers(found, time);
+        await target.ConnectAsync(access, token);
+        if (await target.FindDoubtAsync(record.TargetWrites, token) is { } doubt)
+            return WithRefusal(NotOnlyCopies(doubt));
+        return WithWarning($"it first deletes {keys} that an unfinished copy left here");
+
+        TakeoverPlan WithRefusal(Diagnostic refusal) => plan with { Refusals = [refusal, .. plan.Refusals] };
+
+        TakeoverPlan WithWarning(string warning) => plan with { Warnings = [warning, .. plan.Warnings] };
     }
 
     private async Task<string> CopyAsync(TakeoverRecord? record, TimeSpan patience, CancellationToken token)
     {
-        var (plan, access, source, survey, clients) = await LookAsync(record, patience, token);
-        if (plan.Refusals.Count > 0)
-            throw new DiagnosticException(plan.Refusals);
+        var look = await LookAsync(record, patience, token);
+        if (look.Plan.Refusals.Count > 0)
+            throw new DiagnosticException(look.Plan.Refusals);
         var start = time.GetTimestamp();
         await using var target = await OpenTargetAsync(token);
         // A server may have been silent when the plan was made.
         if (await target.HasDataAsync(isCopy: record is not null, token))
             throw new DiagnosticException(NotEmpty("they have keys or functions"));
-        var writes = await RefuseClientsAsync(target, record, token);
+        var earlierWrites = record?.TargetWrites ?? [];
+        await RefuseClientsAsync(target, earlierWrites, token);
         var fence = record is { Old: [_, ..] } ? record.Fence
             : new(WriteFence.Closed, RandomNumberGenerator.GetInt32(1_000, 1_000_000_000));
         record = new(request.Source, TakeoverStage.Copying, fence, record?.Old ?? [])
         {
-            Advice = clients.Advice,
-            Proxies = clients.Proxies,
-            StatefulSets = clients.StatefulSets,
-            TargetWrites = writes,
+            Advice = look.Clients.Advice,
+            Proxies = look.Clients.Proxies,
+            StatefulSets = look.Clients.StatefulSets,
+            TargetWrites = earlierWrites,
         };
         await site.WriteAsync(record, token);
         await target.EmptyAsync(token);
+        if (!await target.StartCountingAsync(token))
+            throw new DiagnosticException(NotEmpty("a client has just written to them"));
+        record = record with { TargetWrites = target.ExpectedWrites };
+        await site.WriteAsync(record, token);
+        try
+        {
+            return await CopyAndSwitchAsync(record, look, target, start, token);
+        }
+        catch
+        {
+            await RecordOwnWritesAsync(record, target);
+            throw;
+        }
+    }
 
+    private async Task<string> CopyAndSwitchAsync(
+        TakeoverRecord record, Look look, TargetServers target, long start, CancellationToken token)
+    {
+        var source = look.Source;
         await using var copy = new InstallationCopy(source, target, time);
-        await copy.StartAsync(access, token);
+        await copy.StartAsync(look.Access, token);
         await copy.CopyAllAsync(() => Count("copied"), token);
         var done = $"copied {Amounts.Count(copy.Listed, "key")} of {request.Source} in "
             + Amounts.Time(time.GetElapsedTime(start)) + (copy.Strays == 0 ? ""
                 : $", but not {Amounts.Count(copy.Strays, "key")} on shards where no client looks for them");
-        var isLive = copy.IsFollowing && !survey.BlockedForSwitch.Any();
+        var isLive = copy.IsFollowing && !look.Survey.BlockedForSwitch.Any();
         if (request.Rehearse || !isLive)
             await copy.CompareAsync(() => Count("compared"), token);
         if (!request.Rehearse)
             return $"{done}. {await SwitchAsync(record, source, target, copy, isLive, token)}";
         await target.CheckAsync(token);
-        await RefuseClientsAsync(target, record, token);
+        await RefuseClientsAsync(target, target.ExpectedWrites, token);
         await target.EmptyAsync(token);
         await site.WriteAsync(record.Old.Count > 0 ? record : null, token);
         return $"rehearsal: {done}. None differs, and the copies are deleted again";
@@ -162,7 +199,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     {
         Progress("waiting until the keys are saved and replicated");
         await copy.KeepAsync(request.Target.ReplicasPerShard, Progress, token);
-        await RefuseClientsAsync(target, record, token);
+        await RefuseClientsAsync(target, target.ExpectedWrites, token);
+        record = record with { TargetWrites = target.ExpectedWrites };
         var (access, now) = await SourceAsync(token);
         if (now.Problems().Any() || !now.HasMastersOf(source))
             throw new ChangedServersException("it has other masters now");
@@ -225,20 +263,42 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     }
 
     /// <summary>The target's own Service exists during the copy, and what clients write there would be lost.</summary>
-    /// <returns>The number of their writes so far.</returns>
-    private async Task<long> RefuseClientsAsync(TargetServers target, TakeoverRecord? record, CancellationToken token)
+    private async Task RefuseClientsAsync(
+        TargetServers target, IReadOnlyList<WriteCounters> expected, CancellationToken token)
     {
         if (await target.ClientsAsync(token) is [_, ..] clients)
             throw new DiagnosticException(NotEmpty($"clients use them, from {Amounts.List(clients, MostNamed)}"));
-        var (writes, hasKeys) = await target.WritesAsync(token);
-        return hasKeys && writes > record?.TargetWrites
-            ? throw new DiagnosticException(NotEmpty("clients have written to them since the copy began")) : writes;
+        if (await target.FindDoubtAsync(expected, token) is { } doubt)
+            throw new DiagnosticException(NotOnlyCopies(doubt));
+    }
+
+    /// <summary>Lets the next attempt tell the commands with which this one has rebuilt keys from a client's.</summary>
+    private async Task RecordOwnWritesAsync(TakeoverRecord own, TargetServers target)
+    {
+        using var deadline = new CancellationTokenSource(s_recordTimeout, time);
+        try
+        {
+            // A record with another fence or another recovery belongs to a newer run.
+            var stored = await site.ReadAsync(deadline.Token);
+            var isOwn = stored?.Fence == own.Fence && stored.Recoveries == own.Recoveries;
+            if (isOwn && stored!.Stage == TakeoverStage.Copying)
+                await site.WriteAsync(stored with { TargetWrites = target.ExpectedWrites }, deadline.Token);
+        }
+        catch (Exception exception) when (exception is OperationCanceledException || ServerAccess.IsSilence(exception))
+        {
+            // The next attempt then refuses to delete the keys, which is safe.
+        }
     }
 
     private Diagnostic NotEmpty(string why) => new(
         "RI8011", request.Target.Name, "a takeover needs servers without keys and clients", why,
         "Take over into a new deployment, or stop the clients of this one. "
             + DestructiveAdvice.EmptyServer("its masters", Evidence.None));
+
+    private Diagnostic NotOnlyCopies(string doubt) => new(
+        "RI8011", request.Target.Name, "a takeover only deletes keys that its own copy has left on the servers", doubt,
+        "The source still has all keys that were copied. "
+        + DestructiveAdvice.EmptyServer("the masters of this deployment", Evidence.None));
 
     private sealed record Look(
         TakeoverPlan Plan, ServerAccess Access, Installation Source, SourceSurvey Survey, ClientFindings Clients);

@@ -3,6 +3,7 @@ using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using static RedisInfra.Admin.Resp.RespCommand;
@@ -16,6 +17,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
     public const string Name = "redisinfra-takeover";
 
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_freeTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>What idle clients send. The probe of twemproxy reads a key.</summary>
     private static readonly string[] s_harmless =
@@ -23,8 +25,14 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
 
     private readonly List<RespConnection> _connections = [];
     private readonly KeyRouter _route = target.Router();
+    private List<WriteLedger> _ledgers = [];
+    private IReadOnlyList<WriteCounters> _whenEmpty = [];
 
     public IReadOnlyList<KeyServer> Masters { get; private set; } = [];
+
+    /// <summary>The counters that they have if only this copy has written since they were emptied.</summary>
+    public IReadOnlyList<WriteCounters> ExpectedWrites =>
+        [.. _whenEmpty.Zip(_ledgers, (counters, ledger) => counters.Plus(ledger.OwnCalls))];
 
     /// <summary>What they read.</summary>
     public DumpFormat Format { get; private set; }
@@ -41,13 +49,15 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
         foreach (var master in target.Masters)
             _connections.Add(await access.ConnectAsync(master.Place, token));
         Masters = [.. _connections.Select(KeyServer.Of)];
+        _ledgers = [.. Masters.Select(master => new WriteLedger(master))];
         // A server with little memory would otherwise close the connection for a large stream.
         await EachAsync(master =>
             master.ExecuteAsync([Of("CLIENT", "NO-EVICT", "ON"), Of("CLIENT", "SETNAME", Name)], token));
         Format = DumpFormat.Of((await Masters[0].ExecuteAsync(Of("FUNCTION", "DUMP"), token)).Bytes.Span);
     }
 
-    public KeyServer For(ReadOnlyMemory<byte> key) => Masters[_route(key.Span)];
+    /// <summary>The master of a key. Commands that it gets this way count for <see cref="ExpectedWrites"/>.</summary>
+    public KeyServer For(ReadOnlyMemory<byte> key) => _ledgers[_route(key.Span)].Counted;
 
     /// <summary>Sends each command to the master of its key, and gives the replies in the same order.</summary>
     public async Task<RespValue[]> ExecuteAsync(
@@ -73,12 +83,23 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
             || (await EachAsync(master => master.ExecuteAsync(FunctionLibrary.Question, token)))
                 .Any(reply => LibrariesIn(reply).Any())));
 
-    /// <summary>The sum of their <see cref="FoundServer.ClientWrites"/> now.</summary>
-    public async Task<(long Writes, bool HasKeys)> WritesAsync(CancellationToken token)
+    /// <summary>Why they may have keys that aren't copies; null if they have no keys, or only copies.</summary>
+    public async Task<string?> FindDoubtAsync(IReadOnlyList<WriteCounters> expected, CancellationToken token)
     {
-        var now = await EachAsync(master => master.InfoAsync("all", token));
-        return (target.Masters.Zip(now, (master, info) => (master with { Info = info }).ClientWrites).Sum(),
-            now.Any(info => info.KeyCount > 0));
+        var now = await Task.WhenAll(_ledgers.Select(ledger => ledger.ReadAsync(token)));
+        var withKeys = now.Where(master => master.HasKeys).Select(master => master.Counters).ToList();
+        return withKeys.Count == 0 ? null : WriteCounters.FindDoubt(expected, withKeys);
+    }
+
+    /// <summary>Reads the counters of masters that were just emptied.</summary>
+    /// <returns>False if a client has already written a key.</returns>
+    public async Task<bool> StartCountingAsync(CancellationToken token)
+    {
+        var now = await Task.WhenAll(_ledgers.Select(ledger => ledger.ReadAsync(token)));
+        if (now.Any(master => master.HasKeys))
+            return false;
+        _whenEmpty = [.. now.Select(master => master.Counters)];
+        return true;
     }
 
     /// <summary>The addresses of clients whose last command was another one.</summary>
@@ -99,8 +120,13 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
             [.. earlier.Select(client => Of("CLIENT", "KILL", "ID", client.Text("id"), "SKIPME", "yes"))], token);
         await master.ExecuteAsync(Of("FLUSHALL", "ASYNC"), token);
         await LoadAsync(master, [], token);
+        var start = time.GetTimestamp();
         while ((await master.InfoAsync("memory", token)).Number("lazyfree_pending_objects") > 0)
+        {
+            if (time.GetElapsedTime(start) > s_freeTimeout)
+                throw new IOException($"{master.Name} hasn't freed its memory after {Amounts.Time(s_freeTimeout)}");
             await Task.Delay(s_poll, time, token);
+        }
     }));
 
     /// <summary>Makes these the only libraries of all masters.</summary>

@@ -13,6 +13,8 @@ public sealed class InfoText
     /// </summary>
     public const string PortOfBackups = "65536";
 
+    private const string CommandPrefix = "cmdstat_";
+
     private static readonly string[] s_notData =
         ["used_memory_startup", "mem_total_replication_buffers", "mem_clients_normal", "mem_aof_buffer"];
 
@@ -43,6 +45,11 @@ public sealed class InfoText
         .Select(entry => Parse(entry.Value.Replace(',', '\n').Replace('=', ':')))
         .Where(replica => replica.Text("port") != PortOfBackups);
 
+    /// <summary>The commands that have run since the start, from <c>INFO commandstats</c>: "xgroup|create".</summary>
+    public IEnumerable<string> Commands => _fields.Keys
+        .Where(name => name.StartsWith(CommandPrefix, StringComparison.Ordinal))
+        .Select(name => name[CommandPrefix.Length..]);
+
     /// <summary>The memory in use, and what the replication backlog takes of maxmemory when writes fill it.</summary>
     public long CommittedMemory => Number("used_memory") + (Number("repl_backlog_active")
         * Math.Max(0, Number("repl_backlog_size") - Number("repl_backlog_histlen")));
@@ -70,7 +77,10 @@ public sealed class InfoText
             : 0;
 
     /// <summary>How often a command has run since the start, from <c>INFO commandstats</c>.</summary>
-    public long Calls(string command) => Part(Text($"cmdstat_{command}"), "calls");
+    public long Calls(string command) => Part(Text(CommandPrefix + command), "calls");
+
+    /// <summary>The same without the calls that ended with an error.</summary>
+    public long SuccessfulCalls(string command) => Calls(command) - Part(Text(CommandPrefix + command), "failed_calls");
 
     private long InAllDatabases(string name) =>
         _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, name));

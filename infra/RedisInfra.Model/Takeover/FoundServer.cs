@@ -9,20 +9,6 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Info">Its reply to INFO.</param>
 public sealed record FoundServer(ServerPlace Place, string Shard, InfoText Info)
 {
-    /// <summary>The common commands that add data, except those of a copy.</summary>
-    private static readonly string[] s_ofClients =
-    [
-        "set", "setex", "psetex", "setnx", "getset", "mset", "msetnx", "setbit", "setrange", "incr", "incrby",
-        "incrbyfloat", "decr", "decrby", "lpush", "lset", "hmset", "hsetnx", "hsetex", "hincrby", "hincrbyfloat",
-        "zincrby", "geoadd", "pfadd", "json.set",
-    ];
-
-    /// <summary>Those with which a copy also rebuilds large keys. It always asks for the time first.</summary>
-    private static readonly string[] s_ofRebuilding = ["append", "rpush", "sadd", "zadd", "hset", "xadd"];
-
-    /// <summary>The writes since its start that are known not to be those of a takeover.</summary>
-    public long ClientWrites => s_ofClients.Concat(Info.Calls("time") == 0 ? s_ofRebuilding : []).Sum(Info.Calls);
-
     /// <summary>What it says of itself in a Redis Cluster; null elsewhere.</summary>
     public NodeRecord? Node { get; init; }
 

@@ -12,8 +12,8 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// <summary>How to remove the old installation, but not the Services that clients still use.</summary>
     public string Advice { get; set; } = "";
 
-    /// <summary>The <see cref="FoundServer.ClientWrites"/> of the target's masters when they were emptied.</summary>
-    public long TargetWrites { get; set; }
+    /// <summary>The counters that the target's masters have as long as only the copy has written to them.</summary>
+    public IReadOnlyList<WriteCounters> TargetWrites { get; set; } = [];
 
     /// <summary>How often a run has cleaned up after another. Counting it keeps that one from writing again.</summary>
     public int Recoveries { get; set; }

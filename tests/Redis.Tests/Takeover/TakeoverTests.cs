@@ -232,21 +232,71 @@ public sealed class TakeoverTests : IDisposable
         Assert.Equal((error, isDestroyed), (await WriteAsync(old), scene.Site.Record is null));
     }
 
-    [Fact]
-    public async Task ClientWritesToTheTargetAfterAKilledCopy_ItsKeyIsNotDeleted()
+    [Theory]
+    [InlineData("HSET precious a 1", "clients may have written")]
+    [InlineData("TIME;HSET precious a 1", "clients may have written")]
+    [InlineData("COPY a precious", "(COPY)")]
+    [InlineData("SET precious 1;CONFIG RESETSTAT", "were reset")]
+    [InlineData("SET precious 1;SAVE;restart", "has restarted")]
+    public async Task ClientWritesToTheTargetAfterAKilledCopy_ItsKeyIsNotDeleted(string steps, string reason)
     {
         await using var old = await StartAsync(Standalone);
         await using var desired = await StartAsync(Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendAsync(0, "SET a 1");
         Assert.True(await scene.KillAsync(0));
-        await ReconnectedAsync(desired, "HSET precious a 1");
+        foreach (var step in steps.Split(';'))
+        {
+            if (step == "restart")
+                await RestartAsync(desired);
+            else
+                await ReconnectedAsync(desired, step);
+        }
 
-        Assert.Contains("clients have written", await scene.RefusalAsync());
+        var plan = await scene.Run.PlanAsync(TimeSpan.Zero, Token);
+        Assert.Contains(reason, Assert.Single(plan!.Refusals).Why);
+        Assert.Contains(reason, await scene.RefusalAsync());
 
         Assert.Equal(1, (await ReconnectedAsync(desired, "EXISTS precious")).Integer);
         await ReconnectedAsync(desired, "FLUSHALL");
         Assert.Contains("Clients now use", await scene.Run.RunAsync(Token));
+    }
+
+    [Fact]
+    public async Task TargetFailsOverAfterAKilledCopy_ItsKeysAreNotDeleted()
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await old.SendAsync(0, "SET a 1");
+        Assert.True(await scene.KillAsync(0));
+        await desired.SendAsync(0, "FAILOVER");
+        await desired.UntilAsync(0, info => info.Text("master_link_status") == "up");
+
+        Assert.Contains("has restarted or changed", await scene.RefusalAsync());
+
+        Assert.Equal(1, (await desired.InfoAsync(1)).KeyCount);
+    }
+
+    [Fact]
+    [Trait("Category", "Default")]
+    public async Task CopyFailsAfterItHasRebuiltKeys_TheNextOneTellsItsOwnWritesFromAClients()
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await SampleData.FillAsync(old);
+        await desired.SendAsync(0, "CONFIG SET maxmemory 7mb appendonly no");
+        scene.Progress = message =>
+        {
+            if (message.StartsWith("waiting until", StringComparison.Ordinal))
+                throw new IOException("a failure");
+        };
+        Assert.Contains("RI8014", await scene.RefusalAsync());
+
+        Assert.Empty((await scene.Run.PlanAsync(TimeSpan.Zero, Token))!.Refusals);
+        await ReconnectedAsync(desired, "RPUSH precious 1");
+        Assert.Contains("(RPUSH)", await scene.RefusalAsync());
     }
 
     [Fact]
@@ -340,6 +390,12 @@ public sealed class TakeoverTests : IDisposable
             .. (await SampleData.DigestAsync(servers, masters)).Where(line => !line.Contains(" counter:"))
                 .Select(line => Regex.Replace(line, @" 40000000\d{5} ", " later ")),
         ];
+    }
+
+    private Task RestartAsync(BackedUpServers servers)
+    {
+        servers[0].Restart();
+        return servers[0].WaitUntilListeningAsync(Token);
     }
 
     private async Task<string> SettingsAsync(BackedUpServers servers) => string.Join(
