@@ -70,10 +70,12 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         {
             // The first of the two settings already marks it as ours.
             var found = FenceIn(await SendAsync(server.Place, Question, token));
+            if (found is null)
+                return false;
             RespCommand[] commands =
             [
-                .. found?.Lag == fence.Lag ? Set(server.Settings!).Reverse() : [],
-                .. found is { IsClosed: true } && found != fence ? [] : new[] { s_unpause },
+                .. found.Lag == fence.Lag ? Set(server.Settings!).Reverse() : [],
+                .. found.IsClosed && found != fence ? [] : new[] { s_unpause },
             ];
             return await ExecuteAsync(server.Place, commands, token) is not null;
         });

@@ -143,17 +143,27 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         if (record is { Stage: not TakeoverStage.Done })
         {
             await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
-            await UndoAsync(record, old, token);
+            // If a fence stays, so does the record. It must not finish a switch to servers that were destroyed.
+            var left = await UndoAsync(record with { Stage = TakeoverStage.Copying }, old, token);
             await Warn(new(
                 "RI8017", request.Target.Name, removed, "it hasn't finished",
                 record.Stage == TakeoverStage.Copying ? "The source has all keys. This deployment may lack some"
-                    : "The source has no fence any more, and lacks all that clients have written here. It may not "
-                        + $"serve yet: {GoingBack}{SlotsIn(record)}",
+                    : "The source lacks all that clients have written here. It may not serve yet: "
+                        + $"{GoingBack}{SlotsIn(record)}",
                 Severity.Warning));
+            if (left.Old.Count > 0)
+                throw new DiagnosticException(StillFenced(left));
         }
 
         await site.WriteAsync(null, token);
     }
+
+    /// <summary>The refusal to drop a record that is the only way to lift a fence.</summary>
+    public Diagnostic StillFenced(TakeoverRecord record) => new(
+        "RI8025", request.Target.Name, $"the takeover of {record.Source} is given up",
+        $"{Names(record.Old)} may still refuse writes, because the fence couldn't be lifted",
+        "Make the old servers reachable, and run the command again. If they are gone for good, see "
+        + "docs/how-to/take-over.md#a-fence-that-cant-be-lifted");
 
     /// <summary>The record. The target's servers have a note, too, so a lost or older record causes no copy.</summary>
     private async Task<TakeoverRecord?> StoredAsync(CancellationToken token)

@@ -57,7 +57,9 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     public async Task<string?> RecoverAsync(CancellationToken token) => (await _recovery.RunAsync(token)).Said;
 
     /// <summary>Leaves the source as it was, unless the switch has happened, and deletes the record.</summary>
-    /// <exception cref="DiagnosticException">The switch was interrupted, and the target still exists.</exception>
+    /// <exception cref="DiagnosticException">
+    /// The switch was interrupted, and the target still exists; or a fence can't be lifted. The record stays.
+    /// </exception>
     public Task ForgetAsync(CancellationToken token) => _recovery.ForgetAsync(token);
 
     /// <summary>Does all that is left.</summary>
@@ -132,6 +134,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
 
     private async Task<string> CopyAsync(TakeoverRecord? record, TimeSpan patience, CancellationToken token)
     {
+        if (record is { Old: [_, ..] } && record.Source != request.Source)
+            throw new DiagnosticException(_recovery.StillFenced(record));
         var look = await LookAsync(record, patience, token);
         if (look.Plan.Refusals.Count > 0)
             throw new DiagnosticException(look.Plan.Refusals);
@@ -207,7 +211,9 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         Progress("switching");
         await using var old = new OldServers(access, record.Fence);
         var servers = await old.ReadAsync(now, token);
-        record = record with { Old = isLive ? servers : [.. servers.Select(one => one with { Settings = null })] };
+        if (!isLive)
+            servers = [.. servers.Select(server => server with { Settings = null })];
+        record = record with { Old = record.IncludeStillFenced(servers) };
         var stop = new TakeoverSwitch(site, request, old, copy, time);
         try
         {

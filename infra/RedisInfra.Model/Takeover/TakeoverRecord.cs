@@ -23,4 +23,20 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
 
     /// <summary>The old StatefulSets that start no pods after the switch. A new pod would have no fence.</summary>
     public IReadOnlyList<string> StatefulSets { get; set; } = [];
+
+    /// <summary>
+    /// The next <see cref="Old"/>: the servers that were just found, and those whose fence an earlier attempt couldn't
+    /// lift. Only this record has their original settings.
+    /// </summary>
+    public IReadOnlyList<OldServer> IncludeStillFenced(IReadOnlyList<OldServer> found)
+    {
+        var unreachable = Old.ExceptBy(found.Select(server => server.Place), server => server.Place);
+        return [.. found.Select(WithOriginalSettings), .. unreachable];
+
+        OldServer WithOriginalSettings(OldServer server)
+        {
+            var earlier = Old.FirstOrDefault(old => old.Place == server.Place);
+            return server with { Settings = earlier?.Settings ?? server.Settings };
+        }
+    }
 }

@@ -4,6 +4,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Takeover;
 using static RedisInfra.Model.Backups.BackupTopology;
 
@@ -210,6 +211,35 @@ public sealed class TakeoverTests : IDisposable
         await scene.Run.ForgetAsync(Token);
 
         Assert.Equal((settings, "", null), (await SettingsAsync(old), await WriteAsync(old), scene.Site.Record));
+    }
+
+    [Theory]
+    [InlineData("off", false)]
+    [InlineData("-config", false)]
+    [InlineData("off", true)]
+    public async Task GivenUpWhileTheFenceCannotBeLifted_KeepsTheRecord_AndTheNextRunLiftsIt(
+        string rule, bool isTargetDestroyed)
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await scene.Run.RunAsync(Token);
+        await ReconnectedAsync(desired, "FUNCTION DELETE redisinfra_takeover");
+        var stage = isTargetDestroyed ? TakeoverStage.Switching : TakeoverStage.Copying;
+        scene.Site.Record = scene.Site.Record! with { Stage = stage };
+        scene.Site.IsDestroyed = isTargetDestroyed;
+        await ReconnectedAsync(old, $"ACL SETUSER limited on >secret +@all {rule}");
+        scene.Site.Source = new() { Login = new("limited", "secret") };
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => scene.Run.ForgetAsync(Token));
+
+        Assert.StartsWith("RI8025", refusal.Message);
+        Assert.Equal((TakeoverStage.Copying, "NOREPLICAS"), (scene.Site.Record!.Stage, await WriteAsync(old)));
+        scene.Request = scene.Request with { Nodes = ["127.0.0.1:1"] };
+        Assert.StartsWith("RI8025", await scene.RefusalAsync());
+        scene.Site.Source = new();
+        await scene.Run.ForgetAsync(Token);
+        Assert.Equal(("", null), (await WriteAsync(old), scene.Site.Record));
     }
 
     [Theory]
