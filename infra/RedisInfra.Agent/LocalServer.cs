@@ -93,9 +93,23 @@ internal sealed class LocalServer(Pod pod)
         }
     }
 
-    /// <summary>Sends commands at once. Errors are among the replies.</summary>
-    public async Task<RespValue[]> SendManyAsync(RespCommand[] commands) =>
-        await (await ConnectAsync()).ExecuteManyAsync(commands);
+    /// <summary>
+    /// Sends commands at once. Errors are among the replies. Commands that the agent's user has lost the permission for
+    /// are sent again after the others, when the user is restored.
+    /// </summary>
+    public async Task<RespValue[]> SendManyAsync(RespCommand[] commands)
+    {
+        var replies = await (await ConnectAsync()).ExecuteManyAsync(commands);
+        var denied = Enumerable.Range(0, replies.Length).Where(index => replies[index].ErrorCode == "NOPERM").ToList();
+        if (denied.Count == 0)
+            return replies;
+
+        await RestoreUserAsync();
+        var repeated = await (await ConnectAsync()).ExecuteManyAsync([.. denied.Select(index => commands[index])]);
+        foreach (var (index, reply) in denied.Zip(repeated))
+            replies[index] = reply;
+        return replies;
+    }
 
     /// <summary>
     /// Makes a replica tell its master what it has. By itself, it does that once a second. The command has no reply,

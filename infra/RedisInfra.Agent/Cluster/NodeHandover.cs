@@ -18,6 +18,9 @@ internal sealed class NodeHandover(Pod pod, LocalServer server, NodePeers peers,
     /// <summary>Until a new master has opened the slots, it reports keys as missing.</summary>
     private static readonly TimeSpan s_promotionPoll = TimeSpan.FromMilliseconds(1);
 
+    /// <summary>An election that begins just before the order ends still has to collect its votes.</summary>
+    private static readonly TimeSpan s_promotionTimeout = NodeOrder.Lasts * 2;
+
     private readonly TaskCompletionSource _mayStop = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly NodeFiles _files = new(pod);
     private PosixSignalRegistration? _retirement;
@@ -86,26 +89,42 @@ internal sealed class NodeHandover(Pod pod, LocalServer server, NodePeers peers,
             // Replicas of Valkey 8 know them.
             if (migrating.Count == 0 || (await new NodeLinks(pod, server).NodesAsync()).Self is { HasOpenSlots: true })
                 return;
+            var slots = string.Join(',', migrating.Values);
             RespCommand[] commands =
             [
                 .. from destination in migrating
                    from slot in SlotSet.Parse(destination.Value)
                    select RespCommand.Of("CLUSTER", "SETSLOT", $"{slot}", "MIGRATING", destination.Key),
             ];
-            for (var start = Time.GetTimestamp(); (await server.SendManyAsync(commands[..1]))[0].IsError;)
+            if (!await AwaitPromotionAsync())
             {
-                if (Time.GetElapsedTime(start) > NodeOrder.Lasts)
-                    return;
-                await Task.Delay(s_promotionPoll, Time);
+                Log.Write("open", $"the server wasn't promoted, so it doesn't open the slots {slots}");
+                return;
             }
 
-            await server.SendManyAsync(commands);
-            Log.Write("open", $"its master was moving the slots {string.Join(',', migrating.Values)}");
+            var replies = await server.SendManyAsync(commands);
+            var errors = replies.Where(reply => reply.IsError).Select(reply => reply.Text).ToList();
+            Log.Write("open", errors.Count == 0 ? $"its master was moving the slots {slots}"
+                : $"{errors.Count} of the slots {slots} that its master was moving can't be opened: {errors[0]}");
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
             Log.Write("open", $"the slots that its master was moving can't be opened: {exception.Message}");
         }
+    }
+
+    /// <returns>Whether the server has become a master in time.</returns>
+    private async Task<bool> AwaitPromotionAsync()
+    {
+        var start = Time.GetTimestamp();
+        while ((await server.InfoAsync("replication")).Text("role") != "master")
+        {
+            if (Time.GetElapsedTime(start) > s_promotionTimeout)
+                return false;
+            await Task.Delay(s_promotionPoll, Time);
+        }
+
+        return true;
     }
 
     /// <summary>

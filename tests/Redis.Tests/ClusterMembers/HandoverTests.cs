@@ -69,9 +69,12 @@ public sealed class HandoverTests : IAsyncLifetime
         Assert.DoesNotContain("redisinfra", await _pods.CliAsync(Master, "CONFIG", "GET", "proc-title-template"));
     }
 
-    [Fact]
-    public async Task AMasterWhoseSlotsStayOpen_PassesThemOn_AndTheNextRunFinishes()
+    [Theory]
+    [InlineData("+cluster|setslot")]
+    [InlineData("-cluster|setslot")]
+    public async Task AMasterWhoseSlotsStayOpen_PassesThemOn_AndTheNextRunFinishes(string agentPermission)
     {
+        Assert.Equal("OK", await _pods.CliAsync(Replica, "ACL", "SETUSER", "redisinfra-agent", agentPermission));
         var destination = _pods.Of(1, 0);
         var (from, to) = (await IdAsync(Master), await IdAsync(destination));
         var slot = await _pods.CliAsync(Master, "CLUSTER", "KEYSLOT", "{b}moved");
@@ -82,7 +85,8 @@ public sealed class HandoverTests : IAsyncLifetime
         await Master.LeaveAsync(_pods.Deadline);
 
         Assert.True(await _pods.IsMasterAsync(Replica));
-        Assert.Contains($"[{slot}->-{to}]", await _pods.CliAsync(Replica, "CLUSTER", "NODES"));
+        await _pods.UntilAsync(async () =>
+            (await _pods.CliAsync(Replica, "CLUSTER", "NODES")).Contains($"[{slot}->-{to}]"));
         await new Rebalancer(_pods.Connections, new(_pods.Desired), new() { OnlyOpenSlots = true })
             .RunAsync(_pods.Deadline);
         Assert.Equal("1", await _pods.CliAsync(destination, "GET", "{b}moved"));
