@@ -30,8 +30,9 @@ internal sealed class AtomicTask(
         await EpochIsKnownAsync();
         var keys = await LookAsync();
         var arrival = context.Arrivals.Begin(masters, window, keys);
+        var requestedAt = context.Nodes.Time.GetTimestamp();
         var id = await StartAsync();
-        context.Handoffs.Started(window, dialect, id);
+        var handoff = context.Handoffs.Started(window, dialect, id, requestedAt);
         try
         {
             await FollowAsync(id, keys);
@@ -46,6 +47,7 @@ internal sealed class AtomicTask(
         context.Failures.Clear();
         context.Tally.Slots(window.From, window.To, window.Slots, keys, (long)(keys * window.BytesPerKey),
             isResumed: false);
+        await context.Handoffs.FinishedAsync(handoff);
         await context.Arrivals.ConfirmAsync(masters, arrival);
     }
 

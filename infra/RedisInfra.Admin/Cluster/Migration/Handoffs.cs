@@ -16,41 +16,78 @@ namespace RedisInfra.Admin.Cluster.Migration;
 internal sealed class Handoffs(MoveContext context)
 {
     private static readonly TimeSpan s_restoreWithin = TimeSpan.FromSeconds(5);
+
+    /// <summary>The pause that <see cref="SlotTaskDialect.LongPause"/> gives.</summary>
+    private static readonly TimeSpan s_longPause = TimeSpan.FromMinutes(1);
+
     private readonly ConcurrentDictionary<Member, (SlotTaskDialect Dialect, long Before)> _lengthened = [];
-    private readonly ConcurrentQueue<(SlotWindow Window, SlotTaskDialect Dialect, string Id)> _started = [];
+    private readonly ConcurrentDictionary<Member, TimeSpan> _pauses = [];
+    private readonly ConcurrentQueue<Handoff> _started = [];
 
     public async Task LengthenPauseAsync(Member source, SlotTaskDialect dialect)
     {
         var (name, wanted) = dialect.LongPause;
         var reply = (await context.SendAsync(source, [RespCommand.Of("CONFIG", "GET", name)]))[0];
-        if (reply.Items is [_, { Integer: var before }] && before < wanted)
+        var setting = reply.Items is [_, var value] ? value.Integer : 0;
+        if (reply.Items.Count == 2 && setting < wanted)
         {
-            _lengthened[source] = (dialect, before);
+            _lengthened[source] = (dialect, setting);
             reply = (await context.SendAsync(source, [RespCommand.Of("CONFIG", "SET", name, $"{wanted}")]))[0];
+            setting = reply.IsError ? setting : wanted;
         }
+        _pauses[source] = s_longPause * Math.Min(setting, wanted) / wanted;
         if (reply.IsError)
             context.Options.Say?.Invoke($"{source.Name} keeps its {name}, so a destination that hangs can lose writes");
     }
 
-    public void Started(SlotWindow window, SlotTaskDialect dialect, string id) =>
-        _started.Enqueue((window, dialect, id));
+    /// <summary>Notes a migration that a server has accepted.</summary>
+    /// <param name="window">Its slots.</param>
+    /// <param name="dialect">Its commands.</param>
+    /// <param name="id">Its id.</param>
+    /// <param name="requestedAt">A timestamp from before it was requested.</param>
+    public Handoff Started(SlotWindow window, SlotTaskDialect dialect, string id, long requestedAt)
+    {
+        var handoff = new Handoff(window, dialect, id, requestedAt);
+        _started.Enqueue(handoff);
+        return handoff;
+    }
 
-    /// <summary>Finds the migrations that their source has given up, and whose destination has the slots.</summary>
+    /// <summary>Notes that the destination has the slots. A late one is checked before its source forgets it.</summary>
+    public async Task FinishedAsync(Handoff handoff)
+    {
+        NoteTaken(handoff);
+        if (handoff.IsInTime)
+            return;
+        var reply = (await context.SendAsync(handoff.Window.From, [handoff.Dialect.List]))[0];
+        handoff.IsInTime = handoff.AttemptsIn(reply).Any(task => task.IsDone);
+    }
+
+    /// <summary>Notes which destinations have their slots, also while other members are unreachable.</summary>
+    public void Observe(ObservedCluster observed)
+    {
+        foreach (var handoff in _started.Where(handoff => HasMoved(handoff.Window, observed)))
+            NoteTaken(handoff);
+    }
+
+    /// <summary>
+    /// Finds the migrations whose destination has the slots although their source has given them up, or may have.
+    /// </summary>
     public async Task<IEnumerable<Diagnostic>> CheckAsync(ObservedCluster observed)
     {
-        var moved = _started.Where(one => observed.Of(one.Window.From) is not null && observed.Live.Any(view =>
-            view.Member.Shard == one.Window.To.Shard && one.Window.Slots.Any(view.Self.Slots.Contains)));
-        var found = await Task.WhenAll(moved.GroupBy(one => one.Window.From).Select(async same =>
+        var moved = _started.Where(handoff => HasMoved(handoff.Window, observed));
+        var found = await Task.WhenAll(moved.GroupBy(handoff => handoff.Window.From).Select(async ofSource =>
         {
-            var reply = (await context.ExecuteAsync(same.Key, [same.First().Dialect.List]))[0];
-            return from one in same
-                   let tries = one.Dialect.Read(reply).Where(task => task.Id == one.Id).ToList()
-                   where tries.Count > 0 && tries.All(task => task is { HasEnded: true, IsDone: false })
-                   select Late(one.Window, tries[0].Error.Trim().TrimEnd('.'));
+            var list = observed.Of(ofSource.Key) is null ? RespValue.Of([])
+                : (await context.ExecuteAsync(ofSource.Key, [ofSource.First().Dialect.List]))[0];
+            return ofSource.Select(handoff => FindLoss(handoff, list)).OfType<Diagnostic>();
         }));
         _started.Clear();
-        return found.SelectMany(some => some);
+        return found.SelectMany(losses => losses);
     }
+
+    /// <summary>The late migrations that a run which stops can't check any more.</summary>
+    public IEnumerable<Diagnostic> Unchecked() =>
+        _started.Where(handoff => handoff.IsTaken && !handoff.IsInTime).Select(handoff => Unconfirmed(handoff.Window));
 
     /// <summary>Sets the pauses back, except where a migration still needs it.</summary>
     public async Task RestoreAsync()
@@ -74,9 +111,50 @@ internal sealed class Handoffs(MoveContext context)
         }));
     }
 
+    private static bool HasMoved(SlotWindow window, ObservedCluster observed) =>
+        observed.Live.Any(view => view.Member.Shard == window.To.Shard && window.Slots.Any(view.Self.Slots.Contains));
+
+    private void NoteTaken(Handoff handoff)
+    {
+        handoff.IsTaken = true;
+        // The pause can't have run out if the whole migration was shorter.
+        var pause = _pauses.GetValueOrDefault(handoff.Window.From, s_longPause);
+        handoff.IsInTime |= context.Nodes.Time.GetElapsedTime(handoff.RequestedAt) < pause;
+    }
+
+    /// <param name="handoff">A migration whose destination has the slots.</param>
+    /// <param name="list">The migrations that its source remembers; none if it is unreachable or has restarted.</param>
+    private static Diagnostic? FindLoss(Handoff handoff, RespValue list)
+    {
+        var attempts = handoff.AttemptsIn(list);
+        if (attempts.Count == 0)
+            return handoff.IsInTime ? null : Unconfirmed(handoff.Window);
+        var hasGivenUp = attempts.All(task => task is { HasEnded: true, IsDone: false });
+        return hasGivenUp ? Late(handoff.Window, attempts[0].Error.Trim().TrimEnd('.')) : null;
+    }
+
+    private static Diagnostic Unconfirmed(SlotWindow window) => new(
+        "RI3258", $"slots {SlotSet.OfSlots(window.Slots)}",
+        $"{window.To.Name} has taken them, perhaps after the write pause of {window.From.Name} had run out",
+        $"{window.From.Name} is unreachable or has forgotten the migration, so it isn't known whether writes are lost",
+        "Look for a failed migration in the logs of both. If there is one, repeat the writes of that time");
+
     private static Diagnostic Late(SlotWindow window, string error) => new(
         "RI3258", $"slots {SlotSet.OfSlots(window.Slots)}",
         $"{window.To.Name} has taken them after {window.From.Name} had given up waiting for that ({error})",
         $"writes that {window.From.Name} has accepted in between are lost",
         "Find that time in the logs of both, and repeat the writes of your applications");
+
+    /// <summary>One migration that was started.</summary>
+    internal sealed record Handoff(SlotWindow Window, SlotTaskDialect Dialect, string Id, long RequestedAt)
+    {
+        /// <summary>Whether the destination was seen to have the slots.</summary>
+        public bool IsTaken { get; set; }
+
+        /// <summary>Whether the destination is known to have taken the slots during the source's pause.</summary>
+        public bool IsInTime { get; set; }
+
+        /// <summary>Its entries in a server's list of migrations.</summary>
+        public List<SlotTaskState> AttemptsIn(RespValue list) => [.. Dialect.Read(list).Where(task => task.Id == Id)];
+    }
 }

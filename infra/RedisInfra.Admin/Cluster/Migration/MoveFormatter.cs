@@ -17,13 +17,15 @@ internal static class MoveFormatter
         + "large key (redis-cli --memkeys), or give it more memory", isFinal: true);
 
     /// <summary>The error for a stopped move: what is done, what remains, and how to continue.</summary>
-    public static MoveStoppedException Stopped(string cluster, string reason, MoveTally tally, Exception inner)
+    public static MoveStoppedException Stopped(
+        string cluster, string reason, MoveTally tally, Exception inner, IEnumerable<Diagnostic> possibleLosses)
     {
         var progress = tally.Progress(isPaused: false);
         var done = !tally.IsTouched || progress is null ? "Nothing was changed"
             : $"{Amounts.Count(progress.SlotsDone, "slot")} and {Amounts.Count(progress.KeysDone, "key")} have moved "
                 + $"and stay; {Amounts.Count(progress.SlotsTotal - progress.SlotsDone, "slot")} remain";
         return new MoveStoppedException($"RI3254 Redis Cluster \"{cluster}\": moving slots stopped: {reason}. {done}. "
-            + "Running again continues from there.", progress, inner);
+            + "Running again continues from there." + string.Concat(possibleLosses.Select(loss => $"\n{loss}")),
+            progress, inner);
     }
 }

@@ -64,12 +64,12 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         }
         catch (OperationCanceledException exception)
         {
-            throw MoveFormatter.Stopped(request.Desired.Name, stop.Reason, tally, exception);
+            throw Stopped(stop.Reason, exception);
         }
         catch (Exception exception)
             when (exception is MoveTroubleException or DiagnosticException || NodeObserver.IsSilence(exception))
         {
-            throw MoveFormatter.Stopped(request.Desired.Name, exception.Message, tally, exception);
+            throw Stopped(exception.Message, exception);
         }
         finally
         {
@@ -78,6 +78,9 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             await context.Latency.DisposeAsync();
             await LeaveAsync(context);
         }
+
+        MoveStoppedException Stopped(string reason, Exception cause) =>
+            MoveFormatter.Stopped(request.Desired.Name, reason, tally, cause, context.Handoffs.Unchecked());
     }
 
     private async Task LeaveAsync(MoveContext context)
@@ -106,7 +109,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             string trouble;
             try
             {
-                var observed = await _nodes.ObserveAsync(request.Members, context.Stop);
+                var observed = await ObserveAsync(context);
                 if (kills.See(observed, slots) is { } killed && context.Tally.IsTouched)
                     throw MoveFormatter.Killed(killed);
                 var look = await LookAsync(observed, context.Stop);
@@ -162,6 +165,13 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                 throw new MoveTroubleException($"no slot moved in {rounds} tries ({trouble})", isFinal: true);
             await Task.Delay(s_retryPause, _nodes.Time, context.Stop);
         }
+    }
+
+    private async Task<ObservedCluster> ObserveAsync(MoveContext context)
+    {
+        var observed = await _nodes.ObserveAsync(request.Members, context.Stop);
+        context.Handoffs.Observe(observed);
+        return observed;
     }
 
     /// <summary>Stops the run if a fault may have cost keys or writes.</summary>
