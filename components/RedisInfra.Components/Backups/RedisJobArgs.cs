@@ -10,8 +10,8 @@ public abstract class RedisJobArgs : ResourceArgs
     }
 
     /// <summary>
-    /// The name of a Secret whose entry <c>key</c> encrypts the backups. Keep a copy of the key somewhere else: nobody
-    /// can read them without it.
+    /// The name of a Secret whose entry <c>key</c> encrypts and signs the backups. Backups that it hasn't signed are
+    /// refused. Keep a copy of the key somewhere else: nobody can read the backups without it.
     /// </summary>
     /// <value>None unless set: RedisInfra doesn't encrypt them.</value>
     [OnChange(ChangeKind.Live)]

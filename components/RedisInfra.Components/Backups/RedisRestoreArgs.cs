@@ -18,13 +18,16 @@ public sealed class RedisRestoreArgs : RedisJobArgs
     [OnChange(ChangeKind.Live)]
     public string? Backup { get; set; }
 
-    /// <summary>Plain RDB files to restore, such as those of another tool.</summary>
+    /// <summary>Plain RDB files to restore, such as those of another tool. They can't be combined with a key.</summary>
     /// <value>Their paths in the folder; none unless set.</value>
     [OnChange(ChangeKind.Live)]
     public IReadOnlyList<string> Files { get; set; } = [];
 
-    /// <summary>The image of the temporary server that loads the files.</summary>
-    /// <value>repository:tag, never latest; that of the backup unless set, or that of the deployment for files.</value>
+    /// <summary>
+    /// The image of the temporary server that loads the files. Set it if they are from a newer version or from the
+    /// other engine.
+    /// </summary>
+    /// <value>repository:tag, never latest; the image of the deployment unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? ServerImage { get; set; }
 

@@ -32,7 +32,7 @@ internal sealed class Restore(string name, Restore.Args args, CustomResourceOpti
         [Input("needs")]
         public InputList<string>? Needs { get; set; }
 
-        /// <summary>For the restore: the image of the temporary server, instead of the planned one.</summary>
+        /// <summary>For the restore: the image of the temporary server, instead of the deployment's.</summary>
         [Input("serverImage")]
         public Input<string>? ServerImage { get; set; }
 

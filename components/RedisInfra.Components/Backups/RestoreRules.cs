@@ -52,6 +52,14 @@ internal static class RestoreRules
                 "it needs one of them", $"Set {field}.Backup to an id or to latest, or set {field}.Files");
         }
 
+        if (args is { Files: [_, ..], EncryptionSecret: not null })
+        {
+            found.Add(
+                "RI2709", $"{field} has files and an encryption key",
+                "plain files aren't signed, and a Job that has the key only loads signed backups",
+                $"If you trust the files, remove {field}.EncryptionSecret. The key of the backups can stay");
+        }
+
         if (args.Backup is not (null or RestoreRequest.Latest) and var id && StoredBackup.TimeOf(id) is null)
         {
             found.Add(

@@ -72,7 +72,7 @@ internal static class BackupRun
     {
         var stored = await store.ListAsync();
         foreach (var backup in stored.Where(backup => backup.IsUnreadable))
-            Log.Write("keep", $"the manifest or the test of {backup.Id} can't be read");
+            Log.Write("keep", $"the manifest or the test of {backup.Id} is damaged, or isn't signed with the key");
         foreach (var id in settings.Keep.Expired(stored, taken))
         {
             Log.Write("delete", $"no rule keeps {id}");

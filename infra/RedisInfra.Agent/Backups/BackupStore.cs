@@ -9,8 +9,8 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
 {
     private const string Encrypted = "encrypted";
 
-    /// <summary>A small file among encrypted ones, with which a key can be tried.</summary>
-    private const string KeyCheck = "key-check";
+    /// <summary>Null if no key is declared.</summary>
+    private BackupSigner? Signer => field ??= settings.IsEncrypted ? new(ReadKey()) : null;
 
     /// <summary>All folders that have the name of a backup.</summary>
     public async Task<IReadOnlyList<StoredBackup>> ListAsync()
@@ -36,25 +36,17 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         string[] wanted = [$"/*/{BackupManifest.FileName}", $"/*/{RestoreTest.FileName}"];
         await rclone.CallAsync(
             what, "sync/copy", new { srcFs = settings.Target, dstFs = copy, _filter = new { IncludeRule = wanted } });
-        return [.. ids.Select(Read)];
+        return
+        [
+            .. ids.Select(id => StoredBackup.Parse(
+                id, Text($"{id}/{BackupManifest.FileName}"), Text($"{id}/{RestoreTest.FileName}"), Signer)),
+        ];
 
-        StoredBackup Read(string id)
-        {
-            var (manifest, test) = ($"{id}/{BackupManifest.FileName}", $"{id}/{RestoreTest.FileName}");
-            var backup = new StoredBackup(
-                id, Json<BackupManifest>(manifest) is { Format: BackupManifest.CurrentFormat } known ? known : null,
-                Json<RestoreTest>(test));
-            return backup with
-            {
-                IsUnreadable = (backup.Manifest is null && paths.Contains(manifest))
-                    || (backup.Test is null && paths.Contains(test)),
-            };
-        }
-
-        T? Json<T>(string path) where T : class => BackupJson.Read<T>(Pod.Read($"{copy}/{path}") ?? "");
+        // A file that is listed but wasn't copied must not look like one that doesn't exist.
+        string? Text(string path) => Pod.Read($"{copy}/{path}") ?? (paths.Contains(path) ? "" : null);
     }
 
-    /// <summary>A backup whose manifest can be read.</summary>
+    /// <summary>A backup whose manifest can be trusted, and whose snapshots can be decrypted.</summary>
     /// <param name="id">Null for the newest one of the deployment.</param>
     public async Task<StoredBackup> FindAsync(string? id)
     {
@@ -63,6 +55,10 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
             .Where(one => id is not null ? one.Id == id
                 : one.Manifest is null ? one.IsUnreadable : one.Manifest.Deployment == settings.Deployment)
             .MaxBy(one => one.Manifest?.Time ?? StoredBackup.TimeOf(one.Id));
+        if (backup?.SignatureRefusal(settings.Place) is { } refusal)
+            throw new DiagnosticException(refusal);
+        if (backup?.Manifest?.IsEncrypted == true && !settings.IsEncrypted)
+            throw new DiagnosticException(NoKey());
         return backup is { Manifest: not null } ? backup : throw new DiagnosticException(new Diagnostic(
             "RI7004", settings.Place, $"{id ?? $"the newest backup of {settings.Deployment}"} should be read",
             backup?.IsUnreadable == true ? $"the manifest of {backup.Id} can't be read" : "there is no such backup",
@@ -72,30 +68,10 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     /// <summary>Stores the files of a folder, and then the manifest. rclone compares sizes and checksums.</summary>
     public async Task AddAsync(string id, BackupManifest manifest, string folder)
     {
-        if (manifest.IsEncrypted)
-            await File.WriteAllTextAsync($"{folder}/{KeyCheck}", id);
         await rclone.CallAsync(
             $"backup {id} should be stored", "sync/copy",
             new { srcFs = folder, dstFs = $"{await RootAsync(manifest.IsEncrypted)}/{id}" });
-        await WriteAsync(settings.Target, $"{id}/{BackupManifest.FileName}", manifest);
-    }
-
-    /// <summary>Fails unless the key opens this encrypted backup.</summary>
-    public async Task TryKeyAsync(StoredBackup backup)
-    {
-        try
-        {
-            await DownloadAsync(backup, KeyCheck, KeyCheck);
-        }
-        catch (DiagnosticException failure) when (failure.Diagnostics is [{ Code: "RI7002" } finding])
-        {
-            throw new DiagnosticException(finding with
-            {
-                Code = "RI7003",
-                What = $"the key should open backup {backup.Id}",
-                Fix = "Use the key of these backups, or another folder for a new key",
-            });
-        }
+        await WriteSignedAsync($"{id}/{BackupManifest.FileName}", manifest);
     }
 
     /// <summary>Stores a file, and deletes it again.</summary>
@@ -137,8 +113,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         },
         missing: new JsonObject()))["item"]?["Size"];
 
-    public Task NoteAsync(string id, RestoreTest test) =>
-        WriteAsync(settings.Target, $"{id}/{RestoreTest.FileName}", test);
+    public Task NoteAsync(string id, RestoreTest test) => WriteSignedAsync($"{id}/{RestoreTest.FileName}", test);
 
     public async Task DeleteAsync(string id)
     {
@@ -152,10 +127,16 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
 
     private static string PathOf(StoredBackup? backup, string file) => backup is null ? file : $"{backup.Id}/{file}";
 
-    private async Task WriteAsync<T>(string root, string path, T content)
+    private Task WriteSignedAsync<T>(string path, T content)
+    {
+        var json = BackupJson.Write(content);
+        return WriteAsync(settings.Target, path, Signer?.Sign(path, json) ?? json);
+    }
+
+    private async Task WriteAsync(string root, string path, string text)
     {
         var folder = BackupCommand.Scratch("json");
-        await File.WriteAllTextAsync($"{folder}/file", BackupJson.Write(content));
+        await File.WriteAllTextAsync($"{folder}/file", text);
         await rclone.CallAsync(
             $"{path} should be stored", "operations/copyfile",
             new
@@ -173,23 +154,26 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     {
         if (!isEncrypted)
             return settings.Target;
-        // Files and kubectl add a line break that nobody means to be part of the key.
-        if (Pod.Read(Pod.PathOf(BackupLayout.Key))?.TrimEnd('\r', '\n') is not [_, ..] key)
-        {
-            throw new DiagnosticException(new Diagnostic(
-                "RI7003", settings.Place, "encrypted backups need a key", "the pod has none, or an empty one",
-                "Declare the Secret with the key"));
-        }
-
         await rclone.CallAsync(
             "the key should be set", "config/create",
             new
             {
                 name = Encrypted,
                 type = "crypt",
-                parameters = new { remote = settings.Target, password = key, filename_encryption = "off" },
+                parameters = new { remote = settings.Target, password = ReadKey(), filename_encryption = "off" },
                 opt = new { obscure = true, noOutput = true },
             });
         return $"{Encrypted}:";
     }
+
+    private string ReadKey()
+    {
+        // Files and kubectl add a line break that nobody means to be part of the key.
+        var key = Pod.Read(Pod.PathOf(BackupLayout.Key))?.TrimEnd('\r', '\n');
+        return string.IsNullOrEmpty(key) ? throw new DiagnosticException(NoKey()) : key;
+    }
+
+    private Diagnostic NoKey() => new(
+        "RI7003", settings.Place, "encrypted backups need a key", "the pod has none, or an empty one",
+        "Declare the Secret with the key");
 }

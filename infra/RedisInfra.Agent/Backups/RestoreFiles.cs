@@ -15,8 +15,13 @@ internal sealed record RestoreFiles(
     {
         var stored = settings.Restore!.Backup is null ? [] : await store.ListAsync();
         var backup = settings.Restore.Backup is null ? null : new RestorePlanner(settings).Choose(stored);
-        if (backup?.Manifest!.IsEncrypted == true)
-            await store.TryKeyAsync(backup);
+        if (backup is null && settings.IsEncrypted)
+        {
+            throw new DiagnosticException(new Diagnostic(
+                "RI7008", settings.Place, "an encryption key is declared", "plain files aren't signed",
+                "If you trust the files, remove restore.encryptionSecret"));
+        }
+
         var (found, faults) = (new List<BackupFile>(), new List<Diagnostic>());
         foreach (var file in backup?.Manifest!.Files ?? settings.Restore.Files.Select(Plain))
         {

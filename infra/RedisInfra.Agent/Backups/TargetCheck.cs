@@ -1,4 +1,5 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Agent;
 
@@ -7,11 +8,13 @@ internal static class TargetCheck
 {
     public static async Task RunAsync(BackupSettings settings, BackupStore store)
     {
-        var newest = (await store.ListAsync())
-            .Where(backup => backup.Manifest?.IsEncrypted == true && backup.Manifest.Deployment == settings.Deployment)
-            .MaxBy(backup => backup.Manifest!.Time);
-        if (settings.IsEncrypted && newest is not null)
-            await store.TryKeyAsync(newest);
+        var stored = await store.ListAsync();
+        // One backup with a valid signature proves the key, so a forged one beside it doesn't stop updates.
+        var isKeyProved = stored.Any(backup => backup.Manifest is not null);
+        var ofOtherKey = stored.Where(backup => backup.SignatureFault == SignatureFault.Wrong)
+            .MaxBy(backup => StoredBackup.TimeOf(backup.Id));
+        if (!isKeyProved && ofOtherKey?.SignatureRefusal(settings.Place) is { } refusal)
+            throw new DiagnosticException(refusal);
         await store.TryWritingAsync();
         Log.Write(LogLine.Done, $"backups can be stored in {settings.Place}");
     }

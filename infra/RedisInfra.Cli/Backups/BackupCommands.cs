@@ -119,7 +119,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
         foreach (var number in new[] { "shards", "keys", "size" })
             table.AddColumn(new TableColumn(number).RightAligned());
         table.AddColumn("test");
-        foreach (var row in rows)
+        foreach (var row in rows.Where(row => row.SignatureFault is null))
         {
             table.AddRow(
                 row.Id, Markup.Escape(row.Deployment), Markup.Escape(row.Server),
@@ -133,5 +133,11 @@ internal sealed class BackupCommands(IAnsiConsole console)
             console.Write(table);
         foreach (var row in rows.Where(row => row.Test?.HasPassed == false))
             console.WriteLine($"{row.Id}: {row.Test!.Summary}");
+        foreach (var row in rows.Where(row => row.SignatureFault is not null))
+        {
+            console.WriteLine(row.SignatureFault == SignatureFault.Missing
+                ? $"{row.Id} isn't signed, so it is neither used nor deleted (RI7008)."
+                : $"{row.Id} isn't signed with this key, so it is neither used nor deleted (RI7003).");
+        }
     }
 }

@@ -7,8 +7,8 @@ namespace RedisInfra.Model.Backups;
 /// <param name="Time">The moment whose data all files have.</param>
 /// <param name="Deployment">"namespace/name".</param>
 /// <param name="Topology">What its servers were.</param>
-/// <param name="Image">Their image. It can read the files.</param>
-/// <param name="IsEncrypted">Whether the files are encrypted. The manifest never is.</param>
+/// <param name="Image">Their image, for people to read. It is never run: the target may not be trusted.</param>
+/// <param name="IsEncrypted">Whether the files are encrypted. The manifest never is, but is signed then.</param>
 /// <param name="Files">One for each shard.</param>
 public sealed record BackupManifest(
     int Format, DateTimeOffset Time, string Deployment, BackupTopology Topology, string Image, bool IsEncrypted,
@@ -22,6 +22,9 @@ public sealed record BackupManifest(
 
     /// <summary>The lines of nutcracker.yml that say which shard has a key; null unless it is a pool.</summary>
     public string? Ring { get; init; }
+
+    /// <summary>Whether this version can use it: its format is known, and it describes files.</summary>
+    public bool IsUsable() => Format == CurrentFormat && Files.Count > 0 && Files.All(file => file is not null);
 
     /// <summary>"1,234 keys in 1.5 MiB".</summary>
     public string Contents() =>

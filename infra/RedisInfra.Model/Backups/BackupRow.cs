@@ -14,10 +14,23 @@ public sealed record BackupRow(
     string Id, DateTimeOffset Time, string Deployment, string Server, int Shards, long Keys, long Bytes,
     bool IsEncrypted, RestoreTest? Test = null)
 {
-    /// <summary>Null for a folder without a manifest that can be read.</summary>
-    public static BackupRow? Of(StoredBackup backup) => backup.Manifest is not { Files: var files } manifest ? null
-        : new(
+    /// <summary>What is wrong with its signature; null if nothing is. Only its id and time are known then.</summary>
+    public SignatureFault? SignatureFault { get; init; }
+
+    /// <summary>Null for a folder whose manifest is missing or damaged.</summary>
+    public static BackupRow? Of(StoredBackup backup)
+    {
+        if (backup.SignatureFault != Backups.SignatureFault.None)
+        {
+            var time = StoredBackup.TimeOf(backup.Id).GetValueOrDefault();
+            return new(backup.Id, time, "", "", 0, 0, 0, IsEncrypted: false) { SignatureFault = backup.SignatureFault };
+        }
+
+        if (backup.Manifest is not { Files: var files } manifest)
+            return null;
+        return new(
             backup.Id, manifest.Time, manifest.Deployment,
             string.Join(", ", files.Select(file => file.Server).Distinct()), files.Count, files.Sum(file => file.Keys),
             files.Sum(file => file.Bytes), manifest.IsEncrypted, backup.Test);
+    }
 }

@@ -20,7 +20,10 @@ public sealed record BackupSettings(
     /// <summary>A text that is another one for each change that may lose data; "" if none may.</summary>
     public string Consent { get; init; } = "";
 
-    /// <summary>Whether snapshots are encrypted with <see cref="BackupLayout.Key"/>.</summary>
+    /// <summary>
+    /// Whether snapshots are encrypted, and manifests signed, with <see cref="BackupLayout.Key"/>. Only signed backups
+    /// are read then.
+    /// </summary>
     public bool IsEncrypted { get; init; }
 
     /// <summary>How long a backup waits for a failover, a move or a save to end. 5 minutes by default.</summary>

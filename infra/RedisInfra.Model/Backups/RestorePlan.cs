@@ -9,9 +9,6 @@ public sealed record RestorePlan(string Summary, TimeSpan Time, long ServerMemor
     /// <summary>The id of the backup; null for plain files.</summary>
     public string? Id { get; init; }
 
-    /// <summary>An image that can read the files; null for plain files.</summary>
-    public string? Image { get; init; }
-
     /// <summary>What the user should know first. Each is a sentence.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 }

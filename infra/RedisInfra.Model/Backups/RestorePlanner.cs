@@ -27,6 +27,10 @@ public sealed class RestorePlanner(BackupSettings settings)
             .OrderByDescending(one => one.Manifest?.Time ?? StoredBackup.TimeOf(one.Id)).ToList();
         var newest = whole.Where(one => one.Manifest is not null).DistinctBy(one => one.Manifest!.Deployment).ToList();
         var backup = whole.Find(one => isLatest || one.Id == Request.Backup);
+        var usable = whole.Where(known => known.Manifest is not null).Select(known => known.Id).ToList();
+        var newestIds = usable.Count == 0 ? "" : $". The newest usable backups are {Amounts.List(usable, 5)}";
+        if (backup?.SignatureRefusal(settings.Place) is { } refusal)
+            throw new DiagnosticException(refusal with { Fix = refusal.Fix + newestIds });
         var why = backup switch
         {
             null => "there is no such backup",
@@ -35,12 +39,12 @@ public sealed class RestorePlanner(BackupSettings settings)
             _ when newest.Count > 1 => "the folder has backups of "
                 + string.Join(" and ", newest.Select(one => $"{one.Manifest!.Deployment} (newest: {one.Id})")),
             { Test.HasPassed: false } => $"the test restore of {backup.Id} has failed",
+            { IsUnreadable: true } => $"the test result of {backup.Id} is damaged or forged",
             _ => null,
         };
         return why is null ? backup! : throw new DiagnosticException(new Diagnostic(
             "RI7016", settings.Place, $"backup {Request.Backup} should be restored", why,
-            whole is [] ? "Check the bucket and the folder"
-                : $"Set the id of a backup. The newest are {Amounts.List(whole.Select(one => one.Id), 5)}"));
+            usable.Count == 0 ? "Check the bucket and the folder" : $"Set the id of a backup{newestIds}"));
     }
 
     /// <summary>Plans the restore of a backup from its manifest.</summary>
@@ -58,6 +62,13 @@ public sealed class RestorePlanner(BackupSettings settings)
             warnings.Add($"Backup {fuller.Id} is older, but has {Amounts.Count(Keys(fuller), "key")}.");
         }
 
+        if (manifest.Image != settings.Image)
+        {
+            var servers = string.Join(" and ", files.Select(file => file.Server).Distinct());
+            warnings.Add($"The backup was written by another image ({servers}). If the deployment's image can't load "
+                + "its files, restore.serverImage must name an image that can.");
+        }
+
         if (backup.Test is { HasPassed: false } test)
             warnings.Add($"Its test restore has failed: {test.Summary}.");
         if (files.SelectMany(file => file.Modules).Except([.. modules, "lua"]).ToList() is [_, ..] missing)
@@ -70,7 +81,7 @@ public sealed class RestorePlanner(BackupSettings settings)
             $"backup {backup.Id} of {manifest.Deployment}: {manifest.Contents()}",
             Time(Keys(backup), files.Sum(file => Math.Max(file.Bytes, file.DataMemory))),
             ServerReserve + (files.Max(file => file.UsedMemory) * 13 / 10))
-        { Id = backup.Id, Image = manifest.Image, Warnings = warnings };
+        { Id = backup.Id, Warnings = warnings };
 
         static long Keys(StoredBackup one) => one.Manifest?.Files.Sum(file => file.Keys) ?? 0;
     }

@@ -17,7 +17,8 @@ public sealed record Retention(int Last, int Daily = 0, int Weekly = 0, int Mont
 
     /// <summary>
     /// The folders to delete after a backup. The newest one that has passed a test is never among them, nor one of
-    /// another deployment, nor one that can't be read. One that has failed its test displaces no other.
+    /// another deployment, nor one that can't be read. One whose test has failed or can't be read displaces no
+    /// other.
     /// </summary>
     /// <param name="stored">All folders.</param>
     /// <param name="taken">The backup that was just taken. It stays, even if others seem newer.</param>
@@ -25,7 +26,8 @@ public sealed record Retention(int Last, int Daily = 0, int Weekly = 0, int Mont
     {
         var own = stored.Where(backup => backup.Manifest?.Deployment == taken.Manifest!.Deployment)
             .OrderByDescending(backup => backup.Manifest!.Time).ToList();
-        var kept = Kept(own).Concat(Kept([.. own.Where(backup => backup.Test?.HasPassed != false)]))
+        var undoubted = own.Where(backup => !backup.IsUnreadable && backup.Test?.HasPassed != false).ToList();
+        var kept = Kept(own).Concat(Kept(undoubted))
             .Concat(own.Where(backup => backup.Test?.HasPassed == true).Take(1)).Append(taken);
         var abandoned = stored.Where(backup =>
             backup.Manifest is null && taken.Manifest!.Time - StoredBackup.TimeOf(backup.Id) > LongestRun);

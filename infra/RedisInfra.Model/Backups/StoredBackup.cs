@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Model.Backups;
 
@@ -11,8 +12,54 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     private const string TimeFormat = "yyyyMMdd'T'HHmmss'Z'";
     private const int RandomDigits = 6;
 
-    /// <summary>Whether its manifest or its test exists, but is damaged or from a newer RedisInfra.</summary>
+    /// <summary>
+    /// Whether its manifest or its test exists, but is damaged, is from a newer RedisInfra, or lacks a valid signature.
+    /// </summary>
     public bool IsUnreadable { get; init; }
+
+    /// <summary>What is wrong with the signature of its manifest. Nothing in such a manifest is read.</summary>
+    public SignatureFault SignatureFault { get; init; }
+
+    /// <summary>Reads the files of a folder.</summary>
+    /// <param name="id">The folder's name.</param>
+    /// <param name="manifest">The text of its manifest; null if it has none.</param>
+    /// <param name="test">The text of its test result; null if it has none.</param>
+    /// <param name="signer">Checks their signatures; null if no key is declared.</param>
+    public static StoredBackup Parse(string id, string? manifest, string? test, BackupSigner? signer)
+    {
+        var description = ReadTrusted<BackupManifest>(BackupManifest.FileName, manifest);
+        if (description?.IsUsable() == false)
+            description = null;
+        var result = ReadTrusted<RestoreTest>(RestoreTest.FileName, test);
+        return new(id, description, result)
+        {
+            IsUnreadable = (manifest is not null && description is null) || (test is not null && result is null),
+            SignatureFault = Check(BackupManifest.FileName, manifest),
+        };
+
+        SignatureFault Check(string name, string? text) =>
+            signer is null || text is null ? SignatureFault.None : signer.Check($"{id}/{name}", text);
+
+        T? ReadTrusted<T>(string name, string? text) where T : class =>
+            text is not null && Check(name, text) == SignatureFault.None ? BackupJson.Read<T>(text) : null;
+    }
+
+    /// <summary>The refusal of a backup that the declared key hasn't signed; null for any other backup.</summary>
+    /// <param name="place">Its folder in messages.</param>
+    public Diagnostic? SignatureRefusal(string place) => SignatureFault switch
+    {
+        SignatureFault.Missing => new(
+            "RI7008", place, "an encryption key is declared",
+            $"backup {Id} isn't signed, so anybody who can write to the target may have made it",
+            "Name a signed backup, or take a new one. For backups from before the key, see "
+            + "docs/how-to/backups.md#turn-encryption-on-later"),
+        SignatureFault.Wrong => new(
+            "RI7003", place, $"backup {Id} is signed",
+            "its signature doesn't match: the key is another one, or somebody has changed the manifest",
+            "Use the key of these backups, or another folder for a new key. If the key is right, name another backup, "
+            + "and find out who can write to the target"),
+        _ => null,
+    };
 
     /// <summary>The id of a new backup. The random part keeps two Jobs of the same second apart.</summary>
     public static string NewId(DateTimeOffset time, Guid random) =>

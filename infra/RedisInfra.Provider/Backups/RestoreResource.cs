@@ -47,7 +47,7 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
         var inputs = change.Inputs;
         var plan = record.Plan;
         var job = inputs.JobFor(plan).WithServer(
-            inputs.ServerImage ?? plan.Image,
+            inputs.ServerImage,
             inputs.ServerMemory ?? $"{(plan.ServerMemory + Mebibyte - 1) / Mebibyte}Mi");
         try
         {

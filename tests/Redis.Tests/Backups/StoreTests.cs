@@ -112,10 +112,10 @@ public sealed class StoreTests : IDisposable
         await pod.BackUpAsync();
 
         pod.Encrypt("the-second-key");
-        await pod.FailsAsync(TestCommand, "RI7005 .*bad password");
+        await pod.FailsAsync(TestCommand, "RI7003 .* signature doesn.*t match");
 
         Assert.DoesNotContain("second-key", pod.Log);
-        await pod.FailsAsync(CheckCommand, "RI7003 .* the key should open backup .*bad password");
+        await pod.FailsAsync(CheckCommand, "RI7003 .* signature doesn.*t match");
         pod.Encrypt("the-first-key");
         Assert.True(await pod.RunAsync(CheckCommand) == 0, pod.Log);
         Assert.Single(Directory.GetFileSystemEntries(pod.Folder));
@@ -145,8 +145,6 @@ public sealed class StoreTests : IDisposable
             await File.WriteAllTextAsync(file, "{}", Token);
         }
 
-        // Encrypted files and plain ones are counted together.
-        pod.Encrypt("a key");
         var newest = await pod.BackUpAsync();
 
         Assert.Equal(
@@ -154,6 +152,45 @@ public sealed class StoreTests : IDisposable
             Directory.GetFiles(folder, "*", SearchOption.AllDirectories)
                 .Select(file => Path.GetFileName(Path.GetDirectoryName(file))).Distinct().Order());
         await pod.PassesAsync(newest);
+    }
+
+    [Fact]
+    public async Task Key_PlainOrForgedBackups_AreRefused_AndDisplaceNoSignedOne()
+    {
+        const string Forged = "29990101T000000Z-aaaaaa";
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "SET planted 1");
+        var plain = await pod.BackUpAsync();
+        await servers.SendAsync(0, "FLUSHALL");
+        pod.Encrypt("the key");
+        pod.Settings = pod.Settings with { Keep = new(Last: 2) };
+        var signed = await pod.BackUpAsync();
+        var folder = Directory.CreateDirectory($"{pod.Folder}/{Forged}").FullName;
+        var manifest = pod.ManifestOf(plain) with { Time = StoredBackup.TimeOf(Forged)!.Value };
+        await File.WriteAllTextAsync($"{folder}/manifest.json", BackupJson.Write(manifest), Token);
+        File.Copy(pod.PathOf(plain, "shard-0.rdb"), $"{folder}/shard-0.rdb");
+
+        await pod.BackUpAsync();
+        await pod.SucceedsAsync(CheckCommand);
+        await pod.FailsAsync(TestCommand, $"RI7008 .*{Forged}");
+        await pod.FailsAsync($"{SendCommand} digest {plain}", $"RI7008 .*{plain}");
+        var rows = BackupJson.Read<List<BackupRow>>(await pod.SucceedsAsync(ListCommand))!;
+        Assert.Equal(
+            [SignatureFault.Missing, null, null, SignatureFault.Missing], rows.Select(row => row.SignatureFault));
+        pod.RestoreInto(servers);
+        await pod.FailsAsync(PlanCommand, $"RI7008 .*{Forged}.*{signed}");
+        pod.RestoreInto(servers, new() { Backup = plain });
+        await pod.FailsAsync(RestoreCommand, "RI7008 ");
+        pod.RestoreInto(servers, new() { Files = [$"{plain}/shard-0.rdb"] });
+        await pod.FailsAsync(RestoreCommand, "RI7008 ");
+        Assert.Equal(0, (await servers.InfoAsync(0)).KeyCount);
+
+        // The documented way to a backup from before the key.
+        pod.RestoreInto(servers, new() { Backup = plain });
+        pod.Settings = pod.Settings with { IsEncrypted = false };
+        await pod.SucceedsAsync(RestoreCommand);
+        Assert.Equal(1, (await servers.InfoAsync(0)).KeyCount);
     }
 
     [Theory]

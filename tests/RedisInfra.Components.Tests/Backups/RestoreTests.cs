@@ -54,11 +54,12 @@ public sealed class RestoreTests
                 Files = ["a.rdb", "a.rdb", "../b.rdb"],
                 Timeout = TimeSpan.Zero,
                 ServerImage = "redis",
+                EncryptionSecret = "backup-key",
             },
         }).AllAsync();
 
         Assert.Equal(
-            "RI2007 RI2703 RI2704 RI2709 RI2710 RI2710 RI2710 RI2711",
+            "RI2007 RI2703 RI2704 RI2709 RI2709 RI2710 RI2710 RI2710 RI2711",
             string.Join(' ', found.Where(one => one.What.StartsWith("Restore")).Select(one => one.Code).Order()));
     }
 

@@ -18,6 +18,8 @@ public sealed class RestorePlannerTests
         [
             (s_new with { Manifest = null, IsUnreadable = true }, "can't be read"),
             (s_new with { Test = new(default, false, "torn") }, "has failed"),
+            (s_new with { IsUnreadable = true }, "damaged or forged"),
+            (s_new with { Manifest = null, IsUnreadable = true, SignatureFault = SignatureFault.Missing }, "signed"),
             (s_new with { Manifest = s_new.Manifest! with { Deployment = "test/orders" } }, "test/orders (newest"),
         ];
         foreach (var (newest, why) in cases)
@@ -38,6 +40,17 @@ public sealed class RestorePlannerTests
         Assert.Equal(
             [$"Backup {s_new.Id} is older, but has 900 keys."],
             Planner().Plan(empty, [s_old, s_new, empty], []).Warnings);
+    }
+
+    [Fact]
+    public void Plan_TheManifestNamesAnotherImage_WarnsWithoutPassingItOn()
+    {
+        var backup = s_new with { Manifest = s_new.Manifest! with { Image = "evil.example/redis:8" } };
+
+        var plan = Planner().Plan(backup, [backup], []);
+
+        Assert.Contains("restore.serverImage", Assert.Single(plan.Warnings));
+        Assert.DoesNotContain("evil", BackupJson.Line(plan));
     }
 
     [Fact]
@@ -65,7 +78,7 @@ public sealed class RestorePlannerTests
     }
 
     private static RestorePlanner Planner(string backup = RestoreRequest.Latest) => new(
-        new("new/orders", BackupTopology.Standalone, [new("a", "a", 1)], "redis:7.0", "folder", new(Last: 1))
+        new("new/orders", BackupTopology.Standalone, [new("a", "a", 1)], "redis:8", "folder", new(Last: 1))
         {
             Restore = new() { Backup = backup, MaxMemory = 1000 },
         });

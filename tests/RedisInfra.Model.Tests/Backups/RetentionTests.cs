@@ -26,6 +26,10 @@ public class RetentionTests
         Kept(new(2), Of(0), Of(1, passed: false), Of(2), Of(3), Of(4, passed: true), Of(5, passed: true)));
 
     [Fact]
+    public void Expired_OneWhoseTestResultIsForged_DisplacesNone() =>
+        Assert.Equal("0 1 2", Kept(new(2), Of(0), Of(1) with { IsUnreadable = true }, Of(2), Of(3)));
+
+    [Fact]
     public void Expired_OthersAreFromTheFuture_KeepsTheOneJustTaken() =>
         Assert.Equal("0 -9", Kept(new(1), Of(0), Of(-8), Of(-9)));
 

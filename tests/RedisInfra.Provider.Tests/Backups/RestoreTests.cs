@@ -18,7 +18,7 @@ public sealed class RestoreTests
     private static readonly Urn s_restore = new("urn:pulumi:dev::redis::redisinfra:index:Restore::restore");
 
     private static readonly RestorePlan s_plan =
-        new("backup one: 5 keys in 1 KiB", TimeSpan.FromSeconds(9), (100 << 20) + 1) { Id = "one", Image = "redis:7" };
+        new("backup one: 5 keys in 1 KiB", TimeSpan.FromSeconds(9), (100 << 20) + 1) { Id = "one" };
 
     private static readonly BackupSettings s_latest = new(
         "prod/cache", BackupTopology.Standalone, [new("0", "a", 6379)], "redis:8", "target:b/cache", new(Last: 1))
@@ -108,9 +108,9 @@ public sealed class RestoreTests
     }
 
     [Theory]
-    [InlineData(false, "redis:7", "101Mi")]
+    [InlineData(false, "", "101Mi")]
     [InlineData(true, "mirror/redis:7", "1Gi")]
-    public async Task Restore_TemporaryServer_IsAsPlannedUnlessDeclared(bool isDeclared, string image, string memory)
+    public async Task Restore_TemporaryServer_OnlyGetsADeclaredImage(bool isDeclared, string image, string memory)
     {
         await CheckAsync(s_latest);
         var inputs = !isDeclared ? Inputs(s_latest)
