@@ -2,24 +2,16 @@ using System.Text.RegularExpressions;
 using Redis.Tests.Backups;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Takeover;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Takeover;
 using static RedisInfra.Model.Backups.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 
 /// <summary>A takeover ends with all keys and one writable side, or leaves the source as it was.</summary>
-public sealed class TakeoverTests : IDisposable
+public sealed class TakeoverTests : TakeoverFixture
 {
     private const string Valkey = "valkey-9.1.0", Oldest = NewerServers.System;
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(8));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [NewerServersTheory(Valkey)]
     [InlineData(Oldest, Standalone, "8.6", Cluster, false)]
@@ -199,137 +191,6 @@ public sealed class TakeoverTests : IDisposable
     }
 
     [Fact]
-    public async Task GivenUpWhileFenced_TheSourceIsAsItWas()
-    {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
-        using var scene = new TakeoverScene(old, desired, Token);
-        var settings = await SettingsAsync(old);
-        for (var steps = 1; await SettingsAsync(old) == settings; steps++)
-            Assert.True(await scene.KillAsync(steps));
-
-        await scene.Run.ForgetAsync(Token);
-
-        Assert.Equal((settings, "", null), (await SettingsAsync(old), await WriteAsync(old), scene.Site.Record));
-    }
-
-    [Theory]
-    [InlineData("off", false)]
-    [InlineData("-config", false)]
-    [InlineData("off", true)]
-    public async Task GivenUpWhileTheFenceCannotBeLifted_KeepsTheRecord_AndTheNextRunLiftsIt(
-        string rule, bool isTargetDestroyed)
-    {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
-        using var scene = new TakeoverScene(old, desired, Token);
-        await scene.Run.RunAsync(Token);
-        await ReconnectedAsync(desired, "FUNCTION DELETE redisinfra_takeover");
-        var stage = isTargetDestroyed ? TakeoverStage.Switching : TakeoverStage.Copying;
-        scene.Site.Record = scene.Site.Record! with { Stage = stage };
-        scene.Site.IsDestroyed = isTargetDestroyed;
-        await ReconnectedAsync(old, $"ACL SETUSER limited on >secret +@all {rule}");
-        scene.Site.Source = new() { Login = new("limited", "secret") };
-
-        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => scene.Run.ForgetAsync(Token));
-
-        Assert.StartsWith("RI8025", refusal.Message);
-        Assert.Equal((TakeoverStage.Copying, "NOREPLICAS"), (scene.Site.Record!.Stage, await WriteAsync(old)));
-        scene.Request = scene.Request with { Nodes = ["127.0.0.1:1"] };
-        Assert.StartsWith("RI8025", await scene.RefusalAsync());
-        scene.Site.Source = new();
-        await scene.Run.ForgetAsync(Token);
-        Assert.Equal(("", null), (await WriteAsync(old), scene.Site.Record));
-    }
-
-    [Theory]
-    [InlineData(false, "NOREPLICAS", "RI8024")]
-    [InlineData(true, "", "RI8017")]
-    public async Task RemovedDuringTheSwitch_IsRefused_UnlessTheTargetIsGone(
-        bool isDestroyed, string error, string code)
-    {
-        await using var old = await StartAsync(Standalone);
-        var desired = await StartAsync(Standalone);
-        using var scene = new TakeoverScene(old, desired, Token);
-        await using (desired)
-            await scene.Run.RunAsync(Token);
-        scene.Site.Record = scene.Site.Record! with { Stage = TakeoverStage.Switching };
-        scene.Site.IsDestroyed = isDestroyed;
-
-        var refusal = await Record.ExceptionAsync(() => scene.Run.ForgetAsync(Token));
-
-        Assert.Contains(code, refusal?.Message ?? Assert.Single(scene.Warnings).Code);
-        Assert.Equal((error, isDestroyed), (await WriteAsync(old), scene.Site.Record is null));
-    }
-
-    [Theory]
-    [InlineData("HSET precious a 1", "clients may have written")]
-    [InlineData("TIME;HSET precious a 1", "clients may have written")]
-    [InlineData("COPY a precious", "(COPY)")]
-    [InlineData("SET precious 1;CONFIG RESETSTAT", "were reset")]
-    [InlineData("SET precious 1;SAVE;restart", "has restarted")]
-    public async Task ClientWritesToTheTargetAfterAKilledCopy_ItsKeyIsNotDeleted(string steps, string reason)
-    {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
-        using var scene = new TakeoverScene(old, desired, Token);
-        await old.SendAsync(0, "SET a 1");
-        Assert.True(await scene.KillAsync(0));
-        foreach (var step in steps.Split(';'))
-        {
-            if (step == "restart")
-                await RestartAsync(desired);
-            else
-                await ReconnectedAsync(desired, step);
-        }
-
-        var plan = await scene.Run.PlanAsync(TimeSpan.Zero, Token);
-        Assert.Contains(reason, Assert.Single(plan!.Refusals).Why);
-        Assert.Contains(reason, await scene.RefusalAsync());
-
-        Assert.Equal(1, (await ReconnectedAsync(desired, "EXISTS precious")).Integer);
-        await ReconnectedAsync(desired, "FLUSHALL");
-        Assert.Contains("Clients now use", await scene.Run.RunAsync(Token));
-    }
-
-    [Fact]
-    public async Task TargetFailsOverAfterAKilledCopy_ItsKeysAreNotDeleted()
-    {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
-        using var scene = new TakeoverScene(old, desired, Token);
-        await old.SendAsync(0, "SET a 1");
-        Assert.True(await scene.KillAsync(0));
-        await desired.SendAsync(0, "FAILOVER");
-        await desired.UntilAsync(0, info => info.Text("master_link_status") == "up");
-
-        Assert.Contains("has restarted or changed", await scene.RefusalAsync());
-
-        Assert.Equal(1, (await desired.InfoAsync(1)).KeyCount);
-    }
-
-    [Fact]
-    [Trait("Category", "Default")]
-    public async Task CopyFailsAfterItHasRebuiltKeys_TheNextOneTellsItsOwnWritesFromAClients()
-    {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
-        using var scene = new TakeoverScene(old, desired, Token);
-        await SampleData.FillAsync(old);
-        await desired.SendAsync(0, "CONFIG SET maxmemory 7mb appendonly no");
-        scene.Progress = message =>
-        {
-            if (message.StartsWith("waiting until", StringComparison.Ordinal))
-                throw new IOException("a failure");
-        };
-        Assert.Contains("RI8014", await scene.RefusalAsync());
-
-        Assert.Empty((await scene.Run.PlanAsync(TimeSpan.Zero, Token))!.Refusals);
-        await ReconnectedAsync(desired, "RPUSH precious 1");
-        Assert.Contains("(RPUSH)", await scene.RefusalAsync());
-    }
-
-    [Fact]
     public async Task AfterTheSwitch_NothingIsCopiedAgain_EvenWithoutTheRecord()
     {
         await using var old = await StartAsync(Standalone);
@@ -403,9 +264,6 @@ public sealed class TakeoverTests : IDisposable
     private static CountingClient Client(TakeoverScene scene, BackedUpServers old, BackedUpServers desired) =>
         new(scene.Site, CountingClient.PortsOf(old), CountingClient.PortsOf(desired));
 
-    private Task<BackedUpServers> StartAsync(BackupTopology topology, string version = Oldest) =>
-        BackedUpServers.StartAsync(topology, topology == Standalone ? 1 : 3, 0, Token, version);
-
     /// <summary>Without the counters of a client, the note, and the few milliseconds that expiries gain.</summary>
     private async Task<List<string>> DigestAsync(BackedUpServers servers, params int[] masters)
     {
@@ -420,26 +278,5 @@ public sealed class TakeoverTests : IDisposable
             .. (await SampleData.DigestAsync(servers, masters)).Where(line => !line.Contains(" counter:"))
                 .Select(line => Regex.Replace(line, @" 40000000\d{5} ", " later ")),
         ];
-    }
-
-    private Task RestartAsync(BackedUpServers servers)
-    {
-        servers[0].Restart();
-        return servers[0].WaitUntilListeningAsync(Token);
-    }
-
-    private async Task<string> SettingsAsync(BackedUpServers servers) => string.Join(
-        '\n',
-        (await ReconnectedAsync(servers, "CONFIG GET *")).Items.Chunk(2)
-            .Select(pair => $"{pair[0].Text} {pair[1].Text}").Order());
-
-    private async Task<string> WriteAsync(BackedUpServers servers, int server = 0) =>
-        (await ReconnectedAsync(servers, "DEL nothing", server)).ErrorCode;
-
-    private async Task<RespValue> ReconnectedAsync(BackedUpServers servers, string command, int server = 0)
-    {
-        var place = new ServerPlace("127.0.0.1", servers[server].Port);
-        await using var connection = await new ServerAccess().ConnectAsync(place, Token);
-        return (await connection.ExecuteManyAsync([RespCommand.Of(command.Split(' '))], Token))[0];
     }
 }

@@ -1,0 +1,43 @@
+using Redis.Tests.Backups;
+using Redis.Tests.Servers;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Takeover;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Takeover;
+using static RedisInfra.Model.Backups.BackupTopology;
+
+namespace Redis.Tests.Takeover;
+
+/// <summary>The deadline of a takeover's test, and commands for servers that disconnect their clients.</summary>
+public abstract class TakeoverFixture : IDisposable
+{
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(8));
+
+    protected CancellationToken Token => _deadline.Token;
+
+    public void Dispose()
+    {
+        _deadline.Dispose();
+        GC.SuppressFinalize(this);
+    }
+
+    private protected Task<BackedUpServers> StartAsync(
+        BackupTopology topology, string version = NewerServers.System) =>
+        BackedUpServers.StartAsync(topology, topology == Standalone ? 1 : 3, 0, Token, version);
+
+    private protected async Task<string> SettingsAsync(BackedUpServers servers) => string.Join(
+        '\n',
+        (await ReconnectedAsync(servers, "CONFIG GET *")).Items.Chunk(2)
+            .Select(pair => $"{pair[0].Text} {pair[1].Text}").Order());
+
+    private protected async Task<string> WriteAsync(BackedUpServers servers, int server = 0) =>
+        (await ReconnectedAsync(servers, "DEL nothing", server)).ErrorCode;
+
+    private protected async Task<RespValue> ReconnectedAsync(
+        BackedUpServers servers, string command, int server = 0)
+    {
+        var place = new ServerPlace("127.0.0.1", servers[server].Port);
+        await using var connection = await new ServerAccess().ConnectAsync(place, Token);
+        return (await connection.ExecuteManyAsync([RespCommand.Of(command.Split(' '))], Token))[0];
+    }
+}
