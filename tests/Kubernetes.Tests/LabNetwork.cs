@@ -72,8 +72,10 @@ public sealed class LabNetwork(LabCluster lab) : IAsyncLifetime
             done
             wait
             """;
-        var result = await Client.ExecAsync(pod, null, ["bash", "-c", script], null, ns.Name);
-        return result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal);
+        var result = await lab.TryKubectlAsync("-n", ns.Name, "exec", pod, "--", "bash", "-c", script);
+        // The output also has the errors of the connections that fail.
+        return result.Output.Split('\n').Where(line => line.StartsWith($"{pod}:", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal);
     }
 
     private async Task StartAsync(LabNamespace ns, string pod)

@@ -15,20 +15,16 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
 
     public List<PodState> Running { get; } = [];
 
-    /// <summary>The exit code and output of a command in a pod.</summary>
-    public Func<string, IReadOnlyList<string>, (int Code, string Output)>? Exec { get; set; }
-
-    /// <summary>The reply of the agent in a pod that has one.</summary>
+    /// <summary>The reply of the agent in a pod.</summary>
     public Func<string, AgentCall, AgentReply>? Agent { get; set; }
+
+    /// <summary>The reply of an agent whose server gives this answer to INFO, and saves no snapshots.</summary>
+    public static AgentReply Reporting(string info) => AgentReply.Done with { Server = new(info, "", false, 0) };
 
     public async Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken)
     {
         await CallMeter.CountAsync();
-        if (agent.Secret is not null)
-            return Agent?.Invoke(agent.Pod, call) ?? throw new IOException($"pod {agent.Pod} isn't there");
-        var (code, output) = Exec?.Invoke(agent.Pod, ScriptCalls.Command(call))
-            ?? throw new IOException($"pod {agent.Pod} isn't there");
-        return ScriptCalls.Reply(call, code, output);
+        return Agent?.Invoke(agent.Pod, call) ?? throw new IOException($"pod {agent.Pod} isn't there");
     }
 
     public Task<Stream> TunnelAsync(string pod, int port, CancellationToken cancellationToken) =>

@@ -7,11 +7,11 @@ using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Kubernetes.Agents;
 
-/// <summary>Who answers calls in a pod: its agent, or the scripts of a pod from before there were agents.</summary>
+/// <summary>The agent in a pod.</summary>
 /// <param name="Pod">The pod's name.</param>
 /// <param name="Container">The container of its server; "" if it has none.</param>
-/// <param name="Secret">The Secret with the agent's credential; null if the pod has no agent.</param>
-public sealed record PodAgent(string Pod, string Container, string? Secret = null)
+/// <param name="Secret">The Secret with the agent's credential; "" if the pod mounts none.</param>
+public sealed record PodAgent(string Pod, string Container, string Secret)
 {
     /// <summary>Reads a pod's object.</summary>
     public static PodAgent Of(JsonObject pod)
@@ -21,7 +21,7 @@ public sealed record PodAgent(string Pod, string Container, string? Secret = nul
             ?? access.At("projected", "sources").Items().FirstOrDefault().At("secret", "name");
         return new(
             pod.Name(), ServerContainers.Among(pod.At("spec", "containers").Items().Select(one => one["name"].Text())),
-            ContainerIn(pod["spec"]) is null ? null : secret.Text());
+            secret.Text());
     }
 
     /// <summary>The agent's container in a pod's spec; null if there is none.</summary>
@@ -76,13 +76,8 @@ public sealed record PodAgent(string Pod, string Container, string? Secret = nul
     public async Task<AgentReply> CallAsync(
         KubeClient client, string @namespace, AgentCall call, CancellationToken cancellationToken)
     {
-        if (Secret is null)
-        {
-            var result = await client.ExecAsync(
-                Pod, Container == "" ? throw new IOException(ServerContainers.Missing) : Container,
-                ScriptCalls.Command(call), null, @namespace, cancellationToken);
-            return ScriptCalls.Reply(call, result.ExitCode, result.Output + result.Error);
-        }
+        if (Secret == "")
+            throw new IOException(Container == "" ? ServerContainers.Missing : "it mounts no password for an agent");
 
         var secret = await client.GetAsync("v1", "Secret", @namespace, Secret, cancellationToken);
         // ZooKeeper has only one password.

@@ -5,7 +5,7 @@ namespace RedisInfra.Kubernetes;
 /// <param name="Resource">The kind's plural name: <c>statefulsets</c>.</param>
 /// <param name="Group">Its API group: <c>apps</c>; "" for the core group.</param>
 /// <param name="Namespace">The namespace; null: the client's own; "": cluster-wide.</param>
-/// <param name="Subresource">exec, portforward, log, …</param>
+/// <param name="Subresource">portforward, log, …</param>
 /// <param name="Name">The name of one object; null: any.</param>
 public sealed record AccessQuestion(
     string Verb, string Resource, string Group = "", string? Namespace = null, string? Subresource = null,

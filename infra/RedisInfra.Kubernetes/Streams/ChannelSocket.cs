@@ -11,8 +11,7 @@ namespace RedisInfra.Kubernetes;
 /// </summary>
 internal sealed class ChannelSocket : IAsyncDisposable
 {
-    public const string V4 = "v4.channel.k8s.io";
-    public const string V5 = "v5.channel.k8s.io";
+    private const string Protocol = "v4.channel.k8s.io";
     private const int ChunkBytes = 64 * 1024;
     private static readonly TimeSpan s_closeLimit = TimeSpan.FromMilliseconds(250);
     private readonly ClientWebSocket _socket;
@@ -24,17 +23,13 @@ internal sealed class ChannelSocket : IAsyncDisposable
 
     private ChannelSocket(ClientWebSocket socket) => _socket = socket;
 
-    /// <summary>The protocol that the server chose.</summary>
-    public string Protocol => _socket.SubProtocol ?? V4;
-
     /// <summary>Opens a socket; null, with the HTTP status, when the server refuses.</summary>
     public static async Task<(ChannelSocket? Socket, HttpStatusCode Status, string Error)> TryOpenAsync(
-        HttpMessageInvoker http, Uri address, IReadOnlyList<string> protocols, CancellationToken cancellationToken)
+        HttpMessageInvoker http, Uri address, CancellationToken cancellationToken)
     {
         var socket = new ClientWebSocket();
         socket.Options.CollectHttpResponseDetails = true;
-        foreach (var protocol in protocols)
-            socket.Options.AddSubProtocol(protocol);
+        socket.Options.AddSubProtocol(Protocol);
 
         try
         {

@@ -12,12 +12,9 @@ internal sealed record PodState(string Name, bool IsRunning, bool IsOver)
     /// <summary>The container that runs the server; "" if it has none with such a name.</summary>
     public string Container { get; init; } = "";
 
-    /// <summary>The Secret with the credential of its agent; null if it has no agent.</summary>
-    public string? AgentSecret { get; init; }
+    /// <summary>The Secret with the credential of its agent.</summary>
+    public string AgentSecret { get; init; } = "";
 
-    public bool HasAgent => AgentSecret is not null;
-
-    /// <summary>Who answers calls in it.</summary>
     public PodAgent Agent => new(Name, Container, AgentSecret);
 
     /// <summary>Whether it has that container, and Services send clients to it.</summary>

@@ -31,8 +31,7 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        var all = (await pods.PodsAsync(selector, cancellationToken))
-            .Where(pod => pod is { IsRunning: true, HasAgent: true }).ToList();
+        var all = (await pods.PodsAsync(selector, cancellationToken)).Where(pod => pod.IsRunning).ToList();
         if (all.Count == 0)
             return;
         var answers = await Task.WhenAll(all.Select(pod => AskAsync(pod, isClosed: false, cancellationToken)));
@@ -48,8 +47,6 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
     /// <summary>Null when the proxy has stopped serving the old ring; else the reason why that isn't certain.</summary>
     private async Task<string?> StopAsync(PodState proxy, CancellationToken cancellationToken)
     {
-        if (proxy is { HasAgent: false, IsOver: false })
-            return $"{proxy.Name} has no agent yet: run up with the old ring first, which replaces it";
         var start = time.GetTimestamp();
         while (true)
         {

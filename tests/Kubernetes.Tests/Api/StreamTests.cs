@@ -19,35 +19,6 @@ public sealed class StreamTests(LabCluster lab, ITestOutputHelper output) : IAsy
     public Task DisposeAsync() => _pod.DisposeAsync();
 
     [LabFact]
-    public async Task ExecAsync_CommandThatFails_GivesBothOutputsAndItsCode()
-    {
-        var result = await _pod.Client.ExecAsync(
-            RedisPod.Name, null, ["sh", "-c", "echo out; echo err >&2; exit 3"]);
-        Assert.Equal(new ExecResult("out\n", "err\n", 3), result);
-        result = await _pod.Client.ExecAsync(RedisPod.Name, "redis", ["redis-cli", "ping"]);
-        Assert.Equal(new ExecResult("PONG\n", "", 0), result);
-    }
-
-    [LabFact]
-    public async Task ExecAsync_WithInput_TheCommandSeesItsEnd()
-    {
-        var text = string.Concat(Enumerable.Range(0, 40_000).Select(i => $"line {i}\n"));
-        var result = await _pod.Client.ExecAsync(RedisPod.Name, "redis", ["cat"], text);
-        Assert.Equal(0, result.ExitCode);
-        Assert.Equal(text, result.Output);
-    }
-
-    [LabFact]
-    public async Task ExecAsync_NoSuchPodOrCommand_SaysSo()
-    {
-        var refused = await Assert.ThrowsAsync<KubeException>(() => _pod.Client.ExecAsync("nobody", null, ["true"]));
-        Assert.Equal((HttpStatusCode.NotFound, "pods \"nobody\" not found"), (refused.Status, refused.Message));
-        refused = await Assert.ThrowsAsync<KubeException>(
-            () => _pod.Client.ExecAsync(RedisPod.Name, null, ["no-such-program"]));
-        Assert.Contains("no-such-program", refused.Message);
-    }
-
-    [LabFact]
     public async Task LogsAsync_Tail_GivesTheLastLines()
     {
         var log = await _pod.Client.LogsAsync(RedisPod.Name, "redis", tailLines: 1);
@@ -57,7 +28,7 @@ public sealed class StreamTests(LabCluster lab, ITestOutputHelper output) : IAsy
 
     [LabFact]
     public async Task CanIAsync_Administrator_May() => Assert.True(
-        (await _pod.Client.CanIAsync(new AccessQuestion("create", "pods", Subresource: "exec"), default)).IsAllowed);
+        (await _pod.Client.CanIAsync(new AccessQuestion("create", "pods", Subresource: "log"), default)).IsAllowed);
 
     [LabFact]
     public async Task PortForwardAsync_PipelinedPingsAndBulk_ComeBackWhole()

@@ -11,6 +11,9 @@ namespace RedisInfra.Cli.Tests.Secrets;
 /// </summary>
 internal sealed class ApiServer : IDisposable
 {
+    /// <summary>The volumes of a pod whose agent has a password that this server knows.</summary>
+    public const string AgentVolumes = """[{ "name": "access", "secret": { "secretName": "of-agents" } }]""";
+
     private static readonly Dictionary<string, string[]> s_kinds = new()
     {
         ["api/v1"] = ["Namespace", "Secret", "ConfigMap", "Service", "ServiceAccount", "Pod", "PersistentVolumeClaim"],
@@ -25,6 +28,8 @@ internal sealed class ApiServer : IDisposable
         ["api/v1/namespaces/default"] = new JsonObject { ["metadata"] = new JsonObject { ["name"] = "default" } },
         ["api/v1/namespaces/default/serviceaccounts/default"] =
             new JsonObject { ["metadata"] = new JsonObject { ["uid"] = "the-identity" } },
+        ["api/v1/namespaces/default/secrets/of-agents"] =
+            new JsonObject { ["data"] = new JsonObject { ["admin"] = "cGFzc3dvcmQ=" } },
     };
 
     public ApiServer() => _ = AnswerAsync();
@@ -102,8 +107,8 @@ internal sealed class ApiServer : IDisposable
         {
             case "GET" when names == 0:
                 return (HttpStatusCode.OK, new JsonObject { ["resources"] = KindsOf(version) });
-            case "GET" when path.EndsWith("/exec", StringComparison.Ordinal):
-                return (HttpStatusCode.Forbidden, Failure("pods/exec is forbidden"));
+            case "GET" when path.EndsWith("/portforward", StringComparison.Ordinal):
+                return (HttpStatusCode.Forbidden, Failure("pods/portforward is forbidden"));
             case "GET" when path.EndsWith("/pods", StringComparison.Ordinal):
                 return (HttpStatusCode.OK, new JsonObject { ["items"] = Pods.DeepClone() });
             case "GET" when names % 2 == 1:

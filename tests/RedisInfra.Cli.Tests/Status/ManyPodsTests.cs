@@ -18,7 +18,7 @@ public sealed class ManyPodsTests
         var (many, asked) = (new TaskCompletionSource(), 0);
         api.Hold = request =>
         {
-            if (!request.Contains("/exec"))
+            if (!request.Contains("/portforward"))
                 return Task.CompletedTask;
             if (Interlocked.Increment(ref asked) == Concurrently.Limit)
                 many.SetResult();
@@ -27,7 +27,8 @@ public sealed class ManyPodsTests
         foreach (var shard in Enumerable.Range(0, 100))
         {
             api.Pods.Add(JsonNode.Parse($$"""
-                { "metadata": { "name": "cache-{{shard}}-0" }, "spec": { "containers": [{ "name": "redis" }] },
+                { "metadata": { "name": "cache-{{shard}}-0" },
+                  "spec": { "containers": [{ "name": "redis" }], "volumes": {{ApiServer.AgentVolumes}} },
                   "status": { "conditions": [{ "type": "Ready", "status": "{{areReady}}" }] } }
                 """));
         }
@@ -41,7 +42,7 @@ public sealed class ManyPodsTests
             : (await DamagedServers.FindAsync(records, default)).Others;
 
         File.Delete(kubeconfig);
-        Assert.Equal(100, findings.Count(finding => $"{finding}".Contains("pods/exec is forbidden")));
+        Assert.Equal(100, findings.Count(finding => $"{finding}".Contains("pods/portforward is forbidden")));
         Assert.Single(api.Requests, request => request.Contains("/pods?"));
     }
 }

@@ -18,7 +18,7 @@ public sealed class UncheckedTests
     private static readonly Member s_member = new("cache-0", 0, 0, "127.0.0.1", 1);
 
     [Theory]
-    [InlineData("redis", "pods/exec is forbidden")]
+    [InlineData("redis", "pods/portforward is forbidden")]
     [InlineData("renamed", "it has no container with one of the names")]
     [InlineData("haproxy", null)]
     public async Task Repair_PodWhoseFilesCantBeChecked_Fails(string container, string? why)
@@ -26,7 +26,8 @@ public sealed class UncheckedTests
         using var api = new ApiServer();
         api.Pods.Add(JsonNode.Parse($$"""
             { "metadata": { "name": "cache-0" },
-              "spec": { "containers": [{ "name": "mesh" }, { "name": "{{container}}" }] } }
+              "spec": { "containers": [{ "name": "mesh" }, { "name": "{{container}}" }],
+                "volumes": {{(container == "redis" ? ApiServer.AgentVolumes : "[]")}} } }
             """));
         var kubeconfig = Path.GetTempFileName();
         await File.WriteAllTextAsync(kubeconfig, api.Kubeconfig);

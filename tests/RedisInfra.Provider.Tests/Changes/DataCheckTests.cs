@@ -22,7 +22,7 @@ public sealed class DataCheckTests
 
     public DataCheckTests()
     {
-        var pods = new FakePods { Exec = (_, _) => (0, $"role:master\n{_info}\nend\n") };
+        var pods = new FakePods { Agent = (_, _) => FakePods.Reporting($"role:master\n{_info}\n") };
         _provider = new(
             _engine,
             new ProviderEnvironment(TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(pods), default)

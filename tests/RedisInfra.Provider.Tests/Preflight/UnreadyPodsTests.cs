@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Agents;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -52,11 +53,12 @@ public sealed class UnreadyPodsTests : IDisposable
 
     /// <summary>A container beside the server can't start.</summary>
     [Theory]
-    [InlineData("role:slave\ndb0:keys=900\nsave\n\nend\n", "its data is only in its memory")]
+    [InlineData("role:slave\ndb0:keys=900\n", "its data is only in its memory")]
     [InlineData("BUSY Redis is busy running a script", "its server doesn't say (BUSY")]
     public async Task Update_PodThatMayHaveTheLastCopy_StaysAndSaysWhy(string answer, string why)
     {
-        _pods.Exec = (_, _) => (0, answer);
+        var isBusy = answer.StartsWith("BUSY", StringComparison.Ordinal);
+        _pods.Agent = (_, _) => isBusy ? new(AgentOutcome.Unavailable, answer) : FakePods.Reporting(answer);
         var containers = _cluster.Standing[Pod]["status"]!["containerStatuses"]!.AsArray();
         containers[0]!["name"] = "exporter";
         containers.Add(JsonNode.Parse("""{ "name": "redis", "state": { "running": {} } }"""));

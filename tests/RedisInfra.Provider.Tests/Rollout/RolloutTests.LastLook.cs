@@ -60,12 +60,12 @@ public sealed partial class RolloutTests
     public async Task Update_PodIsReplacedWhileItIsAsked_KeepsTheNewPod()
     {
         var answers = 0;
-        _pods.Exec = (pod, _) =>
+        _pods.Agent = (pod, _) =>
         {
             // The first answer is for the order of the restarts, the second for the deletion.
             if (pod == "cache-0-0" && ++answers == 2)
                 PutPod(pod, "new");
-            return (0, $"aof_enabled:1\naof_last_write_status:ok\n{Answer(pod)}");
+            return FakePods.Reporting($"aof_enabled:1\naof_last_write_status:ok\n{Answer(pod)}");
         };
 
         await UpdateAsync();

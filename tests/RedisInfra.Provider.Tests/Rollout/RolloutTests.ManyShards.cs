@@ -124,7 +124,6 @@ public sealed partial class RolloutTests
         }
 
         _pods.Agent = (pod, _) => AgentReply.Done with { Server = new(InfoOf(pod), nodes, false, 1) };
-        _pods.Exec = (pod, _) => (0, InfoOf(pod));
         _cluster.Deleted += pod =>
         {
             _down.Add(pod.Name);
@@ -148,7 +147,7 @@ public sealed partial class RolloutTests
         var isElected = _takesOver && pod == $"{_electing}-1";
         _electing = isElected ? null : _electing;
         return $"role:{(isElected || pod.EndsWith("-0") ? "master" : "slave")}\nslave0:port=6379\ndb0:keys=1\n"
-            + (_lastCopies.Contains(pod) ? $"master_replid:{pod}\nend\n"
-                : $"master_replid{(isElected ? "2" : "")}:{pod[..^2]}\naof_enabled:1\naof_last_write_status:ok\nend\n");
+            + (_lastCopies.Contains(pod) ? $"master_replid:{pod}\n"
+                : $"master_replid{(isElected ? "2" : "")}:{pod[..^2]}\naof_enabled:1\naof_last_write_status:ok\n");
     }
 }

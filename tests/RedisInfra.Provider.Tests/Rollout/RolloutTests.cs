@@ -25,7 +25,7 @@ public sealed partial class RolloutTests
 
     public RolloutTests()
     {
-        _pods.Exec = (pod, _) => (0, Answer(pod));
+        _pods.Agent = (pod, _) => FakePods.Reporting(Answer(pod));
         foreach (var pod in (string[])["cache-0-0", "cache-0-1", "cache-1-0", "cache-1-1"])
         {
             _pods.Running.Add(new PodState(pod, IsRunning: true, IsOver: false) { Container = "redis" });
@@ -111,11 +111,11 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Update_TheOnlyCopyIsDeletedWhileItIsAsked_KeepsTheMaster()
     {
-        _pods.Exec = (pod, _) =>
+        _pods.Agent = (pod, _) =>
         {
             if (_restarted.Contains(pod))
                 _cluster.Standing[$"Pod prod/{pod}"]["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
-            return (0, Answer(pod));
+            return FakePods.Reporting(Answer(pod));
         };
 
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
@@ -184,7 +184,7 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Preview_RolesCantBeAsked_Warns()
     {
-        _pods.Exec = (_, _) => throw new IOException("no route");
+        _pods.Agent = (_, _) => throw new IOException("no route");
 
         await UpdateAsync(preview: true);
 
@@ -206,7 +206,7 @@ public sealed partial class RolloutTests
     {
         var role = pod is "cache-0-1" or "cache-1-0" ? "master" : "slave";
         return $"role:{role}\nslave0:port=6379\nmaster_replid:{(_lastCopies.Contains(pod) ? pod : pod[..7])}\n"
-            + "db0:keys=1\nsave\n\nend\n";
+            + "db0:keys=1\n";
     }
 
     private Task<DiffResponse> DiffAsync() => _provider.Diff(

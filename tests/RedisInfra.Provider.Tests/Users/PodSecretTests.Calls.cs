@@ -22,7 +22,7 @@ public sealed partial class PodSecretTests
         await CreateAsync("1");
         Run(Enumerable.Range(0, 200).Select(number => $"cache-{number}"));
         var asked = new HashSet<string>();
-        _pods.Exec = (pod, command) => asked.Add(pod) ? throw new IOException("not yet") : Answer(pod, command);
+        _pods.Agent = (pod, call) => asked.Add(pod) ? throw new IOException("not yet") : Answer(pod, call);
         var provider = Unhurried();
 
         var calls = await CallMeter.OfAsync(() => provider.Update(

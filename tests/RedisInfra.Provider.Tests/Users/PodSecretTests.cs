@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Users;
@@ -33,7 +34,7 @@ public sealed partial class PodSecretTests
         {
             OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
         });
-        _pods.Exec = Answer;
+        _pods.Agent = Answer;
     }
 
     [Fact]
@@ -120,10 +121,10 @@ public sealed partial class PodSecretTests
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
-        _pods.Exec = (pod, command) =>
+        _pods.Agent = (pod, call) =>
         {
             if (pod == "cache-0")
-                return Answer(pod, command);
+                return Answer(pod, call);
             _pods.Running.RemoveAll(one => one.Name == pod);
             throw new IOException("the connection was lost");
         };
@@ -140,7 +141,7 @@ public sealed partial class PodSecretTests
         await CreateAsync("1");
         Run("cache-0");
         var asked = 0;
-        _pods.Exec = (pod, command) => ++asked < 5 ? (2, "Could not connect") : Answer(pod, command);
+        _pods.Agent = (pod, call) => ++asked < 5 ? Unavailable("Could not connect") : Answer(pod, call);
 
         await UpdateAsync("1", "2");
 
@@ -156,8 +157,8 @@ public sealed partial class PodSecretTests
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
-        _pods.Exec = (pod, command) =>
-            pod == "cache-1" && Content() == s_steps[step] ? throw new IOException("no route") : Answer(pod, command);
+        _pods.Agent = (pod, call) =>
+            pod == "cache-1" && Content() == s_steps[step] ? throw new IOException("no route") : Answer(pod, call);
 
         for (var run = 0; run < 2; run++)
         {
@@ -167,7 +168,7 @@ public sealed partial class PodSecretTests
             Assert.Equal(s_steps[step], Content());
         }
 
-        _pods.Exec = Answer;
+        _pods.Agent = Answer;
         await UpdateAsync("1", "2");
         Assert.Equal("cache-1: #2, 2", _asked[^1]);
     }
@@ -177,10 +178,10 @@ public sealed partial class PodSecretTests
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
-        _pods.Exec = (pod, command) => pod == "cache-0" ? Answer(pod, command) : (2, "no answer\n");
+        _pods.Agent = (pod, call) => pod == "cache-0" ? Answer(pod, call) : Unavailable("no answer");
 
         var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
-        _pods.Exec = Answer;
+        _pods.Agent = Answer;
         await UpdateAsync("1", "1");
 
         Assert.Equal(
@@ -199,7 +200,7 @@ public sealed partial class PodSecretTests
     {
         await CreateAsync("1");
         _pods.Running.Add(new PodState("cache-0", true, false) { Container = container, Secrets = [Secret] });
-        _pods.Exec = (pod, command) => container == "" ? Answer(pod, command) : (2, "");
+        _pods.Agent = (pod, call) => container == "" ? Answer(pod, call) : Unavailable("");
 
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
         await UpdateAsync("1", "1");
@@ -208,16 +209,15 @@ public sealed partial class PodSecretTests
         Assert.StartsWith("RI4690 ", Assert.Single(Warnings));
     }
 
-    /// <summary>Pending, a crash loop, a wrong image; or a script that waits before it starts the server.</summary>
+    /// <summary>Pending, a crash loop, a wrong image; or a server that waits for its agent.</summary>
     [Theory]
-    [InlineData(false, "")]
-    [InlineData(true, "Could not connect to Redis at 127.0.0.1:6379: Connection refused")]
-    [InlineData(true, "the proxy is starting")]
-    public async Task Update_PodWhoseServerDoesntRun_DoesntStopTheChange(bool isRunning, string output)
+    [InlineData(false, AgentOutcome.Unavailable)]
+    [InlineData(true, AgentOutcome.NoServer)]
+    public async Task Update_PodWhoseServerDoesntRun_DoesntStopTheChange(bool isRunning, AgentOutcome outcome)
     {
         await CreateAsync("1");
         _pods.Running.Add(new PodState("cache-0", isRunning, false) { Container = "redis", Secrets = [Secret] });
-        _pods.Exec = (_, _) => (2, output);
+        _pods.Agent = (_, _) => new(outcome);
 
         await UpdateAsync("1", "2", "+get");
 
@@ -229,7 +229,7 @@ public sealed partial class PodSecretTests
     {
         await CreateAsync("1");
         Run("cache-0");
-        _pods.Exec = (pod, command) => Text("proxy") == "2" ? (1, "needs perl") : Answer(pod, command);
+        _pods.Agent = (pod, call) => Text("proxy") == "2" ? Refused("no memory") : Answer(pod, call);
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
         Assert.Equal(s_steps[1], Content());
@@ -255,7 +255,7 @@ public sealed partial class PodSecretTests
     {
         await CreateAsync("1");
         Run("cache-0");
-        _pods.Exec = (_, _) => throw new IOException("no route");
+        _pods.Agent = (_, _) => throw new IOException("no route");
 
         var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2", "+nosuch"));
 
@@ -264,11 +264,11 @@ public sealed partial class PodSecretTests
     }
 
     [Fact]
-    public async Task Drift_NoRightToRunCommands_IsAChange_AndRefreshAndUpFail()
+    public async Task Drift_NoRightToCallAgents_IsAChange_AndRefreshAndUpFail()
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
-        _pods.Exec = (_, _) => throw new KubeException(System.Net.HttpStatusCode.Forbidden, "Forbidden", "forbidden");
+        _pods.Agent = (_, _) => throw new KubeException(System.Net.HttpStatusCode.Forbidden, "Forbidden", "forbidden");
 
         Assert.True(await DiffersAsync("1"));
 
@@ -299,7 +299,7 @@ public sealed partial class PodSecretTests
         await CreateAsync("1");
         Run("cache-0");
         string? rules = null;
-        _pods.Exec = (_, command) => (1, $"app: ERR {rules = command[^1]}");
+        _pods.Agent = (_, call) => Refused($"app: ERR {rules = ((AgentCall.CheckUsers)call).Lines}".Trim());
 
         var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2", "+nosuch"));
 
@@ -347,20 +347,24 @@ public sealed partial class PodSecretTests
     {
         await CreateAsync("1");
         Run("cache-0");
-        _pods.Exec = (pod, command) =>
-            Content() == s_steps[step] ? throw new InvalidOperationException("killed") : Answer(pod, command);
+        _pods.Agent = (pod, call) =>
+            Content() == s_steps[step] ? throw new InvalidOperationException("killed") : Answer(pod, call);
         await Assert.ThrowsAsync<InvalidOperationException>(() => UpdateAsync("1", "2"));
-        _pods.Exec = Answer;
+        _pods.Agent = Answer;
         _asked.Clear();
     }
 
-    private (int Code, string Output) Answer(string pod, IReadOnlyList<string> command)
+    private static AgentReply Unavailable(string why) => new(AgentOutcome.Unavailable, why);
+
+    private static AgentReply Refused(string why) => new(AgentOutcome.Refused, why);
+
+    private AgentReply Answer(string pod, AgentCall call)
     {
-        if (command[1] == "/etc/redisinfra/drift.sh")
-            return (0, "");
-        Assert.Equal(("/etc/redisinfra/access.sh", Text("revision")), (command[1], command[2] + "\n"));
+        if (call is AgentCall.FindDrift)
+            return AgentReply.Done with { Drift = [] };
+        Assert.Equal(Text("revision"), Assert.IsType<AgentCall.Reload>(call).Revision + "\n");
         _asked.Add($"{pod}: {Content()}");
-        return (0, "");
+        return AgentReply.Done;
     }
 
     /// <summary>The default user's passwords, and the one with which proxies log in.</summary>
