@@ -3,6 +3,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -37,8 +38,22 @@ internal sealed class KubernetesPods : IKubernetesPods
         return [.. pods.Items.Select(Read)];
     }
 
-    public Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken) =>
-        agent.CallAsync(_client, _namespace, call, cancellationToken);
+    public async Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await agent.CallAsync(_client, _namespace, call, cancellationToken);
+        }
+        catch (IOException) when (call is AgentCall.Describe && agent.Container == ServerContainers.Redis)
+        {
+            var pod = await _client.GetAsync("v1", "Pod", _namespace, agent.Pod, cancellationToken);
+            if (pod is null || !PodAgent.IsDown(pod))
+                throw;
+            var files = await PodAgent.FilesAsync(_client, pod, cancellationToken);
+            var server = new ServerWithoutAgent(agent.Pod, files, (port, token) => TunnelAsync(agent.Pod, port, token));
+            return await server.DescribeAsync(cancellationToken);
+        }
+    }
 
     public async Task RefreshAsync(string pod, string mark, CancellationToken cancellationToken)
     {

@@ -4,6 +4,8 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
 
 namespace Redis.Tests.Agents;
 
@@ -35,9 +37,23 @@ public sealed class AgentFaultTests : AgentTest
             async () => await File.ReadAllTextAsync($"/proc/{Pod.Server!.Id}/comm", Deadline) == "redis-server\n",
             Deadline);
         await Assert.ThrowsAnyAsync<Exception>(() => AskAsync("PING"));
+        Assert.Equal(AgentOutcome.NoServer, (await DescribeWithoutAgentAsync()).Outcome);
         await Pod.StartAgentAsync(Deadline);
         await Pod.UntilReadyAsync(true, Deadline);
         Assert.Equal("PONG", await AskAsync("PING"));
+    }
+
+    [Fact]
+    public async Task Describe_AgentIsDown_TheServerSaysWhatItHolds()
+    {
+        await StartAsync();
+        await AskAsync("SET", "key", "1");
+        Signals.KillGroup(Pod.Agent!);
+
+        var data = ServerData.Of(await DescribeWithoutAgentAsync());
+
+        Assert.True(data is ServerData.Redis { IsEmpty: false, IsSaved: true }, $"{data}");
+        Assert.IsType<ServerData.Silent>(ServerData.Of(await DescribeWithoutAgentAsync("another password")));
     }
 
     [Theory]
@@ -113,5 +129,15 @@ public sealed class AgentFaultTests : AgentTest
 
         await Pod.UntilLoggedAsync("as many clients as maxclients allows", Deadline);
         Assert.True(await Pod.IsReadyAsync(Deadline));
+    }
+
+    private Task<AgentReply> DescribeWithoutAgentAsync(string? password = null)
+    {
+        var files = new Dictionary<string, string>
+        {
+            [PodLayout.Credential] = password ?? AccessFiles.PasswordOf(SystemUser.Admin),
+        };
+        var server = new ServerWithoutAgent("cache-0", files, (port, token) => Pod.ConnectAsync(port, token).AsTask());
+        return server.DescribeAsync(Deadline);
     }
 }

@@ -1,0 +1,74 @@
+using System.Globalization;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>
+/// Asks a Redis server itself what it holds, while its agent is down. Without an answer its pod is never deleted, so
+/// an agent that keeps crashing could be neither rolled back nor replaced.
+/// </summary>
+/// <param name="pod">The name of the pod.</param>
+/// <param name="files">The passwords and certificates that the pod mounts.</param>
+/// <param name="connect">Opens a connection to a port of the pod.</param>
+internal sealed class ServerWithoutAgent(
+    string pod, IReadOnlyDictionary<string, string> files, Func<int, CancellationToken, Task<Stream>> connect)
+{
+    /// <summary>
+    /// The reply that the agent would give to <see cref="AgentCall.Describe"/>. Only if both ports refuse the
+    /// connection, it says that no server runs: the server then still waits for its agent.
+    /// </summary>
+    public async Task<AgentReply> DescribeAsync(CancellationToken cancellationToken)
+    {
+        string? failure = null;
+        foreach (var useTls in (bool[])[false, true])
+        {
+            try
+            {
+                await using var connection = await RespConnection.ConnectAsync(Options(useTls), cancellationToken);
+                return AgentReply.Done with { Server = await ReadAsync(connection, cancellationToken) };
+            }
+            catch (Exception exception) when (exception is RedisConnectionException or RedisErrorException)
+            {
+                if (!IsRefused(exception))
+                    failure ??= exception.Message;
+            }
+        }
+
+        return failure is null
+            ? new(AgentOutcome.NoServer, "its agent is down, and its server accepts no connections")
+            : new(AgentOutcome.Unavailable, $"its agent is down, and asking its server failed: {failure}");
+    }
+
+    private static async Task<ServerReport> ReadAsync(RespConnection server, CancellationToken cancellationToken)
+    {
+        var info = await server.ExecuteAsync(cancellationToken, "INFO");
+        var save = await server.ExecuteAsync(cancellationToken, "CONFIG", "GET", "save");
+        var databases = await server.ExecuteAsync(cancellationToken, "CONFIG", "GET", "databases");
+        // These two fail outside of a Redis Cluster, or while the server loads its data.
+        var optional = await server.ExecuteManyAsync(
+            [RespCommand.Of("CLUSTER", "NODES"), ServerNote.Restore.Read], cancellationToken);
+        return new(
+            info.Text, optional[0].IsError ? "" : optional[0].Text, SavesSnapshots: save.Items[1].Text != "",
+            int.Parse(databases.Items[1].Text, CultureInfo.InvariantCulture))
+        {
+            Restore = ServerNote.TextOf(optional[1]),
+        };
+    }
+
+    /// <summary>A tunnel only has the message of the container runtime, and no error code.</summary>
+    private static bool IsRefused(Exception exception) =>
+        exception.GetBaseException().Message.Contains("connection refused", StringComparison.OrdinalIgnoreCase);
+
+    private RespConnectionOptions Options(bool useTls) => new()
+    {
+        Name = pod,
+        Host = pod,
+        Connect = async token => await connect(useTls ? PodLayout.ServerPort + 1 : PodLayout.ServerPort, token),
+        // A tunnel is opened to a pod, not to a host name.
+        Tls = useTls ? TlsSettings.Of(files) with { SkipNameCheck = true } : null,
+        User = PodLayout.AdminUser,
+        Password = files.GetValueOrDefault(PodLayout.Credential, "").TrimEnd('\n'),
+    };
+}
