@@ -138,7 +138,7 @@ public sealed class KubeLoginTests
         }
 
         Assert.Equal("Bearer t", request.Request.Headers.Authorization);
-        using var socket = await request.WebSockets.AcceptWebSocketAsync(ChannelSocket.V4);
+        using var socket = await request.WebSockets.AcceptWebSocketAsync("v4.channel.k8s.io");
         await socket.SendAsync(new byte[] { 0, 0, 0 }, WebSocketMessageType.Binary, true, default);
         var message = new byte[100];
         while (await socket.ReceiveAsync(message, default) is { CloseStatus: null } received)
