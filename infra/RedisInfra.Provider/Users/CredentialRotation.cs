@@ -81,8 +81,15 @@ internal sealed class CredentialRotation(ProviderEnvironment environment, IKuber
             pod => CallAsync(pod, new AgentCall.FindDrift(), cancellationToken));
 
     /// <summary>Waits until each pod uses a revision of the Secret, or has no server that could use another.</summary>
+    /// <param name="revision">The revision of the Secret's content.</param>
+    /// <param name="isUnchanged">
+    /// Whether the Secret had this content before. Pods that aren't ready then get little time, because the update of
+    /// their workload comes next, and may be the rollback that repairs them.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>The answers of pods that don't use it.</returns>
-    public async Task<IReadOnlyList<PodAnswer>> SpreadAsync(string revision, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<PodAnswer>> SpreadAsync(
+        string revision, bool isUnchanged, CancellationToken cancellationToken)
     {
         var failed = new List<PodAnswer>();
         var left = await RunningAsync(cancellationToken);
@@ -100,7 +107,8 @@ internal sealed class CredentialRotation(ProviderEnvironment environment, IKuber
             left = [];
             foreach (var answer in open.Where(answer => answer.IsRefused || running.ContainsKey(answer.Pod)))
             {
-                if (answer.IsRefused || isLate || running[answer.Pod].Container == "")
+                var isBroken = isUnchanged && hadTimeToStart && !answer.IsReady;
+                if (answer.IsRefused || isLate || isBroken || running[answer.Pod].Container == "")
                     failed.Add(answer);
                 else
                     left.Add(running[answer.Pod]);

@@ -80,11 +80,13 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
             if (now is not null)
                 await CheckAsync(inputs, credentials, now, cancellationToken);
             List<PodSecretContent> steps = [.. now?.To(inputs.Content) ?? [inputs.Content]];
+            var revision = inputs.Content.Revision;
+            var isUnchanged = now?.Revision == revision && change.Old?.Content.Revision == revision;
             foreach (var (index, step) in steps.Index())
             {
                 await objects.ApplyAsync(inputs.With(step).Marked(change.Urn.ToString()), cancellationToken);
                 log.Progress(change.Urn, Progress);
-                var failed = await credentials.SpreadAsync(step.Revision, cancellationToken);
+                var failed = await credentials.SpreadAsync(step.Revision, isUnchanged, cancellationToken);
                 await JudgeAsync(change, failed, index + 1, steps.Count);
             }
         });

@@ -209,6 +209,20 @@ public sealed partial class PodSecretTests
         Assert.StartsWith("RI4690 ", Assert.Single(Warnings));
     }
 
+    [Fact]
+    public async Task Update_NothingChangesAndAnAgentIsDown_DoesntDelayTheRollback()
+    {
+        await CreateAsync("1");
+        _pods.Running.Add(new PodState("cache-0", true, false) { Container = "redis", Secrets = [Secret] });
+        var calls = 0;
+        _pods.Agent = (_, _) => throw new IOException($"call {++calls} is refused");
+
+        await UpdateAsync("1", "1");
+
+        // It is asked once a second.
+        Assert.InRange(calls, 1, 15);
+    }
+
     /// <summary>Pending, a crash loop, a wrong image; or a server that waits for its agent.</summary>
     [Theory]
     [InlineData(false, AgentOutcome.Unavailable)]
