@@ -46,7 +46,7 @@ public sealed class RedisSentinelArgs : RedisServerArgs
 
     /// <summary>
     /// The number of connected replicas that the master needs to accept writes (min-replicas-to-write, with
-    /// min-replicas-max-lag 10). So a master that is cut off stops accepting writes, which would be lost.
+    /// min-replicas-max-lag 10). So a master that is cut off from its replicas stops accepting writes.
     /// </summary>
     /// <value>0 to <see cref="ReplicasPerShard"/>; 1 unless set, and 0 with a single replica.</value>
     [OnChange(ChangeKind.Restart)]
