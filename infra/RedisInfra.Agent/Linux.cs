@@ -8,8 +8,12 @@ namespace RedisInfra.Agent;
 internal static class Linux
 {
     private const int OwnerOnly = 0x180, WriteWithoutWaiting = 0x801, Gone = 3, NoReader = 6, Exists = 17, Sigkill = 9;
+    private const int NoSpace = 28, QuotaExceeded = 122;
 
     public static uint UserId => getuid();
+
+    /// <summary>Whether a write has failed because the volume is full, or a quota is used up.</summary>
+    public static bool IsFull(Exception exception) => exception.HResult is NoSpace or QuotaExceeded;
 
     /// <summary>Creates a named pipe, unless it exists.</summary>
     public static void CreatePipe(string path)

@@ -3,7 +3,7 @@ namespace RedisInfra.Agent;
 /// <summary>Creates a server's folder on an NFS export, and says in one sentence why it isn't writable.</summary>
 internal static class NfsFolder
 {
-    private const int ReadOnly = 30, NoSpace = 28, QuotaExceeded = 122;
+    private const int ReadOnly = 30;
 
     /// <param name="mount">Where the export is mounted.</param>
     /// <param name="folder">The folder; "" if the server has the whole export.</param>
@@ -27,7 +27,7 @@ internal static class NfsFolder
             {
                 ReadOnly => (1, $"RI2612 {place} is read-only. Export it with rw on the NFS server."),
                 // The server starts anyway, so that the data can be read.
-                NoSpace or QuotaExceeded =>
+                _ when Linux.IsFull(exception) =>
                     (0, $"RI2613 {place} is full ({exception.Message}). Free some space on the NFS server."),
                 _ => (1, $"RI2611 user {Linux.UserId} cannot write to {place} ({exception.Message}). Make that user its"
                     + " owner on the NFS server, or let the export squash all users to its owner."),

@@ -26,30 +26,44 @@ switch (args)
         return await BackupCommand.RunAsync(RestoreRun.PlanAsync);
     case [BackupLayout.RestoreCommand]:
         return await BackupCommand.RunAsync(RestoreRun.RunAsync);
+    case [PodLayout.InspectCommand]:
+        return await RunAsync(new InspectionSupervisor());
     case [var command] when Enum.TryParse(command, ignoreCase: true, out ServerKind kind):
-        TimeSpan? hangTimeout = Environment.GetEnvironmentVariable(PodLayout.HangTimeout) is { } seconds
-            ? TimeSpan.FromSeconds(int.Parse(seconds, CultureInfo.InvariantCulture)) : null;
         Directory.CreateDirectory(Pod.PathOf(PodLayout.TlsFolder));
         Linux.CreatePipe(Pod.PathOf(PodLayout.Gate));
-        Supervisor supervisor = kind switch
-        {
-            ServerKind.Proxy => new ProxySupervisor(hangTimeout ?? ServerPlanner.DefaultHangTimeout),
-            ServerKind.Zookeeper => new ZookeeperSupervisor(hangTimeout ?? ServerPlanner.DefaultHangTimeout),
-            ServerKind.Sentinel => new SentinelSupervisor(new Pod(kind)),
-            ServerKind.Member => new MemberSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
-            ServerKind.Cluster => new NodeSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
-            _ => new ServerSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
-        };
-        Log.Write("begin", $"this is version {typeof(Supervisor).Assembly.GetName().Version?.ToString(3)} of the agent");
-        // None of them ends. If one fails, the kubelet starts the agent again, and the server doesn't notice.
-        await await Task.WhenAny(
-            new Calls(supervisor).ListenAsync(), new Probes(supervisor).ListenAsync(), supervisor.RunAsync(),
-            ReturnMemoryAsync());
-        return 1;
+        // A test pod has the variables of the declared pod, but none of its volumes.
+        var folders = kind == ServerKind.Trial ? [] : OwnedFolder.FindAll();
+        return await RunAsync(
+            folders.Count == 0 ? Supervise(kind) : new FolderSupervisor(kind, folders, () => Supervise(kind)));
     default:
         await Console.Error.WriteLineAsync(
             "This program only runs in the pods of RedisInfra: see docs/explanation/agent.md.");
         return 2;
+}
+
+static Supervisor Supervise(ServerKind kind)
+{
+    TimeSpan? hangTimeout = Environment.GetEnvironmentVariable(PodLayout.HangTimeout) is { } seconds
+        ? TimeSpan.FromSeconds(int.Parse(seconds, CultureInfo.InvariantCulture)) : null;
+    return kind switch
+    {
+        ServerKind.Proxy => new ProxySupervisor(hangTimeout ?? ServerPlanner.DefaultHangTimeout),
+        ServerKind.Zookeeper => new ZookeeperSupervisor(hangTimeout ?? ServerPlanner.DefaultHangTimeout),
+        ServerKind.Sentinel => new SentinelSupervisor(new Pod(kind)),
+        ServerKind.Member => new MemberSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
+        ServerKind.Cluster => new NodeSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
+        _ => new ServerSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
+    };
+}
+
+static async Task<int> RunAsync(Supervisor supervisor)
+{
+    Log.Write("begin", $"this is version {typeof(Supervisor).Assembly.GetName().Version?.ToString(3)} of the agent");
+    // If one of them ends or fails, the kubelet starts the agent again, and the server doesn't notice.
+    await await Task.WhenAny(
+        new Calls(supervisor).ListenAsync(), new Probes(supervisor).ListenAsync(), supervisor.RunAsync(),
+        ReturnMemoryAsync());
+    return 1;
 }
 
 // The runtime would keep what it has needed for a burst of calls or a failover.

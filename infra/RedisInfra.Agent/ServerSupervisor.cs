@@ -1,5 +1,6 @@
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Folders;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
@@ -32,6 +33,15 @@ internal class ServerSupervisor : RedisSupervisor
 
     /// <summary>Another server that is known to have the data, so that this one's isn't needed; else null.</summary>
     protected string? Copy { get; set; }
+
+    /// <summary>What the data needs now; null unless the server has loaded all of it.</summary>
+    public async Task<DataNeeds?> MeasureNeedsAsync()
+    {
+        if (!_decision.IsReady)
+            return null;
+        var info = InfoText.Parse((await Server.SendAsync("INFO", "server", "memory", "persistence", "keyspace")).Text);
+        return info.Number("loading") == 1 ? null : DataNeeds.From(info);
+    }
 
     protected override AgentReply Repair(bool discard)
     {

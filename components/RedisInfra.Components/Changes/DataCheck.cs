@@ -4,7 +4,8 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Comes before the workloads of servers. It compares what they hold with the configuration that they would restart
-/// with, and refuses a change after which they would lose data or wouldn't start.
+/// with, and refuses a change after which they would lose data or wouldn't start. It also checks the existing data
+/// folders that new members would start on, and tells the agents which folders are theirs.
 /// </summary>
 internal sealed class DataCheck(string name, DataCheckArgs args, CustomResourceOptions? options = null)
     : RedisInfraResource<DataCheck, DataCheckArgs>(name, args, options)
@@ -16,7 +17,7 @@ internal sealed class DataCheck(string name, DataCheckArgs args, CustomResourceO
     /// <param name="role">The role of the resource among the component's children.</param>
     /// <param name="sets">The workloads of servers that share the keys. They have the same settings.</param>
     /// <param name="args">What the servers are declared with. The rest is added.</param>
-    /// <param name="dependsOn">What moves keys before the restart, and the files that the servers read.</param>
+    /// <param name="dependsOn">What moves keys before the restart, and all that a pod with an agent mounts.</param>
     internal static DataCheck Of(
         string role, IReadOnlyList<ServerSet> sets, DataCheckArgs args, params IEnumerable<Resource> dependsOn)
     {
@@ -28,6 +29,7 @@ internal sealed class DataCheck(string name, DataCheckArgs args, CustomResourceO
         args.OnNfs = first.Volumes.Any(volume => volume.Storage is RedisStorage.Nfs);
         foreach (var set in sets)
             args.Workloads.Add(set.Digest);
+        args.Members = sets.SelectMany(set => set.Pods).ToArray();
         return new DataCheck(scope.ChildName(role), args, scope.Child([.. dependsOn]));
     }
 }

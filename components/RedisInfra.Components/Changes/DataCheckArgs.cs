@@ -27,6 +27,10 @@ internal sealed class DataCheckArgs : ResourceArgs
     [Input("workloads", required: true)]
     public InputList<string> Workloads { get; set; } = new();
 
+    /// <summary>The members: the names of their pods, or the name of a Deployment.</summary>
+    [Input("members")]
+    public InputList<string> Members { get; set; } = new();
+
     /// <summary>The pod template of the first workload.</summary>
     [Input("template", required: true)]
     public Input<PodTemplateSpecArgs> Template { get; set; } = null!;
@@ -70,7 +74,7 @@ internal sealed class DataCheckArgs : ResourceArgs
     [Input("change")]
     public Input<string>? Change { get; }
 
-    /// <summary>Set by the provider: whether pods may have to restart.</summary>
+    /// <summary>Set by the provider: whether pods may have to restart, or data folders need a check.</summary>
     [Input("restarts")]
     public Input<bool>? Restarts { get; }
 }

@@ -32,7 +32,7 @@ internal static class ClusterWorkloads
                 Labels.Selector(scope.Name, workload.Shard));
         }
 
-        Resource[] before = [.. dependsOn, .. Nfs(scope)];
+        Resource[] before = [.. dependsOn];
         // In unit tests of a program, the drain has no outputs, and no member is removed.
         return
         [
@@ -43,7 +43,8 @@ internal static class ClusterWorkloads
         ];
     }
 
-    private static IEnumerable<Resource> Nfs(ClusterScope scope) =>
+    /// <summary>Declares the NFS volumes of the members, if they have any.</summary>
+    public static IEnumerable<Resource> Exports(ClusterScope scope) =>
         from shard in scope.Layout.Members.GroupBy(member => member.Shard)
         from resource in scope.Data.Exports(
             scope, Labels.Of(scope.Name, "volume", shard.Key), scope.Name, shard.Select(member => member.Pod))

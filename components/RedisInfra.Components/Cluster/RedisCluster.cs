@@ -43,7 +43,7 @@ public sealed class RedisCluster : RedisComponent
         var drain = ClusterActions.Drain(scope, ClusterIps.Of(scope));
         var sets = ClusterWorkloads.Of(scope, config);
         var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
-        Resource[] files = [config.Files, scope.Credentials.Secret, account];
+        Resource[] files = [config.Files, scope.Credentials.Secret, account, .. ClusterWorkloads.Exports(scope)];
         var check = DataCheck.Of(
             "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(

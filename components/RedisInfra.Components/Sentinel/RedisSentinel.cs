@@ -161,7 +161,8 @@ public sealed class RedisSentinel : RedisComponent
         Resource[] before = [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Credentials.Secret];
         var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
         var check = DataCheck.Of(
-            "data-check", [memberSet], ServerConfig.CheckOf(scope.Namespace, scope.Args), drain, memberConfig.Files);
+            "data-check", [memberSet], ServerConfig.CheckOf(scope.Namespace, scope.Args),
+            [drain, memberConfig.Files, .. exports, .. before]);
         var members = memberSet.Declare(
             memberSet.SizeOf(drain.MemberCount), drain,
             [check, memberConfig.Files, SentinelServices.Nodes(scope), .. exports, .. before]);

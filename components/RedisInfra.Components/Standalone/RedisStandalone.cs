@@ -46,7 +46,7 @@ public sealed class RedisStandalone : RedisComponent
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var takeover = new TakeoverSteps(
             scope, BackupTopology.Standalone, args, shards: 1, replicas: 0,
-            TakeoverSteps.RouteOf(scope, spec.ServiceName, spec.Selector));
+            TakeoverSteps.RouteOf(scope, spec.ServiceName, spec.ServerSelector));
         scope = takeover.After(scope);
         // The pod of a Deployment has no DNS name, so backups and the exporter use the Service.
         var host = HostOf(scope);
@@ -77,7 +77,7 @@ public sealed class RedisStandalone : RedisComponent
     {
         var spec = scope.Spec;
         var args = ServiceBuilder.Client(
-            scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Of(scope.Name, "service")), spec.Selector,
+            scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Of(scope.Name, "service")), spec.ServerSelector,
             scope.Credentials.Ports.OfService(),
             // There is no other server, so clients don't depend on the agent. A Deployment may have two pods.
             isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
@@ -93,7 +93,7 @@ public sealed class RedisStandalone : RedisComponent
         var name = scope.ChildName(RestoreJob.RoleOf(pool: null));
         var args = ServiceBuilder.Client(
             new() { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy },
-            scope.Meta(name, Labels.Of(scope.Name, "restore")), scope.Spec.Selector,
+            scope.Meta(name, Labels.Of(scope.Name, "restore")), scope.Spec.ServerSelector,
             scope.Credentials.Ports.OfService());
         var own = new Service($"{name}-service", args, scope.Child(server));
         // Mocks of users' tests may return no spec.

@@ -33,6 +33,21 @@ internal sealed record RedisStandaloneSpec(
         }
     }
 
+    /// <summary>
+    /// The selector of Services for clients. It names the pod of a StatefulSet, so that a second pod, which somebody
+    /// has added with kubectl, gets no clients.
+    /// </summary>
+    public Dictionary<string, string> ServerSelector
+    {
+        get
+        {
+            var labels = Selector;
+            if (Workload == RedisStandaloneWorkload.StatefulSet)
+                labels["statefulset.kubernetes.io/pod-name"] = Folder;
+            return labels;
+        }
+    }
+
     /// <summary>The labels of the pod and of its workload.</summary>
     public Dictionary<string, string> PodLabels
     {

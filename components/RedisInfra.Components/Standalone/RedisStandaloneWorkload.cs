@@ -8,8 +8,8 @@ public enum RedisStandaloneWorkload
 
     /// <summary>
     /// A Deployment with the strategy Recreate, which stops the old pod before it starts the new one. If a node can't
-    /// be reached, the old pod may still run there. A claim that only one node can mount (ReadWriteOnce) then protects
-    /// the data; NFS doesn't.
+    /// be reached, the old pod may still run there. The new pod then waits for the lease in the data folder:
+    /// see docs/how-to/existing-data.md.
     /// </summary>
     Deployment,
 }

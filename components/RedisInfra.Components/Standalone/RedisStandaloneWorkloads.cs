@@ -18,7 +18,8 @@ internal static class RedisStandaloneWorkloads
     {
         var spec = scope.Spec;
         var set = new ServerSet(
-            scope, "server", scope.Name, spec.PodLabels, spec.Selector, spec.NodesName, [], Template(scope, config))
+            scope, "server", scope.Name, spec.PodLabels, spec.Selector, spec.NodesName, [spec.Folder],
+            Template(scope, config))
         { Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone };
         var check = ServerConfig.CheckOf(scope.Namespace, scope.Args);
         check.Kind = $"{spec.Workload}";
@@ -82,7 +83,11 @@ internal static class RedisStandaloneWorkloads
     private static PodTemplateSpecArgs Template(RedisStandaloneScope scope, VersionedConfig config)
     {
         var args = scope.Args;
-        var spec = new AgentPod(scope, args, args.Agent, args.Resources).Spec(
+        // Each pod of a Deployment is the same member. A second pod of a StatefulSet is another, and owns no folder.
+        var isDeployment = scope.Spec.Workload == RedisStandaloneWorkload.Deployment;
+        var guard = isDeployment ? new FolderGuard(scope.Name, scope.Spec.Folder) : new FolderGuard(scope.Name);
+        var pod = new AgentPod(scope, args, args.Agent, args.Resources) { Guard = guard };
+        var spec = pod.Spec(
             args.GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args,
             (args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder));
         spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin));

@@ -9,7 +9,11 @@ internal static class ShardWorkloads
     public static ServerSet Of(TwemproxyScope scope, RingLayout ring, VersionedConfig config)
     {
         var (args, data) = (scope.Args, scope.DataOf(ring));
-        var spec = new AgentPod(scope, args, args.Agent, scope.ArgsOf(ring).Resources).Spec(
+        var pod = new AgentPod(scope, args, args.Agent, scope.ArgsOf(ring).Resources)
+        {
+            Guard = new(ring.WorkloadName),
+        };
+        var spec = pod.Spec(
             TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(Selector(scope, ring)), config, args,
             (data.Storage, data.Mount, data.Folder));
         if (data.PodVolume is { } volume)
@@ -36,10 +40,13 @@ internal static class ShardWorkloads
         Workloads.Budget(
             scope, $"{ring.Spec.Name}-budget", ring.WorkloadName,
             Labels.Of(scope.Name, "budget", pool: ring.Spec.Name), set.Selector);
-        var exports = scope.DataOf(ring).Exports(
-            scope, Labels.Of(scope.Name, "volume", pool: ring.Spec.Name), ring.WorkloadName, set.Pods);
-        return set.Declare(set.SizeOf(drain.Shards), drain, [.. dependsOn, .. exports]);
+        return set.Declare(set.SizeOf(drain.Shards), drain, dependsOn);
     }
+
+    /// <summary>Declares the NFS volumes of the shards, if they have any.</summary>
+    public static IReadOnlyList<Resource> Exports(TwemproxyScope scope, RingLayout ring, ServerSet set) =>
+        scope.DataOf(ring).Exports(
+            scope, Labels.Of(scope.Name, "volume", pool: ring.Spec.Name), ring.WorkloadName, set.Pods);
 
     private static Dictionary<string, string> Selector(TwemproxyScope scope, RingLayout ring) =>
         Labels.Selector(scope.Name, pool: ring.Spec.Name);

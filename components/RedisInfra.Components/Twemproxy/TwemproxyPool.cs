@@ -115,12 +115,13 @@ public sealed class TwemproxyPool : RedisComponent
             var config = TwemproxyConfiguration.OfShards(scope, ring);
             var set = ShardWorkloads.Of(scope, ring, config);
             args.Workloads.Add(set.Digest);
+            Resource[] mounted =
+                [config.Files, scope.Credentials.Secret, .. ofPods, .. ShardWorkloads.Exports(scope, ring, set)];
             var check = DataCheck.Of(
                 $"{ring.Spec.Name}-data-check", [set],
                 ServerConfig.CheckOf(scope.Namespace, scope.ArgsOf(ring), ring.Shards.Length),
-                [drain, config.Files, .. ofPods]);
-            var servers = ShardWorkloads.Declare(
-                scope, ring, set, drain, [check, config.Files, scope.Credentials.Secret, .. ofPods]);
+                [drain, .. mounted]);
+            var servers = ShardWorkloads.Declare(scope, ring, set, drain, [check, .. mounted]);
             shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", check, [set], [servers])];
         }
 

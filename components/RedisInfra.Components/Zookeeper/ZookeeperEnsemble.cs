@@ -35,15 +35,14 @@ public sealed class ZookeeperEnsemble : ComponentResource
             scope, config, args.Password is null ? null : RedisAuth.RevisionOf(scope, "auth", auth.Password), tls);
         var exports = scope.Volumes.SelectMany(
             volume => volume.Exports(scope, scope.LabelsOf("volume"), scope.Name, set.Pods));
+        Resource[] mounted =
+            [config.Files, auth.Secret, PodBuilder.Account(scope, args.Pod, scope.LabelsOf("account")), .. exports];
         var check = DataCheck.Of(
             "data-check", [set], new() { AllowDataLoss = args.AllowDataLoss ?? "" },
-            [drain, config.Files, auth.Secret]);
+            [drain, .. mounted]);
         var servers = set.Declare(
             set.SizeOf(drain.Size), drain,
-            [
-                check, config.Files, auth.Secret, PodBuilder.Account(scope, args.Pod, scope.LabelsOf("account")),
-                ZookeeperServices.Servers(scope), ZookeeperConfig.Ensemble(scope), .. exports,
-            ]);
+            [check, .. mounted, ZookeeperServices.Servers(scope), ZookeeperConfig.Ensemble(scope)]);
         // Three servers lose their majority if two are unavailable.
         Workloads.Budget(scope, "budget", scope.Name, scope.LabelsOf("budget"), scope.Selector);
         ZookeeperServices.Protect(scope);

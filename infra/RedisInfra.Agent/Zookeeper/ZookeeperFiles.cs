@@ -44,6 +44,10 @@ internal static class ZookeeperFiles
         Pod.Write($"{s_data}/pair", pair);
     }
 
+    /// <summary>The ids of the processes that run the server.</summary>
+    public static IEnumerable<int> FindServers() =>
+        Processes.All().Where(process => process.Words.Contains(Arguments)).Select(process => process.Id);
+
     /// <summary>What the volumes hold.</summary>
     public static SavedState Read(int id)
     {

@@ -53,7 +53,7 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
         if (_silentSince is { } since && Time.GetElapsedTime(since) >= hangTimeout)
         {
             Report("kill", "the server hangs, and all that it has acknowledged is in its log");
-            foreach (var (id, _) in Processes.All().Where(one => one.Words.Contains(ZookeeperFiles.Arguments)))
+            foreach (var id in ZookeeperFiles.FindServers())
                 Linux.Kill(id);
             _silentSince = null;
         }

@@ -9,6 +9,7 @@ namespace RedisInfra.Model.Agents;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "call")]
 [JsonDerivedType(typeof(GetStatus), "status")]
 [JsonDerivedType(typeof(Describe), "describe")]
+[JsonDerivedType(typeof(DescribeFolders), "describeFolders")]
 [JsonDerivedType(typeof(CheckUsers), "checkUsers")]
 [JsonDerivedType(typeof(CheckSettings), "checkSettings")]
 [JsonDerivedType(typeof(Reload), "reload")]
@@ -27,6 +28,9 @@ public abstract record AgentCall
 
     /// <summary>Asks for <see cref="AgentReply.Server"/>.</summary>
     public sealed record Describe : AgentCall;
+
+    /// <summary>Asks for <see cref="AgentReply.Folders"/>. It needs no running server, and may take 5 s.</summary>
+    public sealed record DescribeFolders : AgentCall;
 
     /// <summary>Has the server check the rules of users. No user changes.</summary>
     /// <param name="Lines">Lines of redis.conf without passwords.</param>

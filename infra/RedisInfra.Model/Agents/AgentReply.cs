@@ -1,3 +1,5 @@
+using RedisInfra.Model.Folders;
+
 namespace RedisInfra.Model.Agents;
 
 /// <summary>The answer to an <see cref="AgentCall"/>.</summary>
@@ -13,6 +15,9 @@ public sealed record AgentReply(AgentOutcome Outcome, string Message = "")
 
     /// <summary>The answer to <see cref="AgentCall.Describe"/>.</summary>
     public ServerReport? Server { get; init; }
+
+    /// <summary>The answer to <see cref="AgentCall.DescribeFolders"/>.</summary>
+    public IReadOnlyList<FolderReport>? Folders { get; init; }
 
     /// <summary>The answer to <see cref="AgentCall.FindDrift"/>.</summary>
     public IReadOnlyList<ManualChange>? Drift { get; init; }

@@ -30,6 +30,18 @@ public static class PodLayout
     /// <summary>The folder with the server's data.</summary>
     public const string DataFolder = "/data";
 
+    /// <summary>The volume and the file that say which data folders the pod may use.</summary>
+    public const string Assignment = "assignment";
+
+    /// <summary>The folder of <see cref="Assignment"/>.</summary>
+    public const string AssignmentFolder = "/etc/redisinfra-folders";
+
+    /// <summary>The agent's environment variable with the data folders that outlive the pod: "/data:/log".</summary>
+    public const string OwnedFolders = "OWNED_FOLDERS";
+
+    /// <summary>The agent's environment variables with the member that it runs, and with its pod's identity.</summary>
+    public const string Member = "MEMBER", PodNamespace = "POD_NAMESPACE", PodUid = "POD_UID";
+
     /// <summary>The server's configuration, as far as only a restart changes it.</summary>
     public const string Config = $"{ConfigFolder}/redis.conf";
 
@@ -143,6 +155,9 @@ public static class PodLayout
 
     /// <summary>The agent's command that creates a folder on an NFS export, and ends.</summary>
     public const string FolderCommand = "folder";
+
+    /// <summary>The agent's command that only answers <see cref="AgentCall.DescribeFolders"/>.</summary>
+    public const string InspectCommand = "inspect";
 
     /// <summary>The agent's environment variable with the declared hang timeout in seconds.</summary>
     public const string HangTimeout = "HANG_TIMEOUT";

@@ -12,6 +12,9 @@ public sealed record Consent(string Allowed, string Change)
     /// <summary>The word that allows every loss.</summary>
     public const string Always = "always";
 
+    /// <summary>The beginning of the codes that decide about existing data folders.</summary>
+    internal const string AdoptPrefix = "adopt-", DiscardPrefix = "discard-";
+
     private const string Prefix = "change-";
     private const int Length = 8;
 
@@ -23,8 +26,13 @@ public sealed record Consent(string Allowed, string Change)
     public static string Next(string previous, IEnumerable<string> declared) => Hash([previous, .. declared]);
 
     /// <summary>The words in a value of AllowDataLoss that mean nothing.</summary>
-    public static IEnumerable<string> Invalid(string allowed) => Words(allowed).Where(word => word != Always
-        && !(word.Length == Prefix.Length + Length && word.StartsWith(Prefix, StringComparison.Ordinal)));
+    public static IEnumerable<string> Invalid(string allowed) =>
+        Words(allowed).Where(word => word != Always && !IsCode(word));
+
+    /// <summary>Whether a value of AllowDataLoss adopts or discards data folders.</summary>
+    public static bool MayApplyToFolders(string allowed) => Words(allowed).Any(word =>
+        word.StartsWith(AdoptPrefix, StringComparison.Ordinal)
+        || word.StartsWith(DiscardPrefix, StringComparison.Ordinal));
 
     /// <summary>Whether the user accepts that restarts lose the keys which no volume and no replica has.</summary>
     public bool AllowsEmptyRestart =>
@@ -50,9 +58,12 @@ public sealed record Consent(string Allowed, string Change)
 
     private string CodeFor(string findingCode) => Prefix + Hash([Change, findingCode]);
 
-    private static string[] Words(string allowed) =>
+    internal static string[] Words(string allowed) =>
         allowed.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    private static string Hash(string[] parts) =>
+    internal static string Hash(string[] parts) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))))[..Length];
+
+    private static bool IsCode(string word) => ((string[])[Prefix, AdoptPrefix, DiscardPrefix]).Any(
+        prefix => word.Length == prefix.Length + Length && word.StartsWith(prefix, StringComparison.Ordinal));
 }

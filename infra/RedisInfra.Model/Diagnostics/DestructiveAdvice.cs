@@ -148,6 +148,14 @@ public static class DestructiveAdvice
         $"To accept the loss of all keys that only the damaged files of {pod} have, run: "
         + $"redisinfra repair data --discard {pod}";
 
+    /// <summary>Offers the two ways to start on a data folder that doesn't fit. Neither deletes a file.</summary>
+    /// <param name="loss">What the servers lack if they start without the files, as a noun phrase.</param>
+    /// <param name="adoptCode">The code that lets the servers load the files.</param>
+    /// <param name="discardCode">The code that lets the servers start without the files.</param>
+    public static string AdoptOrDiscard(string loss, string adoptCode, string discardCode) =>
+        $"To start on these files anyway, which changes them, add {adoptCode} to allowDataLoss. To start without "
+        + $"{loss}, add {discardCode}: the files are then moved into a subfolder. See docs/how-to/existing-data.md";
+
     private static string Choose(Evidence evidence, string step, string otherwise) =>
         evidence.Observation is { } observation ? $"{step}. That is safe, because {observation}" : otherwise;
 }

@@ -14,7 +14,10 @@ public static class ReservedNames
 
     /// <summary>The names of volumes.</summary>
     public static IReadOnlyList<string> Volumes { get; } =
-        ["data", "log", "config", "run", "tmp", "set", "ips", PodLayout.Founded, PodLayout.Access, PodLayout.Agent];
+    [
+        "data", "log", "config", "run", "tmp", "set", "ips", PodLayout.Founded, PodLayout.Access, PodLayout.Agent,
+        PodLayout.Assignment,
+    ];
 
     /// <summary>The folders that the server's container mounts.</summary>
     public static IReadOnlyList<string> Folders { get; } =

@@ -30,6 +30,12 @@ internal sealed record DataCheckInputs(
 
     public ImmutableArray<string> Modules { get; init; } = [];
 
+    /// <summary>The declared members: the names of their pods, or the name of a Deployment.</summary>
+    public ImmutableArray<string> Members { get; init; } = [];
+
+    /// <summary>The argument AllowDataLoss.</summary>
+    public string AllowDataLoss { get; init; } = "";
+
     /// <summary>What is allowed; null while the change isn't known.</summary>
     public Consent? Consent { get; init; }
 
@@ -68,6 +74,8 @@ internal sealed record DataCheckInputs(
             IsOnNfs = reader.Flag("onNfs") ?? false,
             Digests = reader.IsUnknown("workloads") ? null
                 : reader.Texts("workloads").ToImmutableDictionary(text => text.Split('@')[0]),
+            Members = reader.Texts("members"),
+            AllowDataLoss = allowed,
             Modules = reader.Texts("modules"),
             Consent = change is null ? null : new Consent(allowed, change),
         };

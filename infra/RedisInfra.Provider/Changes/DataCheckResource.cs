@@ -16,6 +16,8 @@ namespace RedisInfra.Provider.Changes;
 internal sealed class DataCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataCheck, DataCheckInputs>
 {
+    private const int MaxNamed = 4;
+
     /// <summary>Pods that must restart always make an update, also after an interrupted one. Their absence makes none.
     /// </summary>
     public override DiffResponse Diff(DiffRequest request) =>
@@ -34,18 +36,20 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         }
 
         // A preview of a new deployment works without a cluster. The update insists on an answer.
+        var hasFolderWork = false;
         var restart = await environment.AskAsync(
             old is null ? Timeouts.Preview : Timeouts.Plan,
             async token =>
             {
                 await using var review = await RestartReview.OpenAsync(environment, declared, token);
+                hasFolderWork = review.Folders is { } folders && await CheckFoldersAsync(urn, folders, failures, token);
                 return await review.LookAsync(old, token);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
             cancellationToken);
         if (restart is not null)
             await ReportAsync(urn, restart, failures);
-        return restart is { Pods.Count: 0 } ? bag : bag.SetItem(RestartsName, new(true));
+        return restart is { Pods.Count: 0 } && !hasFolderWork ? bag : bag.SetItem(RestartsName, new(true));
     }
 
     /// <summary>Only the update needs the consent. An unknown value would hide the order of restarts.</summary>
@@ -67,6 +71,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             Refuse(restart.Risks);
         }
 
+        if (review.Folders is { } folders)
+            await AssignFoldersAsync(change.Urn, folders, restart, either.Token);
         await review.PrepareAsync(restart, either.Token);
 
         // The trial and the rewrites can take minutes. For a single server this is the last look, because Kubernetes
@@ -81,6 +87,59 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             if (refusals.Count > 0)
                 throw new DiagnosticException(refusals);
         }
+    }
+
+    /// <summary>Its workloads are deleted before it, so no agent needs the assignment any more.</summary>
+    protected override async Task RemoveAsync(Urn urn, DataCheckInputs inputs, CancellationToken cancellationToken)
+    {
+        if (FolderReview.SecretOf(inputs) is not { } secret)
+            return;
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        await objects.DeleteAsync(secret, cancellationToken);
+    }
+
+    /// <returns>Whether the update has to read folders, or to write another assignment.</returns>
+    private async Task<bool> CheckFoldersAsync(
+        Urn urn, FolderReview folders, List<CheckFailure> failures, CancellationToken cancellationToken)
+    {
+        var observation = await folders.ObserveAsync(cancellationToken);
+        if (observation.Uninspected.Count > 0)
+        {
+            await ReportUninspectedAsync(urn, folders, observation);
+            return true;
+        }
+
+        if (observation.Current is null)
+            return true;
+        var plan = await folders.PlanAsync(observation, new Progress<string>(), cancellationToken);
+        failures.AddRange(plan.Refusals.Select(refusal => new CheckFailure("", $"{refusal}")));
+        foreach (var effect in plan.Effects)
+            await log.WarnAsync(urn, effect.Kind, effect.Text);
+        return FolderReview.Differs(observation.Current, plan.Assignment);
+    }
+
+    /// <summary>A preview creates no pod. The update refuses what does not fit, unless that is allowed.</summary>
+    private Task ReportUninspectedAsync(Urn urn, FolderReview folders, FolderObservation observation)
+    {
+        var members = Amounts.List(observation.Uninspected.Select(found => found.Member), MaxNamed);
+        var text = $"before any server starts, up checks whose data the existing volumes of {members} have";
+        return folders.HasConsent
+            ? log.WarnAsync(urn, EffectKind.Unknown, $"{text}. The declared codes may allow it to give that data up")
+            : log.InfoAsync(urn, text);
+    }
+
+    private async Task AssignFoldersAsync(
+        Urn urn, FolderReview folders, Restart restart, CancellationToken cancellationToken)
+    {
+        var observation = await folders.ObserveAsync(cancellationToken);
+        var progress = new Progress<string>(text => log.Progress(urn, $"existing volumes: {text}"));
+        var plan = await folders.PlanAsync(observation, progress, cancellationToken);
+        if (plan.Refusals.Count > 0)
+            throw new DiagnosticException(plan.Refusals);
+        foreach (var effect in plan.Effects)
+            await log.WarnAsync(urn, effect.Kind, effect.Text);
+        var assignment = plan.Assignment with { CheckedMaxMemory = restart.LoweredMaxMemory };
+        await folders.SaveAsync(observation, assignment, cancellationToken);
     }
 
     private async Task ReportAsync(Urn urn, Restart restart, List<CheckFailure> failures)

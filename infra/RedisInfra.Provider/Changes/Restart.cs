@@ -32,6 +32,13 @@ internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IRe
         || HasOtherModules || (Old is not null && Old.Pod.Additions != Inputs.Pod.Additions)
         || (Inputs is { Pod.IsRedis: true, Servers.HasReplicas: false } && Pods.Any(HasOtherFiles)));
 
+    /// <summary>The maxmemory in bytes of the servers that restart with less. Their data was checked.</summary>
+    public IReadOnlyList<long> LoweredMaxMemory =>
+    [
+        .. Servers.Select(server => (server.Pod.Server as ServerData.Redis)?.Holdings.MaxMemory ?? server.MaxMemory)
+            .Where(maxMemory => maxMemory > Inputs.Servers.MaxMemory).Distinct().Order(),
+    ];
+
     /// <summary>What only a trial can tell; null for nothing.</summary>
     public string? Open => !NeedsTrial || !Inputs.Pod.IsRedis ? null
         : HasNewImage && Inputs.Servers.Version is null ? "whether the new image can read the data, because its name "

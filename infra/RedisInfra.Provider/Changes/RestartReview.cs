@@ -20,6 +20,10 @@ internal sealed class RestartReview(
 {
     private string Namespace => inputs.Kubernetes.Namespace;
 
+    /// <summary>The review of the servers' data folders; null if no folder outlives its pod.</summary>
+    public FolderReview? Folders =>
+        FolderReview.SecretOf(inputs) is null ? null : new FolderReview(environment, inputs, objects, pods);
+
     public static async Task<RestartReview> OpenAsync(
         ProviderEnvironment environment, DataCheckInputs inputs, CancellationToken cancellationToken) => new(
         environment, inputs, await environment.OpenObjects(inputs.Kubernetes, cancellationToken),

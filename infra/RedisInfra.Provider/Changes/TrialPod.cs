@@ -8,7 +8,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Changes;
 
-/// <summary>Runs a pod of <see cref="DeclaredPod.AsTrial"/>, and deletes it again.</summary>
+/// <summary>Runs a short-lived pod, such as <see cref="DeclaredPod.AsTrial"/>, and deletes it again.</summary>
 internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
 {
     private static readonly TimeSpan s_readyWithin = TimeSpan.FromMinutes(10);
@@ -18,6 +18,22 @@ internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjec
     public async Task<(Holdings? Found, string? Failure)> RunAsync(
         JsonObject pod, bool isRedis, IProgress<string> progress, CancellationToken cancellationToken)
     {
+        var (reply, failure) = await CallAsync(
+            pod,
+            token => isRedis
+                ? pods.CallAsync(PodAgent.Of(pod), new AgentCall.Describe(), token) : Task.FromResult(AgentReply.Done),
+            progress, cancellationToken);
+        if (reply is null || !isRedis)
+            return (null, failure);
+        return reply.Server is { } report && Holdings.Of(report) is { Version: not null } found
+            ? (found, null) : (null, reply.Message);
+    }
+
+    /// <summary>The reply to a call that is made when the pod is ready; or why the pod doesn't start.</summary>
+    public async Task<(AgentReply? Reply, string? Failure)> CallAsync(
+        JsonObject pod, Func<CancellationToken, Task<AgentReply>> call, IProgress<string> progress,
+        CancellationToken cancellationToken)
+    {
         var place = new ObjectText("v1", "Pod", pod.Namespace()!, pod.Name(), "");
         // That of a killed run.
         await DeleteAsync(place, cancellationToken);
@@ -26,11 +42,7 @@ internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjec
             await objects.ApplyAsync(pod, cancellationToken);
             await objects.WaitAsync(
                 await objects.GetAsync(place, cancellationToken) ?? pod, s_readyWithin, progress, cancellationToken);
-            if (!isRedis)
-                return (null, null);
-            var reply = await pods.CallAsync(PodAgent.Of(pod), new AgentCall.Describe(), cancellationToken);
-            return reply.Server is { } report && Holdings.Of(report) is { Version: not null } found
-                ? (found, null) : (null, reply.Message);
+            return (await call(cancellationToken), null);
         }
         catch (KubeException exception)
         {

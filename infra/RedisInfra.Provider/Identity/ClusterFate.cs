@@ -16,6 +16,11 @@ internal static class ClusterFate
         .Select(entry => entry.Split('=', StringSplitOptions.TrimEntries))
         .FirstOrDefault(pair => pair is [var old, { Length: > 0 }] && old == identity)?[1] ?? identity;
 
+    /// <summary>The clusters that the user has declared to be gone, or to have moved to this one.</summary>
+    public static IEnumerable<string> Predecessors(string identity) => Entries("REDISINFRA_CLUSTER_MOVED")
+        .Select(entry => entry.Split('=')[0].Trim()).Where(old => Successor(old) == identity)
+        .Concat(Entries("REDISINFRA_CLUSTER_GONE"));
+
     /// <summary>Whether the Kubernetes provider forgets the objects of clusters that don't answer.</summary>
     public static bool ForgetsUnreachable => Entries("PULUMI_K8S_DELETE_UNREACHABLE") is ["true" or "1"];
 }

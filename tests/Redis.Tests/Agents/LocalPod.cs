@@ -277,14 +277,18 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         (await GetAsync(path, cancellationToken)).Status == 200;
 
     /// <summary>In Kubernetes it is read-only. Here, Sentinels make the server rewrite it.</summary>
-    private void WriteConfig() => File.WriteAllText(
-        PathOf(Kind switch
+    private void WriteConfig()
+    {
+        var path = PathOf(Kind switch
         {
             ServerKind.Sentinel => PodLayout.SentinelTemplate,
             ServerKind.Proxy => PodLayout.ProxyConfig,
             _ => PodLayout.Config,
-        }),
-        _config);
+        });
+        // The agent may be reading it, and must not find it empty.
+        File.WriteAllText($"{path}.new", _config);
+        File.Move($"{path}.new", path, overwrite: true);
+    }
 
     public Process LaunchAgent(string command) =>
         Launch($"dotnet {PathOf(PodLayout.AgentFolder)}/{PodLayout.AgentProgram} {command}");

@@ -39,8 +39,10 @@ public sealed class RedisStandaloneTests
 
         foreach (var run in new[] { before, after })
         {
+            var onlyFirstPod = run == before ? "statefulset.kubernetes.io/pod-name: cache-0\n" : "";
             Assert.Equal(
-                ManifestYaml.Write(ServerRun.Map(ServerRun.SpecOf(run, "server")["selector"])["matchLabels"]!),
+                ManifestYaml.Write(ServerRun.Map(ServerRun.SpecOf(run, "server")["selector"])["matchLabels"]!)
+                + onlyFirstPod,
                 ManifestYaml.Write(ServerRun.SpecOf(run, "service")["selector"]!));
         }
 

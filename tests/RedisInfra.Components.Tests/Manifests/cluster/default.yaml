@@ -59,6 +59,7 @@ allowDataLoss: ""
 hasReplicas: true
 kubernetes: {namespace: default, deployment: cache}
 masters: 3
+members: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
 modules: []
 onNfs: false
 persists: true
@@ -119,6 +120,10 @@ template:
       - {name: MALLOC_ARENA_MAX, value: "1"}
       - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
       - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+      - {name: OWNED_FOLDERS, value: /data}
+      - {name: MEMBER, value: $(POD_NAME)}
+      - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+      - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
       image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
       imagePullPolicy: IfNotPresent
       lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
@@ -137,6 +142,7 @@ template:
       - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
       - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
       - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
+      - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: cache
     shareProcessNamespace: true
@@ -148,6 +154,7 @@ template:
     - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
     - {name: set, secret: {secretName: cache-set}}
     - {name: ips, secret: {secretName: cache-ips}}
+    - {name: assignment, secret: {secretName: cache-folders}}
     - name: access
       secret:
         defaultMode: 288
@@ -527,6 +534,10 @@ spec:
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+        - {name: OWNED_FOLDERS, value: /data}
+        - {name: MEMBER, value: $(POD_NAME)}
+        - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+        - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
@@ -545,6 +556,7 @@ spec:
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
+        - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
       shareProcessNamespace: true
@@ -556,6 +568,7 @@ spec:
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: ips, secret: {secretName: cache-ips}}
+      - {name: assignment, secret: {secretName: cache-folders}}
       - name: access
         secret:
           defaultMode: 288
@@ -652,6 +665,10 @@ spec:
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+        - {name: OWNED_FOLDERS, value: /data}
+        - {name: MEMBER, value: $(POD_NAME)}
+        - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+        - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
@@ -670,6 +687,7 @@ spec:
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
+        - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
       shareProcessNamespace: true
@@ -681,6 +699,7 @@ spec:
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: ips, secret: {secretName: cache-ips}}
+      - {name: assignment, secret: {secretName: cache-folders}}
       - name: access
         secret:
           defaultMode: 288
@@ -777,6 +796,10 @@ spec:
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+        - {name: OWNED_FOLDERS, value: /data}
+        - {name: MEMBER, value: $(POD_NAME)}
+        - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+        - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
@@ -795,6 +818,7 @@ spec:
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
+        - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
       shareProcessNamespace: true
@@ -806,6 +830,7 @@ spec:
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: ips, secret: {secretName: cache-ips}}
+      - {name: assignment, secret: {secretName: cache-folders}}
       - name: access
         secret:
           defaultMode: 288

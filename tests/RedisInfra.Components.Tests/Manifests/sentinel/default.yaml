@@ -24,6 +24,7 @@ allowDataLoss: ""
 hasReplicas: true
 kubernetes: {namespace: default, deployment: cache}
 masters: 1
+members: [cache-0, cache-1, cache-2]
 modules: []
 onNfs: false
 persists: true
@@ -68,6 +69,10 @@ template:
       - {name: MALLOC_ARENA_MAX, value: "1"}
       - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
       - {name: MASTER_NAME, value: cache}
+      - {name: OWNED_FOLDERS, value: /data}
+      - {name: MEMBER, value: $(POD_NAME)}
+      - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+      - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
       image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
       imagePullPolicy: IfNotPresent
       lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
@@ -85,6 +90,7 @@ template:
       - {name: data, mountPath: /data}
       - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
       - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
+      - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: cache
     shareProcessNamespace: true
@@ -100,6 +106,7 @@ template:
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
     - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
     - {name: set, secret: {secretName: cache-set}}
+    - {name: assignment, secret: {secretName: cache-folders}}
     - name: access
       secret:
         defaultMode: 288
@@ -786,6 +793,10 @@ spec:
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: MASTER_NAME, value: cache}
+        - {name: OWNED_FOLDERS, value: /data}
+        - {name: MEMBER, value: $(POD_NAME)}
+        - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+        - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
@@ -803,6 +814,7 @@ spec:
         - {name: data, mountPath: /data}
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
+        - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
       shareProcessNamespace: true
@@ -818,6 +830,7 @@ spec:
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
+      - {name: assignment, secret: {secretName: cache-folders}}
       - name: access
         secret:
           defaultMode: 288

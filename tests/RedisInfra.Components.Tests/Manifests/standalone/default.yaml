@@ -24,6 +24,7 @@ allowDataLoss: ""
 hasReplicas: false
 kubernetes: {namespace: default, deployment: cache}
 masters: 1
+members: [cache-0]
 modules: []
 onNfs: false
 persists: true
@@ -70,6 +71,10 @@ template:
       - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
       - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
       - {name: MALLOC_ARENA_MAX, value: "1"}
+      - {name: OWNED_FOLDERS, value: /data}
+      - {name: MEMBER, value: $(POD_NAME)}
+      - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+      - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
       image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
       imagePullPolicy: IfNotPresent
       livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
@@ -85,6 +90,7 @@ template:
       - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
       - {name: data, mountPath: /data, subPath: cache-0}
       - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
+      - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: cache
     shareProcessNamespace: true
@@ -94,6 +100,7 @@ template:
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
     - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+    - {name: assignment, secret: {secretName: cache-folders}}
     - name: access
       secret:
         defaultMode: 288
@@ -292,7 +299,12 @@ metadata:
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
+  selector:
+    app.kubernetes.io/component: node
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: redis
+    redisinfra.io/workload: StatefulSet
+    statefulset.kubernetes.io/pod-name: cache-0
   type: ClusterIP
 ---
 # ServiceAccount cache-account
@@ -363,6 +375,10 @@ spec:
         - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: OWNED_FOLDERS, value: /data}
+        - {name: MEMBER, value: $(POD_NAME)}
+        - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+        - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
@@ -378,6 +394,7 @@ spec:
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data, subPath: cache-0}
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
+        - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
       shareProcessNamespace: true
@@ -387,6 +404,7 @@ spec:
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+      - {name: assignment, secret: {secretName: cache-folders}}
       - name: access
         secret:
           defaultMode: 288

@@ -23,6 +23,7 @@ allowDataLoss: ""
 hasReplicas: false
 kubernetes: {namespace: default, deployment: cache}
 masters: 3
+members: [cache-main-0, cache-main-1, cache-main-2]
 modules: []
 onNfs: false
 persists: true
@@ -69,6 +70,10 @@ template:
       - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
       - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
       - {name: MALLOC_ARENA_MAX, value: "1"}
+      - {name: OWNED_FOLDERS, value: /data}
+      - {name: MEMBER, value: $(POD_NAME)}
+      - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+      - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
       image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
       imagePullPolicy: IfNotPresent
       livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
@@ -84,6 +89,7 @@ template:
       - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
       - {name: data, mountPath: /data}
       - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
+      - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: cache
     shareProcessNamespace: true
@@ -98,6 +104,7 @@ template:
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
     - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
     - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+    - {name: assignment, secret: {secretName: cache-main-folders}}
     - name: access
       secret:
         defaultMode: 288
@@ -599,6 +606,10 @@ spec:
         - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: OWNED_FOLDERS, value: /data}
+        - {name: MEMBER, value: $(POD_NAME)}
+        - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+        - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
@@ -614,6 +625,7 @@ spec:
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
+        - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
       shareProcessNamespace: true
@@ -628,6 +640,7 @@ spec:
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
+      - {name: assignment, secret: {secretName: cache-main-folders}}
       - name: access
         secret:
           defaultMode: 288

@@ -24,6 +24,7 @@ kind: StatefulSet
 allowDataLoss: ""
 hasReplicas: true
 kubernetes: {namespace: default, deployment: zk}
+members: [zk-0, zk-1, zk-2]
 modules: []
 onNfs: false
 persists: true
@@ -73,6 +74,10 @@ template:
       - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
       - {name: MALLOC_ARENA_MAX, value: "1"}
       - {name: POD_HOST, value: $(POD_NAME).zk-servers.default.svc.cluster.local}
+      - {name: OWNED_FOLDERS, value: '/data:/log'}
+      - {name: MEMBER, value: $(POD_NAME)}
+      - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+      - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
       image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
       imagePullPolicy: IfNotPresent
       livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
@@ -91,6 +96,7 @@ template:
       - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
       - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
       - {name: founded, mountPath: /etc/redisinfra-founded, readOnly: true}
+      - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: zk
     shareProcessNamespace: true
@@ -102,6 +108,7 @@ template:
     - {name: agent, secret: {defaultMode: 292, secretName: zk-agent}}
     - {name: set, secret: {secretName: zk-ensemble}}
     - {name: founded, secret: {optional: true, secretName: zk-founded}}
+    - {name: assignment, secret: {secretName: zk-folders}}
     - {name: access, projected: {defaultMode: 288, sources: [{secret: {name: zk-auth, items: [{key: password, path: admin}]}}]}}
 workloads: [zk@(digest)]
 ---
@@ -353,6 +360,10 @@ spec:
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).zk-servers.default.svc.cluster.local}
+        - {name: OWNED_FOLDERS, value: '/data:/log'}
+        - {name: MEMBER, value: $(POD_NAME)}
+        - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
+        - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
@@ -371,6 +382,7 @@ spec:
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: founded, mountPath: /etc/redisinfra-founded, readOnly: true}
+        - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: zk
       shareProcessNamespace: true
@@ -382,6 +394,7 @@ spec:
       - {name: agent, secret: {defaultMode: 292, secretName: zk-agent}}
       - {name: set, secret: {secretName: zk-ensemble}}
       - {name: founded, secret: {optional: true, secretName: zk-founded}}
+      - {name: assignment, secret: {secretName: zk-folders}}
       - {name: access, projected: {defaultMode: 288, sources: [{secret: {name: zk-auth, items: [{key: password, path: admin}]}}]}}
   updateStrategy: {type: OnDelete}
   volumeClaimTemplates:

@@ -1,0 +1,106 @@
+using System.Globalization;
+using System.Text.Json;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Folders;
+
+namespace RedisInfra.Agent;
+
+/// <summary>A data folder that outlives the pod, with its record and its lease.</summary>
+internal sealed class OwnedFolder
+{
+    /// <summary>What Redis or ZooKeeper would load.</summary>
+    private static readonly string[] s_data =
+        ["dump.rdb", "appendonly.aof", "appendonlydir", "nodes.conf", "version-2"];
+
+    /// <summary>What describes that data, and must not be applied to new data.</summary>
+    private static readonly string[] s_metadata = ["redisinfra-*", "conf", "myid", "pair", "initialize"];
+
+    private readonly string _mountPath;
+    private readonly string _path;
+
+    /// <summary>Its name starts with a dot, so that copying or deleting "*" in the data folder leaves it out.</summary>
+    private readonly string _ownFiles;
+
+    private OwnedFolder(string mountPath)
+    {
+        _mountPath = mountPath;
+        _path = Pod.PathOf(mountPath);
+        _ownFiles = $"{_path}/.redisinfra";
+        Lease = new(_ownFiles, Pod.Variable(PodLayout.PodUid));
+    }
+
+    /// <summary>The member that this pod runs.</summary>
+    public static string Member => Pod.Variable(PodLayout.Member);
+
+    public FolderLease Lease { get; }
+
+    private string RecordFile => $"{_ownFiles}/owner.json";
+
+    /// <summary>The folders of this pod; none with ephemeral storage.</summary>
+    public static IReadOnlyList<OwnedFolder> FindAll() =>
+    [
+        .. Pod.Variable(PodLayout.OwnedFolders).Split(':', StringSplitOptions.RemoveEmptyEntries)
+            .Select(path => new OwnedFolder(path)),
+    ];
+
+    /// <summary>Answers <see cref="AgentCall.DescribeFolders"/>.</summary>
+    public static async Task<AgentReply> DescribeAsync(IEnumerable<OwnedFolder> folders, bool areAccepted) =>
+        AgentReply.Done with
+        {
+            Folders = await Task.WhenAll(folders.Select(async folder =>
+            {
+                var isInUse = await folder.Lease.IsRenewedByOtherAsync();
+                return folder.Read() with { IsInUse = isInUse, IsAccepted = areAccepted };
+            })),
+        };
+
+    /// <exception cref="IOException">The folder can't be read. That must never look like an empty folder.</exception>
+    public FolderReport Read()
+    {
+        var files = Entries(s_data)
+            .SelectMany(entry => entry is DirectoryInfo folder ? folder.GetFiles() : [(FileInfo)entry])
+            .Where(file => file.Length > 0)
+            .Select(file => $"{file.Name} {file.Length}")
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        return new(Member, _mountPath)
+        {
+            Record = ReadRecord(),
+            DataFiles = files.Count == 0 ? null : string.Join(", ", files),
+        };
+    }
+
+    /// <summary>Null if the file is missing, or isn't a record.</summary>
+    public FolderRecord? ReadRecord()
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(Pod.Read(RecordFile) ?? "null", FolderJson.Default.FolderRecord);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Writes a record with a new id, which ends all permits for the folder.</summary>
+    public void Claim(FolderAssignment assignment, DataNeeds? needs) =>
+        Write(new($"{Guid.NewGuid():N}", assignment.Owner, Member, assignment.Installation) { Needs = needs });
+
+    public void Write(FolderRecord record) =>
+        Pod.Write(RecordFile, JsonSerializer.Serialize(record, FolderJson.Default.FolderRecord));
+
+    /// <summary>Moves the data into a subfolder. Nothing is deleted.</summary>
+    /// <returns>The subfolder.</returns>
+    public string SetDataAside()
+    {
+        var time = TimeProvider.System.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
+        var target = Directory.CreateDirectory($"{_path}/discarded-{time}").FullName;
+        foreach (var entry in Entries([.. s_data, .. s_metadata]))
+            Directory.Move(entry.FullName, $"{target}/{entry.Name}");
+        return target;
+    }
+
+    private List<FileSystemInfo> Entries(string[] patterns) =>
+        [.. patterns.SelectMany(new DirectoryInfo(_path).GetFileSystemInfos)];
+}
