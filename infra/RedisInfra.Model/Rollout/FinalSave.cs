@@ -25,7 +25,7 @@ public static class FinalSave
     public static Diagnostic Warning(PodData pod) => new(
         "RI4672", pod.Name,
         $"saving a snapshot may take {Estimate((ServerData.Redis)pod.Server).TotalSeconds:0} s",
-        $"the server only gets {pod.GracePeriod.TotalSeconds:0} s to stop",
+        $"the server is killed {pod.GracePeriod.TotalSeconds:0} s after it is told to stop, which leaves little margin",
         "This restart loses nothing, because up waits for an AOF or a replica first. A node drain doesn't wait: raise "
         + "pod.gracePeriod, or switch on persistence.appendOnly",
         Severity.Warning);
