@@ -74,7 +74,8 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
         var mark = inputs.Kubernetes!.Own("ConfigMap", "mark");
         if (await objects.GetAsync(mark, cancellationToken) is not null)
             return mark.Words;
-        var pods = inputs.OwnPods is null ? [] : await objects.ListAsync("v1", "Pod", inputs.OwnPods, cancellationToken);
+        var pods = inputs.OwnPods is null ? []
+            : await objects.ListAsync("v1", "Pod", inputs.OwnPods, cancellationToken);
         return pods.Where(pod => pod["metadata"]?["deletionTimestamp"] is null)
             .Select(pod => $"Pod {pod.Namespace()}/{pod.Name()}").FirstOrDefault();
     }
