@@ -1,3 +1,5 @@
+using RedisInfra.Provider.Shared;
+
 namespace RedisInfra.Provider.Tests.Users;
 
 public sealed partial class PodSecretTests
@@ -30,6 +32,32 @@ public sealed partial class PodSecretTests
 
         Assert.Equal(200 * s_steps.Length, _asked.Count);
         Assert.InRange(calls.Lists, 1, 8);
+    }
+
+    [Fact]
+    public async Task Update_NothingToDo_AsksOnce()
+    {
+        await CreateAsync("1");
+        Run("cache-0");
+        Assert.False(await DiffersAsync("1"));
+
+        await UpdateAsync("1", "1");
+
+        Assert.Equal(["cache-0: #1, 1"], _asked);
+    }
+
+    [Fact]
+    public async Task Update_NothingChangesAndAnAgentIsDown_DoesntDelayTheRollback()
+    {
+        await CreateAsync("1");
+        _pods.Running.Add(new PodState("cache-0", true, false) { Container = "redis", Secrets = [Secret] });
+        var calls = 0;
+        _pods.Agent = (_, _) => throw new IOException($"call {++calls} is refused");
+
+        await UpdateAsync("1", "1");
+
+        // It is asked once a second.
+        Assert.InRange(calls, 1, 15);
     }
 
     private RedisInfraProvider Unhurried() =>

@@ -105,18 +105,6 @@ public sealed partial class PodSecretTests
     }
 
     [Fact]
-    public async Task Update_NothingToDo_AsksOnce()
-    {
-        await CreateAsync("1");
-        Run("cache-0");
-        Assert.False(await DiffersAsync("1"));
-
-        await UpdateAsync("1", "1");
-
-        Assert.Equal(["cache-0: #1, 1"], _asked);
-    }
-
-    [Fact]
     public async Task Update_PodThatIsGone_IsNotWaitedFor()
     {
         await CreateAsync("1");
@@ -207,20 +195,6 @@ public sealed partial class PodSecretTests
 
         Assert.Equal("#1, 1", Content());
         Assert.StartsWith("RI4690 ", Assert.Single(Warnings));
-    }
-
-    [Fact]
-    public async Task Update_NothingChangesAndAnAgentIsDown_DoesntDelayTheRollback()
-    {
-        await CreateAsync("1");
-        _pods.Running.Add(new PodState("cache-0", true, false) { Container = "redis", Secrets = [Secret] });
-        var calls = 0;
-        _pods.Agent = (_, _) => throw new IOException($"call {++calls} is refused");
-
-        await UpdateAsync("1", "1");
-
-        // It is asked once a second.
-        Assert.InRange(calls, 1, 15);
     }
 
     /// <summary>Pending, a crash loop, a wrong image; or a server that waits for its agent.</summary>
