@@ -37,7 +37,7 @@ public sealed class DataFolderTests(LabCluster lab)
             (await twin.RunAsync("up", "--yes")).Succeeded();
 
             await using (var client = await twin.ConnectAsync(name, Port))
-                Assert.Equal(Keys, await client.CountAsync("key", Keys));
+                await client.HasAllAsync("key", Keys);
             (await twin.RunAsync("preview", "--expect-no-changes")).Succeeded();
         }
         finally
