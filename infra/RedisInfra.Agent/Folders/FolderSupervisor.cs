@@ -96,19 +96,10 @@ internal sealed class FolderSupervisor : Supervisor
         _obstacle = obstacle;
     }
 
-    /// <summary>The namespace is that of the pod, so a copy of the objects elsewhere doesn't own the folders.</summary>
-    private static FolderAssignment? ReadAssignment()
-    {
-        var json = Pod.Read(Pod.PathOf($"{PodLayout.AssignmentFolder}/{PodLayout.Assignment}"));
-        if (FolderAssignment.Parse(json) is not { } assignment)
-            return null;
-        return assignment with { Owner = assignment.Owner with { Namespace = Pod.Variable(PodLayout.PodNamespace) } };
-    }
-
     /// <returns>The reason why the server has to wait; null if the folders were accepted.</returns>
     private string? TryToAcceptFolders()
     {
-        if (ReadAssignment() is not { } assignment)
+        if (OwnedFolder.ReadAssignment() is not { } assignment)
             return "the pod doesn't mount the Secret that says whose data folders it may use";
 
         // Before the lease, so that a stranger never takes it from the owner.
@@ -181,7 +172,7 @@ internal sealed class FolderSupervisor : Supervisor
     private async Task SuperviseAsync()
     {
         await _accepted.Task;
-        await await Task.WhenAny(_server!.RunAsync(), Task.Run(KeepRecordsAsync));
+        await await Task.WhenAny(_server!.RunAsync(), Task.Run(new RecordKeeper(_folders, _server).RunAsync));
     }
 
     private void RenewLeases()
@@ -193,47 +184,6 @@ internal sealed class FolderSupervisor : Supervisor
         Log.Write("kill", "another pod has taken the lease of the data folder, so this server must not write any more");
         FindServerProcesses().ForEach(Linux.Kill);
         _ended.TrySetResult();
-    }
-
-    /// <summary>It has a loop of its own, so that neither a hanging server nor a slow fsync delays a renewal.</summary>
-    private async Task KeepRecordsAsync()
-    {
-        using var timer = new PeriodicTimer(LeasePlanner.RenewalInterval);
-        while (await timer.WaitForNextTickAsync())
-        {
-            try
-            {
-                var needs = _server is ServerSupervisor redis ? await redis.MeasureNeedsAsync() : null;
-                if (ReadAssignment() is not { } assignment)
-                    continue;
-                foreach (var folder in _folders)
-                    KeepRecord(folder, assignment, needs);
-            }
-            catch (Exception exception) when (IsExpected(exception))
-            {
-                // The volume is full, or the server has just stopped. The next round tries again.
-            }
-        }
-    }
-
-    private static void KeepRecord(OwnedFolder folder, FolderAssignment assignment, DataNeeds? needs)
-    {
-        var record = folder.ReadRecord();
-        if (record is null)
-        {
-            // Somebody has emptied the folder under the running server.
-            if (folder.Lease.IsOwn)
-                folder.Claim(assignment, needs);
-            return;
-        }
-
-        var current = record with
-        {
-            Owner = assignment.Owns(record) ? assignment.Owner : record.Owner,
-            Needs = needs is not null && needs.DiffersFrom(record.Needs) ? needs : record.Needs,
-        };
-        if (current != record && folder.Lease.IsOwn)
-            folder.Write(current);
     }
 
     /// <summary>

@@ -43,6 +43,15 @@ internal sealed class OwnedFolder
             .Select(path => new OwnedFolder(path)),
     ];
 
+    /// <summary>It gets the pod's namespace, so that a copy of the objects elsewhere owns no folder.</summary>
+    public static FolderAssignment? ReadAssignment()
+    {
+        var json = Pod.Read(Pod.PathOf($"{PodLayout.AssignmentFolder}/{PodLayout.Assignment}"));
+        if (FolderAssignment.Parse(json) is not { } assignment)
+            return null;
+        return assignment with { Owner = assignment.Owner with { Namespace = Pod.Variable(PodLayout.PodNamespace) } };
+    }
+
     /// <summary>Answers <see cref="AgentCall.DescribeFolders"/>.</summary>
     public static async Task<AgentReply> DescribeAsync(IEnumerable<OwnedFolder> folders, bool areAccepted) =>
         AgentReply.Done with
