@@ -81,7 +81,7 @@ public sealed class DestroyTests(LabCluster lab)
         ["PersistentVolumeClaim"] = 6,
         ["Pod"] = 6,
         ["PodDisruptionBudget"] = 3,
-        ["Secret"] = 8,
+        ["Secret"] = 9,
         ["Service"] = 8,
         ["ServiceAccount"] = 1,
         ["StatefulSet"] = 3,
