@@ -76,7 +76,7 @@ public sealed class RightsTests(LabCluster lab, LabNamespace place) : IClassFixt
         var finding = output.Split('\n').First(line => line.Contains("RI4007 RedisCluster", StringComparison.Ordinal));
         string[] rights =
         [
-            "create, patch secrets", "serviceaccounts", "poddisruptionbudgets.policy", "networkpolicies",
+            "create, patch, list, delete secrets", "serviceaccounts", "poddisruptionbudgets.policy", "networkpolicies",
             "get, create, patch, list, watch services, statefulsets.apps", "pods/portforward",
             $"in namespace \"{place.Name}\"",
         ];
