@@ -4,12 +4,14 @@ namespace RedisInfra.Agent;
 
 /// <summary>The lease of a data folder. It does what <see cref="LeasePlanner"/> decides.</summary>
 /// <param name="parent">The folder with RedisInfra's own files in the data folder.</param>
+/// <param name="record">The file with the folder's record. Only a holder of the lease writes it.</param>
 /// <param name="pod">The UID of this pod.</param>
-internal sealed class FolderLease(string parent, string pod)
+internal sealed class FolderLease(string parent, string record, string pod)
 {
     private readonly string _folder = $"{parent}/lease";
     private string? _lastSeen;
     private int _unchangedChecks;
+    private bool _wasHeld;
 
     public bool IsOwn => Read() is { } lease && LeasePlanner.HolderOf(lease) == pod;
 
@@ -22,7 +24,8 @@ internal sealed class FolderLease(string parent, string pod)
         var lease = Read();
         _unchangedChecks = lease == _lastSeen ? _unchangedChecks + 1 : 0;
         _lastSeen = lease;
-        var step = LeasePlanner.Next(pod, lease, _unchangedChecks, isFolderInUse);
+        _wasHeld = _wasHeld || lease is not null || File.Exists(record);
+        var step = LeasePlanner.Next(pod, lease, _unchangedChecks, isFolderInUse, _wasHeld);
         if (step is LeaseStep.Create or LeaseStep.Take && !mayAcquire)
             step = LeaseStep.Wait;
 
@@ -30,7 +33,7 @@ internal sealed class FolderLease(string parent, string pod)
             Create();
         else if (step is LeaseStep.Renew or LeaseStep.Take)
             Pass(lease!, pod);
-        else if (step == LeaseStep.Wait && lease is not null)
+        else if (step == LeaseStep.Wait)
             WaitForVolume();
         return step;
     }
@@ -116,6 +119,7 @@ internal sealed class FolderLease(string parent, string pod)
     {
         try
         {
+            Directory.CreateDirectory(parent);
             using var probe = File.Create($"{parent}/waiting-{pod}", bufferSize: 1, FileOptions.DeleteOnClose);
             probe.Flush(flushToDisk: true);
         }

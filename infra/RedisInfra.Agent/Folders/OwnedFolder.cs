@@ -26,7 +26,7 @@ internal sealed class OwnedFolder
         _mountPath = mountPath;
         _path = Pod.PathOf(mountPath);
         _ownFiles = $"{_path}/.redisinfra";
-        Lease = new(_ownFiles, Pod.Variable(PodLayout.PodUid));
+        Lease = new(_ownFiles, RecordFile, Pod.Variable(PodLayout.PodUid));
     }
 
     /// <summary>The member that this pod runs.</summary>
@@ -94,7 +94,11 @@ internal sealed class OwnedFolder
 
     /// <summary>Writes a record with a new id, which ends all permits for the folder.</summary>
     public void Claim(FolderAssignment assignment, DataNeeds? needs) =>
-        Write(new($"{Guid.NewGuid():N}", assignment.Owner, Member, assignment.Installation) { Needs = needs });
+        Write(new($"{Guid.NewGuid():N}", assignment.Owner, Member, assignment.Installation)
+        {
+            Needs = needs,
+            Members = assignment.Members,
+        });
 
     public void Write(FolderRecord record) =>
         Pod.Write(RecordFile, JsonSerializer.Serialize(record, FolderJson.Default.FolderRecord));

@@ -41,10 +41,12 @@ internal sealed class RecordKeeper(IReadOnlyList<OwnedFolder> folders, Superviso
             return;
         }
 
+        var hasSameMembers = assignment.Members.SequenceEqual(record.Members ?? []);
         var current = record with
         {
             // After a move, the record gets the identity of the new Kubernetes cluster.
             Owner = assignment.Owns(record) ? assignment.Owner : record.Owner,
+            Members = hasSameMembers ? record.Members : assignment.Members,
             Needs = needs is not null && needs.DiffersFrom(record.Needs) ? needs : record.Needs,
         };
         if (current != record && folder.Lease.IsOwn)

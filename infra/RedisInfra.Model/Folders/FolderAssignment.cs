@@ -8,6 +8,9 @@ namespace RedisInfra.Model.Folders;
 /// time of that moment, as in "20261229-1432-3f9a12", so later ones sort last.</param>
 public sealed record FolderAssignment(FolderOwner Owner, string Installation)
 {
+    /// <summary>The declared members.</summary>
+    public IReadOnlyList<string> Members { get; init; } = [];
+
     /// <summary>The identities of Kubernetes clusters from which the deployment has moved.</summary>
     public IReadOnlyList<string> FormerClusters { get; init; } = [];
 
@@ -25,8 +28,9 @@ public sealed record FolderAssignment(FolderOwner Owner, string Installation)
         try
         {
             var assignment = JsonSerializer.Deserialize(json ?? "null", FolderJson.Default.FolderAssignment);
-            return assignment is { FormerClusters: not null, Permits: not null, CheckedMaxMemory: not null }
-                ? assignment : null;
+            var isComplete = assignment is
+            { Members: not null, FormerClusters: not null, Permits: not null, CheckedMaxMemory: not null };
+            return isComplete ? assignment : null;
         }
         catch (JsonException)
         {

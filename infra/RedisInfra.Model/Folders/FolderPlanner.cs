@@ -39,8 +39,18 @@ public static class FolderPlanner
             }
             else if (!group.Folders.All(discardedFolders.Contains))
             {
-                refusals.Add(Undecided(subject, group));
+                refusals.Add(Undecided(subject, group, declared));
             }
+        }
+
+        if (FindMissingShards(survey, assignment, declared) is [_, ..] missing)
+        {
+            var names = Amounts.List(missing, MaxNamed);
+            var code = Consent.DiscardPrefix + Consent.Hash([assignment.Installation, .. missing]);
+            if (words.Contains(code) || words.Contains(Consent.Always))
+                effects.Add(new(EffectKind.DataLoss, $"the data folders of {names} are gone, with their keys"));
+            else
+                refusals.Add(MissingShards(subject, names, code));
         }
 
         var checkedMaxMemory = survey.Current?.CheckedMaxMemory ?? [];
@@ -54,6 +64,7 @@ public static class FolderPlanner
         IEnumerable<string> clusters = current is null ? [] : [.. current.FormerClusters, current.Owner.Cluster];
         var assignment = new FolderAssignment(survey.Owner, survey.NewInstallation)
         {
+            Members = survey.Members,
             FormerClusters = [.. clusters.Union(survey.FormerClusters).Except([survey.Owner.Cluster])],
             Permits = [.. current?.Permits.Where(permit => words.Contains(permit.Code)) ?? []],
         };
@@ -71,6 +82,28 @@ public static class FolderPlanner
         .ThenByDescending(folder => folder.Record!.Installation, StringComparer.Ordinal)
         .Select(folder => folder.Record!.Installation)
         .FirstOrDefault();
+
+    /// <summary>
+    /// The members whose folders are gone when a destroyed deployment is deployed again on the folders of the others.
+    /// Without replicas, their shards would serve without their keys.
+    /// </summary>
+    private static List<string> FindMissingShards(
+        FolderSurvey survey, FolderAssignment assignment, DeclaredServers declared)
+    {
+        if (survey.Current is not null || declared.HasReplicas || !declared.Persists)
+            return [];
+        var formerMembers = survey.Folders.Select(folder => folder.Record)
+            .Where(record => record?.Installation == assignment.Installation)
+            .SelectMany(record => record!.Members ?? []);
+        var found = survey.Folders.Where(folder => folder.Record is not null || folder.DataFiles is not null);
+        return [.. survey.Members.Intersect(formerMembers).Except(found.Select(folder => folder.Member))];
+    }
+
+    private static Diagnostic MissingShards(string subject, string members, string code) => new(
+        "RI4836", subject, "the other members would continue with the data on their volumes",
+        $"the data folders of {members} are missing or empty, and no replica has their keys",
+        "No server was started. Check that these volumes or folders are in their place. "
+        + DestructiveAdvice.AllowLoss($"the keys that {members} had", code));
 
     /// <summary>Folders with the same origin and the same kind of misfit get one message and one decision.</summary>
     private static List<MisfitGroup> GroupMisfits(
@@ -118,10 +151,12 @@ public static class FolderPlanner
         "RI4834", subject, group.Subject, $"{group.Misfit.Reason}, and a server is using the folder right now",
         "No server was started on it. Give this deployment another name, or other storage");
 
-    private static Diagnostic Undecided(string subject, MisfitGroup group)
+    private static Diagnostic Undecided(string subject, MisfitGroup group, DeclaredServers declared)
     {
         var (code, remedy) = group.Misfit.Kind switch
         {
+            MisfitKind.OtherOwner when group.Folders[0].Record!.Owner == group.Owner => (
+                "RI4830", "If the folders or volumes of members were swapped, move each back to its own member"),
             MisfitKind.OtherOwner => (
                 "RI4830", "If that deployment still exists, give this one another name, or other storage"),
             MisfitKind.OtherInstallation => (
@@ -130,8 +165,10 @@ public static class FolderPlanner
                 "RI4832", "If another server may still use the files, give this deployment other storage"),
             _ => ("RI4833", "Declare the image, the memory and the databases that the data was written with"),
         };
+        // Replicas would count the same keys again.
+        var data = group.Keys is { } keys && !declared.HasReplicas ? Amounts.Count(keys, "key") : "data";
         var choice = DestructiveAdvice.AdoptOrDiscard(
-            group.Data, group.CodeFor(FolderAction.Adopt), group.CodeFor(FolderAction.Discard));
+            $"their {data}", group.CodeFor(FolderAction.Adopt), group.CodeFor(FolderAction.Discard));
         var fix = $"No server was started on it. {remedy}. {choice}";
         return new(code, subject, group.Subject, group.Misfit.Reason, fix);
     }
@@ -147,9 +184,10 @@ public static class FolderPlanner
 
         public string Members => Amounts.List(Folders.Select(folder => folder.Member).Distinct(), MaxNamed);
 
-        public string Data => Folders.All(folder => folder.Record?.Needs is not null)
-            ? $"their {Amounts.Count(Folders.Sum(folder => folder.Record!.Needs!.Keys), "key")}"
-            : "their data";
+        /// <summary>Null unless all folders have recorded their number.</summary>
+        public long? Keys => Folders.All(folder => folder.Record?.Needs is not null)
+            ? Folders.Sum(folder => folder.Record!.Needs!.Keys)
+            : null;
 
         public string Subject => Folders.Count == 1
             ? $"{Members} would start on the existing folder {Folders[0].Path}"

@@ -8,6 +8,9 @@ namespace RedisInfra.Model.Folders;
 /// <param name="Installation">The <see cref="FolderAssignment.Installation"/> that the data belongs to.</param>
 public sealed record FolderRecord(string Id, FolderOwner Owner, string Member, string Installation)
 {
+    /// <summary>All members that the installation had when the record was written.</summary>
+    public IReadOnlyList<string>? Members { get; init; }
+
     /// <summary>What the data needs of a Redis server; null for ZooKeeper, and before a server has answered.</summary>
     public DataNeeds? Needs { get; init; }
 }

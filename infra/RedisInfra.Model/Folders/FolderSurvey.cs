@@ -6,6 +6,9 @@ namespace RedisInfra.Model.Folders;
 /// <param name="NewInstallation">The id for an installation that begins now.</param>
 public sealed record FolderSurvey(FolderOwner Owner, IReadOnlyList<FolderReport> Folders, string NewInstallation)
 {
+    /// <summary>The declared members.</summary>
+    public IReadOnlyList<string> Members { get; init; } = [];
+
     /// <summary>The assignment that pods mount now; null if there is none.</summary>
     public FolderAssignment? Current { get; init; }
 

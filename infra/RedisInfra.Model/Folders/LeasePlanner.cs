@@ -29,17 +29,24 @@ public static class LeasePlanner
     /// <param name="lease">The name of the lease; null if there is none.</param>
     /// <param name="unchangedChecks">How many earlier checks in a row have found this name.</param>
     /// <param name="isFolderInUse">Whether the agent's own server may have begun to use the folder.</param>
-    public static LeaseStep Next(string pod, string? lease, int unchangedChecks, bool isFolderInUse)
+    /// <param name="wasHeld">Whether the folder is known to have had a lease before.</param>
+    public static LeaseStep Next(string pod, string? lease, int unchangedChecks, bool isFolderInUse, bool wasHeld)
     {
+        var hasExpired = unchangedChecks >= ChecksUntilExpiry;
         if (lease is null)
-            return LeaseStep.Create;
+        {
+            // If somebody has deleted the lease, its holder gets the usual time to create it again.
+            var mayHaveOtherHolder = wasHeld && !isFolderInUse && !hasExpired;
+            return mayHaveOtherHolder ? LeaseStep.Wait : LeaseStep.Create;
+        }
+
         if (HolderOf(lease) == pod)
             return LeaseStep.Renew;
 
         // Also if the lease is free again: the other server has changed the files in between.
         if (isFolderInUse)
             return LeaseStep.StopServer;
-        return HolderOf(lease) == Nobody || unchangedChecks >= ChecksUntilExpiry ? LeaseStep.Take : LeaseStep.Wait;
+        return HolderOf(lease) == Nobody || hasExpired ? LeaseStep.Take : LeaseStep.Wait;
     }
 
     /// <summary>The UID of the pod that holds a lease, or <see cref="Nobody"/>.</summary>

@@ -81,6 +81,7 @@ internal sealed class FolderReview(
         var owner = new FolderOwner(cluster ?? "", Namespace, inputs.Kubernetes.Deployment ?? "");
         var survey = new FolderSurvey(owner, folders, NewInstallation())
         {
+            Members = inputs.Members,
             Current = observation.Current,
             FormerClusters = [.. ClusterFate.Predecessors(owner.Cluster)],
         };

@@ -16,7 +16,8 @@ public sealed class FolderTests : AgentTest
 
     public FolderTests() => Assign(Pod, s_assignment);
 
-    private string Lease => Path.GetFileName(Directory.GetFiles($"{Pod.Store}/.redisinfra/lease").Single());
+    /// <summary>A list of the folder can overlap with a renewal, and then has both names.</summary>
+    private string Lease => Path.GetFileName(Directory.GetFiles($"{Pod.Store}/.redisinfra/lease")[0]);
 
     [Fact]
     [Trait("Category", "Default")]
@@ -51,6 +52,20 @@ public sealed class FolderTests : AgentTest
         await agent.WaitForExitAsync(Deadline);
         Assert.Contains("another pod has taken the lease", Pod.Log);
         Assert.Equal("value", await GetAsync(second));
+    }
+
+    [Fact]
+    public async Task SecondPod_SomebodyDeletesTheLease_LeavesItToTheFirst()
+    {
+        await StartWithKeyAsync();
+        await using var second = await CreateSecondAsync(s_assignment);
+        await second.UntilLoggedAsync("another pod holds the lease", Deadline);
+        var folder = $"{Pod.Store}/.redisinfra/lease";
+
+        Directory.Move(folder, $"{Pod.Store}/removed");
+
+        await Pod.UntilAsync(() => Task.FromResult(Directory.Exists(folder)), Deadline);
+        Assert.Equal(Pod.Environment[PodLayout.PodUid], LeasePlanner.HolderOf(Lease));
     }
 
     [Fact]

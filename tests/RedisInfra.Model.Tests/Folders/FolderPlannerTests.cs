@@ -56,6 +56,23 @@ public sealed class FolderPlannerTests
     }
 
     [Fact]
+    public void Plan_FolderOfAFormerShardIsMissingAfterDestroy_NeedsConsent_UnlessItHadReplicas()
+    {
+        var kept = Folder(0) with { Record = Folder(0).Record! with { Members = ["orders-0", "orders-1"] } };
+        var survey = new FolderSurvey(s_owner, [kept], New) { Members = ["orders-0", "orders-1", "orders-2"] };
+        var declared = s_declared with { Persists = true };
+
+        var refused = FolderPlanner.Plan("orders", survey, declared, "");
+        var allowed = FolderPlanner.Plan("orders", survey, declared, CodeIn(refused, "discard"));
+
+        Assert.Equal("RI4836", Assert.Single(refused.Refusals).Code);
+        Assert.DoesNotContain("orders-2", refused.Refusals[0].Why);
+        Assert.Empty(allowed.Refusals);
+        Assert.Equal(EffectKind.DataLoss, Assert.Single(allowed.Effects).Kind);
+        Assert.Empty(FolderPlanner.Plan("orders", survey, declared with { HasReplicas = true }, "").Refusals);
+    }
+
+    [Fact]
     public void Plan_JoiningMemberHasDataOfADestroyedInstallation_IsRefused()
     {
         var plan = Plan([Folder(2)], current: new(s_owner, Later));
