@@ -31,7 +31,7 @@ public sealed record SentinelObservation(
 
     /// <summary>
     /// Whether a member has just started with a later term than the members that serve, although its data has never
-    /// been in their term. Such files are from another life of the set, and their term must not depose the master.
+    /// been in any of their terms. Such files are from another life of the set, and must not depose the master.
     /// </summary>
     public bool HasForeignTerm(MemberReport member)
     {
@@ -42,7 +42,11 @@ public sealed record SentinelObservation(
         var served = Term.Latest(Members.Where(other => other.HasJoined).Select(other => other.Term));
         var confirmations = Sentinels.Count(sentinel => sentinel.Term.Number == served.Number);
         var isConfirmed = served != Term.None && 2 * confirmations > DeclaredSentinels.Count;
-        return isConfirmed && !member.PastTerms.Contains(served.Number);
+
+        // A member of this set can miss their latest term, if the Sentinels replaced it while it was away.
+        var termsOfTheSet = Members.Where(other => other.HasJoined).SelectMany(other => other.PastTerms ?? [])
+            .Append(served.Number);
+        return isConfirmed && !member.PastTerms.Intersect(termsOfTheSet).Any();
     }
 
     /// <summary>
