@@ -87,7 +87,7 @@ public static class FolderPlanner
     /// The members whose folders are gone when a destroyed deployment is deployed again on the folders of the others.
     /// Without replicas, their shards would serve without their keys.
     /// </summary>
-    private static List<string> FindMissingShards(
+    private static string[] FindMissingShards(
         FolderSurvey survey, FolderAssignment assignment, DeclaredServers declared)
     {
         if (survey.Current is not null || declared.HasReplicas || !declared.Persists)
