@@ -3,16 +3,15 @@ using RedisInfra.Model.Diagnostics;
 
 namespace Kubernetes.Tests.Api;
 
-[Collection(LightLabCollection.Name)]
-public sealed class ConnectTests(LabCluster lab)
+public sealed class ConnectTests
 {
     [LabFact]
     public async Task ConnectAsync_KubeconfigByPathOrAsText_ReachesTheLab()
     {
-        foreach (var kubeconfig in new[] { lab.Kubeconfig, await File.ReadAllTextAsync(lab.Kubeconfig) })
+        foreach (var kubeconfig in new[] { Lab.Kubeconfig, await File.ReadAllTextAsync(Lab.Kubeconfig) })
         {
             await using var client = await KubeClient.ConnectAsync(
-                new KubeTarget(kubeconfig, LabCluster.Context, "somewhere"));
+                new KubeTarget(kubeconfig, Lab.Context, "somewhere"));
             Assert.Equal("somewhere", client.Context.Namespace);
             Assert.NotNull(await client.GetAsync("v1", "Namespace", null, "default", default));
         }
@@ -21,7 +20,7 @@ public sealed class ConnectTests(LabCluster lab)
     [LabFact]
     public async Task ShareAsync_Again_UsesTheSameClient_AndStillRefusesAnotherIdentity()
     {
-        var target = new KubeTarget(lab.Kubeconfig, LabCluster.Context, "kube-public");
+        var target = new KubeTarget(Lab.Kubeconfig, Lab.Context, "kube-public");
         var first = await KubeClient.ShareAsync(target, default);
         await first.DisposeAsync();
         await first.IdentityAsync(default);
@@ -39,9 +38,9 @@ public sealed class ConnectTests(LabCluster lab)
         Assert.Equal(
             "RI4003 context \"lbb\": it is needed, but the kubeconfig has no such context (it has lab). "
             + "Did you mean \"lab\"? If not, name one that exists.",
-            await RefusedAsync(new KubeTarget(lab.Kubeconfig, "lbb")));
+            await RefusedAsync(new KubeTarget(Lab.Kubeconfig, "lbb")));
 
-        var server = (await new KubeTarget(lab.Kubeconfig, LabCluster.Context).ResolveAsync(default)).Server;
+        var server = (await new KubeTarget(Lab.Kubeconfig, Lab.Context).ResolveAsync(default)).Server;
         var answer = await RefusedAsync(new KubeTarget($$$"""
             clusters: [{name: k, cluster: {server: "{{{server}}}", insecure-skip-tls-verify: true}}]
             users: [{name: u, user: {token: not-a-token}}]

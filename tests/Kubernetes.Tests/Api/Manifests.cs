@@ -20,7 +20,7 @@ internal static class Manifests
              "spec":{"serviceName":"{{{name}}}","replicas":{{{replicas}}},"podManagementPolicy":"Parallel",
               "selector":{"matchLabels":{"app":"{{{name}}}"}},
               "template":{"metadata":{"labels":{"app":"{{{name}}}"}},"spec":{"terminationGracePeriodSeconds":0,
-               "containers":[{"name":"redis","image":"{{{image ?? LabCluster.OldRedisImage}}}",
+               "containers":[{"name":"redis","image":"{{{image ?? Lab.OldRedisImage}}}",
                 "imagePullPolicy":"IfNotPresent",
                 "command":{{{command}}},{{{(more == "" ? ready : more)}}} }]{{{podMore}}} } } } }
             """);

@@ -3,13 +3,12 @@ using RedisInfra.Kubernetes;
 
 namespace Kubernetes.Tests.Api;
 
-[Collection(LightLabCollection.Name)]
-public sealed class ObjectTests(LabCluster lab, LabNamespace ns) : IClassFixture<LabNamespace>, IAsyncLifetime
+public sealed class ObjectTests(LabNamespace ns) : IClassFixture<LabNamespace>, IAsyncLifetime
 {
     private KubeClient _client = null!;
 
     public async Task InitializeAsync() =>
-        _client = await KubeClient.ConnectAsync(new KubeTarget(lab.Kubeconfig, LabCluster.Context, ns.Name));
+        _client = await KubeClient.ConnectAsync(new KubeTarget(Lab.Kubeconfig, Lab.Context, ns.Name));
 
     public async Task DisposeAsync() => await _client.DisposeAsync();
 

@@ -4,14 +4,13 @@ using RedisInfra.Kubernetes.Readiness;
 
 namespace Kubernetes.Tests.Api;
 
-[Collection(LightLabCollection.Name)]
-public sealed class QuotaTests(LabCluster lab, LabNamespace ns) : IClassFixture<LabNamespace>
+public sealed class QuotaTests(LabNamespace ns) : IClassFixture<LabNamespace>
 {
     [LabFact]
     public async Task WaitAsync_QuotaExceeded_FailsFastWithTheQuotasWords()
     {
         await using var client = await KubeClient.ConnectAsync(
-            new KubeTarget(lab.Kubeconfig, LabCluster.Context, ns.Name));
+            new KubeTarget(Lab.Kubeconfig, Lab.Context, ns.Name));
         await client.ApplyAsync(
             Manifests.Parse("""
                 {"apiVersion":"v1","kind":"ResourceQuota","metadata":{"name":"small"},

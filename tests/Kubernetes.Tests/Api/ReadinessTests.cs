@@ -7,8 +7,7 @@ using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.Api;
 
-[Collection(LightLabCollection.Name)]
-public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputHelper output)
+public sealed class ReadinessTests(LabNamespace ns, ITestOutputHelper output)
     : IClassFixture<LabNamespace>, IAsyncLifetime
 {
     private static readonly ReadinessOptions s_quick = new()
@@ -27,7 +26,7 @@ public sealed class ReadinessTests(LabCluster lab, LabNamespace ns, ITestOutputH
     private KubeClient _client = null!;
 
     public async Task InitializeAsync() =>
-        _client = await KubeClient.ConnectAsync(new KubeTarget(lab.Kubeconfig, LabCluster.Context, ns.Name));
+        _client = await KubeClient.ConnectAsync(new KubeTarget(Lab.Kubeconfig, Lab.Context, ns.Name));
 
     public async Task DisposeAsync() => await _client.DisposeAsync();
 

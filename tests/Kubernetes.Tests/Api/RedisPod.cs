@@ -4,7 +4,7 @@ using RedisInfra.Kubernetes;
 namespace Kubernetes.Tests.Api;
 
 /// <summary>One running redis pod in a namespace of its own, and a client.</summary>
-public sealed class RedisPod(LabCluster lab, LabNamespace ns) : IAsyncLifetime
+public sealed class RedisPod(LabNamespace ns) : IAsyncLifetime
 {
     public const string Name = "redis";
 
@@ -21,7 +21,7 @@ public sealed class RedisPod(LabCluster lab, LabNamespace ns) : IAsyncLifetime
             return;
 
         await Namespace.InitializeAsync();
-        Client = await KubeClient.ConnectAsync(new KubeTarget(lab.Kubeconfig, LabCluster.Context, Namespace.Name));
+        Client = await KubeClient.ConnectAsync(new KubeTarget(Lab.Kubeconfig, Lab.Context, Namespace.Name));
         await Client.ApplyAsync(Pod(), null, default);
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(180));
         await foreach (var change in Client.WatchAsync(
@@ -48,7 +48,7 @@ public sealed class RedisPod(LabCluster lab, LabNamespace ns) : IAsyncLifetime
 
     private static JsonObject Pod() => JsonNode.Parse($$$"""
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"{{{Name}}}"},"spec":{"terminationGracePeriodSeconds":0,
-         "containers":[{"name":"redis","image":"{{{LabCluster.OldRedisImage}}}","imagePullPolicy":"IfNotPresent",
+         "containers":[{"name":"redis","image":"{{{Lab.OldRedisImage}}}","imagePullPolicy":"IfNotPresent",
          "command":["redis-server","--port","6379","--save","","--protected-mode","no"],
          "ports":[{"containerPort":6379,"protocol":"TCP"}],
          "readinessProbe":{"exec":{"command":["redis-cli","ping"]},"periodSeconds":1}}]}}

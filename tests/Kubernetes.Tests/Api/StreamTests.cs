@@ -6,12 +6,11 @@ using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.Api;
 
-[Collection(LightLabCollection.Name)]
-public sealed class StreamTests(LabCluster lab, ITestOutputHelper output) : IAsyncLifetime
+public sealed class StreamTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private const int Pings = 1000;
     private const int Bytes = 10_000_000;
-    private readonly RedisPod _pod = new(lab, new LabNamespace(lab));
+    private readonly RedisPod _pod = new(new LabNamespace());
 
     public Task InitializeAsync() => _pod.InitializeAsync();
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Kubernetes.Tests.EndToEnd;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
 
@@ -30,12 +29,12 @@ internal sealed class NodeProject(CliProject project)
             File.Copy(file, Path.Combine(created.Folder, Path.GetFileName(file)));
         var node = (await ToolInstaller.Create(Console.WriteLine).FindAsync(s_node, CancellationToken.None))[0];
         project.Environment["PATH"] = $"{Path.GetDirectoryName(node)}:{Environment.GetEnvironmentVariable("PATH")}";
-        project.Environment["CONTEXT"] = LabCluster.Context;
+        project.Environment["CONTEXT"] = Lab.Context;
         (await created.RunAsync($"""
             npm install --prefer-offline --no-package-lock --ignore-scripts --no-audit --no-fund
             pulumi stack init trial
             pulumi config set-all --plaintext kubernetes:namespace={project.Namespace} \
-              --plaintext kubernetes:context={LabCluster.Context}
+              --plaintext kubernetes:context={Lab.Context}
             """)).Succeeded();
         return created;
     }

@@ -1,15 +1,12 @@
-using Kubernetes.Tests.EndToEnd;
-
 namespace Kubernetes.Tests.Languages;
 
 /// <summary>Components in a program for Node.js, through the provider's Construct.</summary>
-[Collection(LightLabCollection.Name)]
-public sealed class TypeScriptTests(LabCluster lab)
+public sealed class TypeScriptTests
 {
     [LabFact]
     public async Task Example_WithASecretInputAndADependentResource_DeploysACluster()
     {
-        await using var project = await CliProject.CreateAsync(lab);
+        await using var project = await CliProject.CreateAsync();
         var node = await NodeProject.CreateAsync(project);
 
         (await node.RunAsync("npx tsc && node automation.js ./bin/index.js preview")).Succeeded().Says(" to create");
@@ -28,7 +25,7 @@ public sealed class TypeScriptTests(LabCluster lab)
     [LabFact]
     public async Task Options_OfAComponent_ReachItsResources()
     {
-        await using var project = await CliProject.CreateAsync(lab);
+        await using var project = await CliProject.CreateAsync();
         var node = await NodeProject.CreateAsync(project);
 
         (await node.RunAsync("node automation.js ./options.js up")).Succeeded();

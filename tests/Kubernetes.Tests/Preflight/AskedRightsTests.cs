@@ -3,8 +3,7 @@ using System.Text.RegularExpressions;
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>Who gets the rights that a refusal lists, and no more, can deploy.</summary>
-[Collection(LightLabCollection.Name)]
-public sealed partial class AskedRightsTests(LabCluster lab, LabNamespace place) : IClassFixture<LabNamespace>
+public sealed partial class AskedRightsTests(LabNamespace place) : IClassFixture<LabNamespace>
 {
     private const string Redis = """image: "lab/redis:7.0-debian12", """ + Small;
     private const string Small = "resources: { cpu: 20m, memory: 64Mi }";
@@ -26,7 +25,7 @@ public sealed partial class AskedRightsTests(LabCluster lab, LabNamespace place)
         """)]
     public async Task Up_UserWithTheRightsThatTheRefusalLists_Deploys(string name, string settings)
     {
-        using var user = await RestrictedUser.WithAsync(lab, place, "[]");
+        using var user = await RestrictedUser.WithAsync(place, "[]");
         using var stack = new StackFolder(
             user.Kubeconfig, RestrictedUser.Context, place.Name, (name, settings.ReplaceLineEndings(" ")));
         var (_, refusal) = await stack.RunAsync("up", "--yes");

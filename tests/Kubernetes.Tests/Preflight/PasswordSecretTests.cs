@@ -1,13 +1,12 @@
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>A password that others manage, in a Secret of the namespace.</summary>
-[Collection(LightLabCollection.Name)]
-public sealed class PasswordSecretTests(LabCluster lab, LabNamespace place) : IClassFixture<LabNamespace>
+public sealed class PasswordSecretTests(LabNamespace place) : IClassFixture<LabNamespace>
 {
     [LabFact]
     public async Task Up_SecretOfOthersChanges_ServerTakesThePasswordThatIsInIt()
     {
-        using var stack = new StackFolder(lab.Kubeconfig, LabCluster.Context, place.Name, ("alone", """
+        using var stack = new StackFolder(Lab.Kubeconfig, Lab.Context, place.Name, ("alone", """
             topology: standalone, passwordSecret: { name: shop, key: redis }, storage: { ephemeral: {} },
             image: "lab/redis:7.0-debian12", resources: { cpu: 20m, memory: 64Mi }
             """.ReplaceLineEndings(" ")));
@@ -25,7 +24,7 @@ public sealed class PasswordSecretTests(LabCluster lab, LabNamespace place) : IC
 
     private async Task IsTakenAsync(StackFolder stack, string password)
     {
-        await lab.TryKubectlAsync("-n", place.Name, "delete", "secret", "shop");
+        await Lab.TryKubectlAsync("-n", place.Name, "delete", "secret", "shop");
         await place.KubectlAsync("create", "secret", "generic", "shop", $"--from-literal=redis={password}");
 
         var (exit, output) = await stack.RunAsync("up", "--yes");

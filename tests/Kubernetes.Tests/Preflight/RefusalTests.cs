@@ -7,13 +7,12 @@ namespace Kubernetes.Tests.Preflight;
 /// <summary>
 /// What the cluster lacks is said before anything is made: <c>up</c> is refused and the namespace stays as it was.
 /// </summary>
-[Collection(LightLabCollection.Name)]
-public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFixture<LabNamespace>
+public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespace>
 {
     [LabFact]
     public async Task Up_ClusterLacksSeveralThings_AllAreSaidAndNothingIsMade()
     {
-        using var stack = new StackFolder(lab, place.Name, """
+        using var stack = new StackFolder(place.Name, """
             spread: required, image: "lab/Redis:7.0", storage: { claims: { size: 1Gi, storageClass: fast-ssd } },
             clusterDomain: other.example
             """.ReplaceLineEndings(" "));
@@ -41,7 +40,7 @@ public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFix
     {
         var port = await TakePortAsync("shop");
         using var stack = new StackFolder(
-            lab.Kubeconfig, LabCluster.Context, place.Name,
+            Lab.Kubeconfig, Lab.Context, place.Name,
             ("alone", $$"""
                 topology: standalone, service: { type: NodePort, nodePort: {{port}} },
                 storage: { claims: { size: 1Gi, storageClass: fast-ssd } }
@@ -77,7 +76,7 @@ public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFix
     {
         var port = await TakePortAsync("web");
         using var stack = new StackFolder(
-            lab, place.Name, $$"""service: { type: NodePort, nodePort: {{port}} }""");
+            place.Name, $$"""service: { type: NodePort, nodePort: {{port}} }""");
         var before = await ObjectsAsync();
 
         var (exit, output) = await stack.RunAsync("up", "--yes");
@@ -93,7 +92,7 @@ public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFix
         var port = await TakePortAsync("other");
         var need = new NodePortNeed("Service.NodePort", int.Parse(port, CultureInfo.InvariantCulture), "cache");
         var needs = new PreflightInputs { NodePorts = [need] };
-        var settings = new KubernetesSettings(place.Name, LabCluster.Context, lab.Kubeconfig, null, true);
+        var settings = new KubernetesSettings(place.Name, Lab.Context, Lab.Kubeconfig, null, true);
 
         const string subject = "RedisCluster \"cache\"";
         var facts = await PreflightReader.ReadAsync(settings, needs, default);
@@ -109,21 +108,21 @@ public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFix
     [LabFact]
     public async Task Up_NamespaceMissing_IsRefusedWithTheOfferToCreateIt()
     {
-        using var stack = new StackFolder(lab, "nowhere-at-all", "shards: 3");
+        using var stack = new StackFolder("nowhere-at-all", "shards: 3");
 
         var (exit, output) = await stack.RunAsync("up", "--yes");
 
         Assert.True(exit != 0, output);
         Assert.Contains("RI4601 RedisCluster \"refused\": Namespace = \"nowhere-at-all\", but the cluster of context "
             + "\"lab\" has no such namespace. Set createNamespace: true", output);
-        Assert.NotEqual(0, (await lab.TryKubectlAsync("get", "namespace", "nowhere-at-all")).Exit);
+        Assert.NotEqual(0, (await Lab.TryKubectlAsync("get", "namespace", "nowhere-at-all")).Exit);
     }
 
     [LabFact]
     public async Task Up_NamespaceToBeMade_IsMadeAndStaysWithWhatIsKept()
     {
         var name = $"{place.Name}-made";
-        using var stack = new StackFolder(lab.Kubeconfig, LabCluster.Context, name, ("alone", """
+        using var stack = new StackFolder(Lab.Kubeconfig, Lab.Context, name, ("alone", """
             topology: standalone, createNamespace: true, storage: { claims: { size: 1Gi } }, resources: { cpu: 20m }
             """.ReplaceLineEndings(" ")));
         try
@@ -134,11 +133,11 @@ public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFix
                 Assert.True(exit == 0, output);
             }
 
-            Assert.Contains("alone-data", await lab.KubectlAsync("-n", name, "get", "pvc", "-o", "name"));
+            Assert.Contains("alone-data", await Lab.KubectlAsync("-n", name, "get", "pvc", "-o", "name"));
         }
         finally
         {
-            await lab.TryKubectlAsync("delete", "namespace", name, "--wait=false");
+            await Lab.TryKubectlAsync("delete", "namespace", name, "--wait=false");
         }
     }
 
@@ -147,7 +146,7 @@ public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFix
     public async Task Preview_TwoDeploymentsMakeOneService_IsRefusedNamingBoth()
     {
         using var stack = new StackFolder(
-            lab.Kubeconfig, LabCluster.Context, place.Name,
+            Lab.Kubeconfig, Lab.Context, place.Name,
             ("cache", "topology: sentinel"), ("cache-read", "topology: standalone"));
 
         var (exit, output) = await stack.RunAsync("preview");
@@ -160,7 +159,7 @@ public sealed class RefusalTests(LabCluster lab, LabNamespace place) : IClassFix
     [LabFact]
     public async Task Preview_NothingIsLacking_NothingIsSaid()
     {
-        using var stack = new StackFolder(lab, place.Name, "shards: 3");
+        using var stack = new StackFolder(place.Name, "shards: 3");
         var before = await ObjectsAsync();
 
         var (exit, output) = await stack.RunAsync("preview");

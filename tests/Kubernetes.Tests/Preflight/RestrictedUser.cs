@@ -14,17 +14,16 @@ internal sealed class RestrictedUser : IDisposable
 
     public string Kubeconfig => Path.Combine(_folder, "kubeconfig");
 
-    /// <param name="lab">The cluster.</param>
     /// <param name="place">Where the user may do something.</param>
     /// <param name="rules">What: the rules of a Role, as a YAML list on any number of lines.</param>
-    public static async Task<RestrictedUser> WithAsync(LabCluster lab, LabNamespace place, string rules)
+    public static async Task<RestrictedUser> WithAsync(LabNamespace place, string rules)
     {
         var user = new RestrictedUser(place);
         await user.MayAsync(rules);
         var token = await user.TokenAsync();
         // The lab's own; its administrator goes out next.
-        await File.WriteAllTextAsync(user.Kubeconfig, await lab.KubectlAsync("config", "view", "--raw", "--minify"));
-        var cluster = await lab.KubectlAsync(
+        await File.WriteAllTextAsync(user.Kubeconfig, await Lab.KubectlAsync("config", "view", "--raw", "--minify"));
+        var cluster = await Lab.KubectlAsync(
             "config", "view", "--minify", "-o", "jsonpath={.contexts[0].context.cluster}");
         foreach (var arguments in (string[][])
             [

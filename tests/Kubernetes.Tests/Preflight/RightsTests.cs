@@ -6,8 +6,7 @@ using RedisInfra.Provider.Shared;
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>The preflight as a user who may do little.</summary>
-[Collection(LightLabCollection.Name)]
-public sealed class RightsTests(LabCluster lab, LabNamespace place) : IClassFixture<LabNamespace>
+public sealed class RightsTests(LabNamespace place) : IClassFixture<LabNamespace>
 {
     private const string Subject = "RedisCluster \"cache\"";
 
@@ -42,7 +41,7 @@ public sealed class RightsTests(LabCluster lab, LabNamespace place) : IClassFixt
     [LabFact]
     public async Task Read_UserWithFewRights_MissingOnesAreFindingsAndUnreadableFactsAreNot()
     {
-        using var user = await RestrictedUser.WithAsync(lab, place, Few);
+        using var user = await RestrictedUser.WithAsync(place, Few);
 
         var facts = await PreflightReader.ReadAsync(
             Settings(user.Kubeconfig, RestrictedUser.Context), s_needs, default);
@@ -66,7 +65,7 @@ public sealed class RightsTests(LabCluster lab, LabNamespace place) : IClassFixt
     [LabFact]
     public async Task Up_UserWithFewRights_IsToldAllThatAreMissingAndNothingIsMade()
     {
-        using var user = await RestrictedUser.WithAsync(lab, place, Few);
+        using var user = await RestrictedUser.WithAsync(place, Few);
         using var stack = new StackFolder(
             user.Kubeconfig, RestrictedUser.Context, place.Name, "image: \"lab/redis:7.0-debian12\"");
 
@@ -91,7 +90,7 @@ public sealed class RightsTests(LabCluster lab, LabNamespace place) : IClassFixt
     [LabFact]
     public async Task Read_Administrator_EverythingIsKnownAndFast()
     {
-        var settings = Settings(lab.Kubeconfig, LabCluster.Context);
+        var settings = Settings(Lab.Kubeconfig, Lab.Context);
         var target = new KubeTarget(settings.Kubeconfig, settings.Context, settings.Namespace);
         await using var client = await KubeClient.ConnectAsync(target);
         var reader = new PreflightReader(client, place.Name);

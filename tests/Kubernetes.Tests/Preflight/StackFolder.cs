@@ -1,5 +1,3 @@
-using Kubernetes.Tests.EndToEnd;
-
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>A project of its own with the stack "t" and its state, and the command line run on it.</summary>
@@ -7,8 +5,8 @@ internal sealed class StackFolder : IDisposable
 {
     private readonly string _root = Directory.CreateTempSubdirectory("redisinfra-preflight-").FullName;
 
-    public StackFolder(LabCluster lab, string @namespace, string deployment)
-        : this(lab.Kubeconfig, LabCluster.Context, @namespace, deployment)
+    public StackFolder(string @namespace, string deployment)
+        : this(Lab.Kubeconfig, Lab.Context, @namespace, deployment)
     {
     }
 

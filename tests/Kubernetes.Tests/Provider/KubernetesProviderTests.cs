@@ -6,8 +6,7 @@ using RedisInfra.StandIns.Plugins.Kubernetes;
 
 namespace Kubernetes.Tests.Provider;
 
-[Collection(LightLabCollection.Name)]
-public sealed class KubernetesProviderTests(LabCluster lab, LabNamespace place)
+public sealed class KubernetesProviderTests(LabNamespace place)
     : IClassFixture<LabNamespace>, IAsyncDisposable
 {
     private const string ConfigMap = "kubernetes:core/v1:ConfigMap";
@@ -15,7 +14,7 @@ public sealed class KubernetesProviderTests(LabCluster lab, LabNamespace place)
     private const string Service = "kubernetes:core/v1:Service";
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
 
-    private readonly ProviderHarness _provider = new(lab, place.Name);
+    private readonly ProviderHarness _provider = new(place.Name);
 
     public ValueTask DisposeAsync() => _provider.DisposeAsync();
 
@@ -37,7 +36,7 @@ public sealed class KubernetesProviderTests(LabCluster lab, LabNamespace place)
         Assert.Equal("", await place.KubectlAsync("get", "cm", Name(unlabelled), "-o", "jsonpath={.metadata.labels}"));
 
         await _provider.DeleteAsync(unlabelled);
-        Assert.NotEqual(0, (await lab.TryKubectlAsync("-n", place.Name, "get", "cm", Name(unlabelled))).Exit);
+        Assert.NotEqual(0, (await Lab.TryKubectlAsync("-n", place.Name, "get", "cm", Name(unlabelled))).Exit);
         await _provider.DeleteAsync(unlabelled);
     }
 
@@ -136,22 +135,22 @@ public sealed class KubernetesProviderTests(LabCluster lab, LabNamespace place)
 
         Assert.False(ObjectName.Map(preview, "spec").ContainsKey("clusterIP"));
         Assert.Equal("None", ObjectName.Map(created.Outputs, "spec").Text("clusterIP"));
-        Assert.NotEqual(0, (await lab.TryKubectlAsync("-n", place.Name, "get", "service", "gate")).Exit);
+        Assert.NotEqual(0, (await Lab.TryKubectlAsync("-n", place.Name, "get", "service", "gate")).Exit);
     }
 
     [LabFact]
     public async Task StatefulSet_ThroughItsLife_IsWaitedForEachTime()
     {
-        var created = await _provider.CreateAsync(StatefulSet, Set("turning", 1, LabCluster.OldRedisImage));
+        var created = await _provider.CreateAsync(StatefulSet, Set("turning", 1, Lab.OldRedisImage));
         Assert.Equal(1, ObjectName.Map(created.Outputs, "status").Integer("readyReplicas"));
         Assert.NotEmpty(_provider.Live);
 
-        var diff = await _provider.DiffAsync(created, Set("turning", 2, LabCluster.OldRedisImage));
+        var diff = await _provider.DiffAsync(created, Set("turning", 2, Lab.OldRedisImage));
         Assert.Empty(diff.Replaces!);
-        var preview = await _provider.UpdateAsync(created, Set("turning", 2, LabCluster.OldRedisImage), preview: true);
+        var preview = await _provider.UpdateAsync(created, Set("turning", 2, Lab.OldRedisImage), preview: true);
         Assert.Equal(created.Uid, preview.Uid);
         Assert.Equal("1", await place.KubectlAsync("get", "sts", "turning", "-o", "jsonpath={.spec.replicas}"));
-        var grown = await _provider.UpdateAsync(created, Set("turning", 2, LabCluster.OldRedisImage));
+        var grown = await _provider.UpdateAsync(created, Set("turning", 2, Lab.OldRedisImage));
         Assert.Equal(2, ObjectName.Map(grown.Outputs, "status").Integer("readyReplicas"));
 
         await _provider.DeleteAsync(grown);

@@ -19,7 +19,7 @@ internal sealed record Deployed(string Token, string Id, Bag Inputs, Bag Outputs
 }
 
 /// <summary>Drives the kubernetes provider as the engine does, against the lab.</summary>
-internal sealed class ProviderHarness(LabCluster lab, string @namespace) : IAsyncDisposable
+internal sealed class ProviderHarness(string @namespace) : IAsyncDisposable
 {
     private readonly RecordingEngine _engine = new();
     private KubernetesProvider? _provider;
@@ -82,7 +82,7 @@ internal sealed class ProviderHarness(LabCluster lab, string @namespace) : IAsyn
         var provider = new KubernetesProvider(
             _engine, new KubeClusters(TimeProvider.System), Environment.GetEnvironmentVariable, TimeProvider.System);
         var config = Bag.Empty
-            .Add("kubeconfig", new(lab.Kubeconfig)).Add("context", new(LabCluster.Context))
+            .Add("kubeconfig", new(Lab.Kubeconfig)).Add("context", new(Lab.Context))
             .Add("namespace", new(@namespace));
         await provider.Configure(
             new(ImmutableDictionary<string, string>.Empty, config, true, true, true, true), CancellationToken.None);

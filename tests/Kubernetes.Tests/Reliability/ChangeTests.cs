@@ -1,4 +1,3 @@
-using Kubernetes.Tests.EndToEnd;
 using RedisInfra.Components;
 
 namespace Kubernetes.Tests.Reliability;
@@ -6,7 +5,7 @@ namespace Kubernetes.Tests.Reliability;
 /// <summary>Planned changes lose nothing.</summary>
 [Collection(WholeLabCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ChangeTests(LabCluster lab) : ClusterTrial(lab)
+public sealed class ChangeTests : ClusterTrial
 {
     [LabTheory]
     [InlineData("a setting that restarts all pods", "maxMemoryPercent: 40")]
@@ -65,7 +64,7 @@ public sealed class ChangeTests(LabCluster lab) : ClusterTrial(lab)
     public async Task Up_NewerRedis_LosesNothing()
     {
         string[] images = [await ImageAsync("7.2"), $"image: {Images.Redis}"];
-        Project.Write($"image: {LabCluster.OldRedisImage}");
+        Project.Write($"image: {Lab.OldRedisImage}");
         await ThroughAsync("change: Redis 7.0 to 7.2 to 8", 0, async () =>
         {
             foreach (var image in images)

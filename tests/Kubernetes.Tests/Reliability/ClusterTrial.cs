@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Kubernetes.Tests.EndToEnd;
 using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Reliability;
@@ -7,7 +6,7 @@ namespace Kubernetes.Tests.Reliability;
 /// <summary>
 /// A test of a new Redis Cluster while two applications write: a row of docs/explanation/reliability.md.
 /// </summary>
-public abstract class ClusterTrial(LabCluster lab) : IAsyncLifetime
+public abstract class ClusterTrial : IAsyncLifetime
 {
     /// <summary>The writes that a master may have acknowledged and not yet sent to its replica.</summary>
     protected const int NotReplicated = 100;
@@ -23,7 +22,7 @@ public abstract class ClusterTrial(LabCluster lab) : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        Project = await CliProject.CreateAsync(lab);
+        Project = await CliProject.CreateAsync();
         Cluster = new LiveCluster(Project);
     }
 

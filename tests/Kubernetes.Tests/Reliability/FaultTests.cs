@@ -1,4 +1,3 @@
-using Kubernetes.Tests.EndToEnd;
 using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Reliability;
@@ -6,7 +5,7 @@ namespace Kubernetes.Tests.Reliability;
 /// <summary>The cluster heals without a command. A fault loses nothing, or what wasn't replicated yet.</summary>
 [Collection(WholeLabCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class FaultTests(LabCluster lab) : ClusterTrial(lab)
+public sealed class FaultTests : ClusterTrial
 {
     private const string Master = "orders-0-0";
     private static readonly TimeSpan s_fault = TimeSpan.FromSeconds(30);

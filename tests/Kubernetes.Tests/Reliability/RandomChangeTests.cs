@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Kubernetes.Tests.EndToEnd;
 using RedisInfra.Client;
 
 namespace Kubernetes.Tests.Reliability;
@@ -8,9 +7,8 @@ namespace Kubernetes.Tests.Reliability;
 /// 50 random changes of running deployments with keys. Each time, the restarts, the lost keys and the failed commands
 /// are those that the preview has announced.
 /// </summary>
-[Collection(LightLabCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed partial class RandomChangeTests(LabCluster lab)
+public sealed partial class RandomChangeTests
 {
     private const string ValueBytes = "60000";
     private static readonly int[] s_keys = [.. Enumerable.Range(0, 300)];
@@ -33,7 +31,7 @@ public sealed partial class RandomChangeTests(LabCluster lab)
 
     private static readonly Dictionary<string, string[]> s_deployments = new()
     {
-        ["image"] = [LabCluster.OldRedisImage, RedisInfra.Components.Images.Redis],
+        ["image"] = [Lab.OldRedisImage, RedisInfra.Components.Images.Redis],
         ["pod"] = ["{}", "{ labels: { a: b } }", "{ priorityClass: missing }", "{ nodeSelector: { no: node } }"],
         ["systemUsersRevision"] = ["a", "b", "c"],
     };
@@ -48,7 +46,7 @@ public sealed partial class RandomChangeTests(LabCluster lab)
     [InlineData("twemproxy", 11, "shards 2 1 3")]
     public async Task Up_RandomChanges_DoWhatThePreviewSaid(string topology, int changes, string size)
     {
-        await using var project = await CliProject.CreateAsync(lab);
+        await using var project = await CliProject.CreateAsync();
         var (random, choices) = (new Random(changes), s_servers.Concat(s_deployments).ToDictionary());
         if (size.Split(' ') is [var name, _, ..] words)
             choices[name] = words[1..];

@@ -1,11 +1,9 @@
-using Kubernetes.Tests.EndToEnd;
-
 namespace Kubernetes.Tests.Reliability;
 
 /// <summary>A random fault every 20 s, whether or not the cluster has healed from the last one.</summary>
 [Collection(WholeLabCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class RandomFaultTests(LabCluster lab) : ClusterTrial(lab)
+public sealed class RandomFaultTests : ClusterTrial
 {
     private const int Faults = 90;
     private static readonly TimeSpan s_every = TimeSpan.FromSeconds(20);

@@ -1,11 +1,9 @@
-using Kubernetes.Tests.EndToEnd;
-
 namespace Kubernetes.Tests.Reliability;
 
 /// <summary>Scaling that meets an obstacle ends as declared, or says why and continues later.</summary>
 [Collection(WholeLabCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ScalingTests(LabCluster lab) : ClusterTrial(lab)
+public sealed class ScalingTests : ClusterTrial
 {
     private const string New = "orders-3-0";
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Kubernetes.Tests.EndToEnd;
 
 namespace Kubernetes.Tests.Reliability;
 
@@ -9,7 +8,7 @@ namespace Kubernetes.Tests.Reliability;
 /// </summary>
 [Collection(WholeLabCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class SetServerAndPoolTests(LabCluster lab) : IAsyncLifetime
+public sealed class SetServerAndPoolTests : IAsyncLifetime
 {
     private const string Name = CliProject.Deployment;
 
@@ -20,7 +19,7 @@ public sealed class SetServerAndPoolTests(LabCluster lab) : IAsyncLifetime
     private static readonly TimeSpan s_fault = TimeSpan.FromSeconds(15), s_pause = TimeSpan.FromMilliseconds(15);
     private CliProject _project = null!;
 
-    public async Task InitializeAsync() => _project = await CliProject.CreateAsync(lab);
+    public async Task InitializeAsync() => _project = await CliProject.CreateAsync();
 
     public async Task DisposeAsync() => await _project.DisposeAsync();
 

@@ -1,13 +1,11 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Kubernetes.Tests.EndToEnd;
 using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.Takeover;
 
 /// <summary>The steps of docs/how-to/take-over.md, on installations that are laid out as charts do it.</summary>
-[Collection(LabCollection.Name)]
-public sealed class ChartTests(LabCluster lab, ITestOutputHelper output) : TakeoverLab(lab, output)
+public sealed class ChartTests(ITestOutputHelper output) : TakeoverLab(output)
 {
     private const string Small = $"{Charts.Login}\nresources: {{ cpu: 20m }}\nstorage: {{ claims: {{ size: 1Gi }} }}";
 

@@ -1,5 +1,3 @@
-using Kubernetes.Tests.EndToEnd;
-
 namespace Kubernetes.Tests.Takeover;
 
 /// <summary>
@@ -67,7 +65,7 @@ internal sealed class Charts(CliProject project)
             + $"   - r-shard-0.{Nodes}:6379:1 one\n   - r-shard-1.{Nodes}:6379:2 two\n";
         await ApplyAsync("r-shard", 2, "", Container("redis", 6379, Server));
         await project.KubectlAsync(
-            "create", "deployment", "twemproxy", $"--image={LabCluster.TwemproxyImage}", "--", "sh", "-c",
+            "create", "deployment", "twemproxy", $"--image={Lab.TwemproxyImage}", "--", "sh", "-c",
             $"printf '{config}' > /tmp/n.yml; exec nutcracker -c /tmp/n.yml -o /tmp/log");
         await project.KubectlAsync("expose", "deployment", "twemproxy", "--port=22121");
         await project.KubectlAsync("rollout", "status", "deployment/twemproxy");
@@ -86,7 +84,7 @@ internal sealed class Charts(CliProject project)
         """;
 
     private static string Container(string name, int port, string script) => $$"""
-        { name: {{name}}, image: {{LabCluster.OldRedisImage}}, command: [ sh, -c, "{{script.Replace("\\", "\\\\")}}" ],
+        { name: {{name}}, image: {{Lab.OldRedisImage}}, command: [ sh, -c, "{{script.Replace("\\", "\\\\")}}" ],
               ports: [ { name: {{name}}, containerPort: {{port}} } ],
               readinessProbe: { exec: { command: [ redis-cli, -p, "{{port}}", ping ] }, periodSeconds: 3 },
               env: [ { name: REDIS_PASSWORD, valueFrom: { secretKeyRef: { name: r-redis, key: redis-password } } } ] }

@@ -1,4 +1,3 @@
-using Kubernetes.Tests.EndToEnd;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Takeover;
 

@@ -1,12 +1,10 @@
-using Kubernetes.Tests.EndToEnd;
 using Xunit.Abstractions;
-using static Kubernetes.Tests.EndToEnd.TopologyTrial;
+using static Kubernetes.Tests.Harness.TopologyTrial;
 
 namespace Kubernetes.Tests.Takeover;
 
 /// <summary>The steps of docs/how-to/change-topology.md.</summary>
-[Collection(LabCollection.Name)]
-public sealed class OwnDeploymentTests(LabCluster lab, ITestOutputHelper output) : TakeoverLab(lab, output)
+public sealed class OwnDeploymentTests(ITestOutputHelper output) : TakeoverLab(output)
 {
     private const string Password = "the-password-of-the-clients", Login = $"password: {Password}";
     private const string Theirs = "app.kubernetes.io/instance=old,app.kubernetes.io/component=node";
@@ -93,7 +91,7 @@ public sealed class OwnDeploymentTests(LabCluster lab, ITestOutputHelper output)
         Write(("old", old));
         await UpAsync();
         await StartClientsAsync($"old:6379,password={Password}");
-        await using var other = await CliProject.CreateAsync(Lab);
+        await using var other = await CliProject.CreateAsync();
 
         var desired = $"{LinesOf("standalone")}\nnamespace: {other.Namespace}\naliases: [ {Project.Namespace}/old ]";
         Write(("old", old), ("orders", $$"""

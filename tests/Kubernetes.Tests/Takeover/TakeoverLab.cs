@@ -1,10 +1,9 @@
-using Kubernetes.Tests.EndToEnd;
 using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.Takeover;
 
 /// <summary>A project, and applications with two client libraries that write during a takeover.</summary>
-public abstract class TakeoverLab(LabCluster lab, ITestOutputHelper output) : IAsyncLifetime
+public abstract class TakeoverLab(ITestOutputHelper output) : IAsyncLifetime
 {
     protected const int Million = 1_000_000;
     protected const string Ours = "app.kubernetes.io/instance=orders,app.kubernetes.io/component=node";
@@ -14,14 +13,12 @@ public abstract class TakeoverLab(LabCluster lab, ITestOutputHelper output) : IA
 
     private protected List<ClientApp> Clients { get; } = [];
 
-    protected LabCluster Lab => lab;
-
     protected ITestOutputHelper Output => output;
 
     public async Task InitializeAsync()
     {
         if (LabObstacle.Reason is null)
-            Project = await CliProject.CreateAsync(lab);
+            Project = await CliProject.CreateAsync();
     }
 
     public async Task DisposeAsync()

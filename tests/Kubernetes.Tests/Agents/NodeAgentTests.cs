@@ -1,0 +1,32 @@
+using Kubernetes.Tests.Reliability;
+
+namespace Kubernetes.Tests.Agents;
+
+/// <summary>The kubelet stops, which all pods of the lab notice.</summary>
+[Collection(WholeLabCollection.Name)]
+public sealed class NodeAgentTests(SentinelSet set) : IClassFixture<SentinelSet>
+{
+    [LabFact]
+    public Task NodeAgent_IsAwayForAWhile_ClientsGoOn() => ScenarioRuns.OfAsync(
+        "sentinel-in-memory", "the node's agent ended and started again", AgentAsync);
+
+    private async Task<string> AgentAsync()
+    {
+        await set.Live.FollowAsync(3);
+        var before = await set.Live.MasterAsync();
+        await using var workload = ProxyWorkload.StartNumbered(set.ByProxy);
+        await workload.GoesOnAsync(Poll.Healing);
+        workload.TakeLongest();
+        await using (await PodFaults.KillLabServerAsync("kubelet"))
+        {
+            await workload.GoesOnAsync(Poll.Healing);
+        }
+
+        await workload.GoesOnAsync(Poll.Healing);
+        var longest = workload.TakeLongest();
+        Assert.Empty(await workload.FindWrongAsync());
+        Assert.Equal(before, await set.Live.MasterAsync());
+        TimeLimitException.ThrowIfOver(TimeSpan.FromSeconds(15), longest, "a write");
+        return $"the same master; a write waited {longest.TotalMilliseconds:0} ms at most; none lost";
+    }
+}

@@ -1,0 +1,77 @@
+namespace Kubernetes.Tests.Changes;
+
+/// <summary><c>up</c> deletes no pod that has the last copy of some data.</summary>
+public sealed class LastCopyTests
+{
+    private const string NoPersistence = "persistence: { appendOnly: off, snapshots: false }";
+
+    [LabFact]
+    public async Task Up_UnreadyReplicaWithTheLastCopyInMemory_KeepsItsPod()
+    {
+        await using var project = await CliProject.CreateAsync();
+        WriteSet(project, "64Mi");
+        (await project.UpAsync()).Succeeded();
+        var isFirstMaster = (await project.RedisAsync("cache-0", "ROLE")).StartsWith("master");
+        var (master, replica) = isFirstMaster ? ("cache-0", "cache-1") : ("cache-1", "cache-0");
+        await project.RedisAsync(master, "SET key value");
+        await Poll.UntilAsync(
+            async () => await project.RedisAsync(replica, "GET key") == "value", Poll.Healing, () => "a copy");
+        var uid = await project.UidAsync(replica);
+
+        // Nothing promotes the replica, and the master loses its memory.
+        await project.ShellAsync(replica, ": > /run/redisinfra/leaving");
+        await project.RedisAsync(replica, "CONFIG SET replica-priority 0 masterauth wrong");
+        await project.DeletePodsAsync(master);
+        await Poll.UntilAsync(
+            async () => (await project.PodsAsync()).Any(pod => pod.Name == replica && !pod.Ready), Poll.Healing,
+            () => $"{replica} isn't ready");
+
+        var empty = await project.UidAsync(master);
+        WriteSet(project, "80Mi");
+        await using (var run = project.Start("up", "--yes", "--skip-preview"))
+        {
+            // Both pods block the update, and are judged at the same time.
+            await Poll.UntilAsync(
+                async () => (await project.PodsAsync()).Any(pod => pod.Name == master && pod.Uid != empty),
+                Poll.Healing, () => $"the empty {master} is replaced:\n{run.Text}");
+            await run.InterruptAsync();
+            (await run.EndAsync(Poll.Healing)).Failed($"RI4671 {replica}");
+        }
+
+        Assert.Equal(uid, await project.UidAsync(replica));
+        Assert.Equal("value", await project.RedisAsync(replica, "GET key"));
+    }
+
+    [LabFact]
+    public async Task Up_FirstReplicasTogetherWithARestart_StopsAndContinuesInTwoSteps()
+    {
+        await using var project = await CliProject.CreateAsync();
+        project.Write(NoPersistence, replicas: 0);
+        (await project.UpAsync()).Succeeded();
+        var cluster = new LiveCluster(project);
+        string[] keys = ["a", "b", "c"]; // one on each shard
+        await using (var client = new KeyClient(cluster))
+            await Task.WhenAll(keys.Select(key => client.SetAsync(key, "value")));
+
+        project.Write($"{NoPersistence}\n      nodeTimeout: 5s");
+        (await project.UpAsync()).Failed("RI4802 ", "3 keys");
+        project.Write(NoPersistence);
+        (await project.UpAsync()).Succeeded();
+        project.Write($"{NoPersistence}\n      nodeTimeout: 5s");
+        (await project.UpAsync()).Succeeded();
+
+        await using (var client = new KeyClient(cluster))
+            Assert.All(await Task.WhenAll(keys.Select(client.GetAsync)), value => Assert.Equal("value", value));
+    }
+
+    private static void WriteSet(CliProject project, string memory) => project.WriteDeployment("cache", $$"""
+        topology: sentinel
+        replicasPerShard: 1
+        minReplicasToWrite: 0
+        proxy: none
+        {{NoPersistence}}
+        storage: { claims: { size: 100Mi } }
+        resources: { cpu: 20m, memory: {{memory}} }
+        sentinelResources: { cpu: 10m, memory: 48Mi }
+        """);
+}

@@ -1,0 +1,41 @@
+namespace Kubernetes.Tests.Cluster;
+
+/// <summary>All pods have other addresses, and no name leads from one to another.</summary>
+public sealed class LostAddressTests
+{
+    private const string Names = "orders-nodes";
+
+    [LabFact]
+    public async Task Up_AllPodsMovedAndNamesLeadNowhere_IntroducesThem()
+    {
+        await using var project = await CliProject.CreateAsync();
+        project.Write("nodeTimeout: 5s\n      endpointType: podIp");
+        (await project.UpAsync()).Succeeded();
+        var cluster = new LiveCluster(project);
+        await using (var client = new KeyClient(cluster))
+            await client.SetAsync("key", "value");
+        var before = (await project.PodsAsync()).Select(pod => pod.Uid).ToHashSet();
+
+        await project.KubectlAsync("delete", "service", Names);
+        await project.KubectlAsync("delete", "pod", "--all", "--wait=false");
+        await Poll.UntilAsync(
+            async () => await project.PodsAsync() is { Count: LiveCluster.Members } now
+                && now.All(pod => !before.Contains(pod.Uid)) && await AreLostAsync(cluster),
+            Poll.Healing, () => "others that know nobody");
+
+        (await project.RunAsync("up", "--yes")).Succeeded().Says("are introduced again");
+
+        await cluster.IsWholeAsync(Poll.Healing);
+        await using var reader = new KeyClient(cluster);
+        Assert.Equal("value", await reader.GetAsync("key"));
+    }
+
+    /// <summary>Each takes all others for dead.</summary>
+    private static async Task<bool> AreLostAsync(LiveCluster cluster)
+    {
+        var views = await Task.WhenAll((await cluster.AddressesAsync()).Values.Select(
+            address => cluster.AskAsync(address, "CLUSTER", "NODES")));
+        return views.All(view => view.Split('\n').Count(
+            line => line.Contains("fail", StringComparison.Ordinal)) == LiveCluster.Members - 1);
+    }
+}

@@ -1,0 +1,79 @@
+namespace Kubernetes.Tests.Cluster;
+
+/// <summary>StackExchange.Redis 3.4 only ever uses the first IP that it has seen for a member.</summary>
+public sealed class StableIpTests
+{
+    private const string Service = "orders-1-1-ip";
+
+    [LabFact]
+    public async Task Client_ServicesAndPodsAreReplaced_Continues()
+    {
+        await using var project = await CliProject.CreateAsync();
+        (await project.UpAsync()).Succeeded();
+        await using var client =
+            await ClientApp.InsideAsync(project, CliProject.Deployment, TimeSpan.FromMilliseconds(5));
+
+        await project.KubectlAsync("delete", "service", "orders-0-0-ip", Service);
+        (await project.UpAsync()).Succeeded().Says("orders-ips updated");
+        await project.DeletePodsAsync("--all");
+
+        await client.GoesOnAsync();
+        Assert.Empty((await client.StopAsync()).Lost!);
+    }
+
+    [LabFact]
+    [Trait("Category", "Soak")]
+    public async Task Up_AnotherServiceHasTakenTheIp_TheMemberReportsANewOne()
+    {
+        await using var project = await CliProject.CreateAsync();
+        (await project.UpAsync()).Succeeded();
+        var old = await IpAsync(project);
+        await project.KubectlAsync("delete", "service", Service);
+        await project.KubectlAsync("create", "service", "clusterip", "other", "--tcp=80", $"--clusterip={old}");
+
+        (await project.UpAsync()).Succeeded().Says("RI4654");
+
+        var ip = await IpAsync(project);
+        await Poll.UntilAsync(
+            async () => (await project.RedisAsync("orders-0-0", "CLUSTER NODES")).Contains($" {ip}:"), Poll.Healing,
+            () => "others know the new IP");
+        await new LiveCluster(project).IsWholeAsync(Poll.Healing);
+        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+    }
+
+    [LabFact]
+    [Trait("Category", "Soak")]
+    public async Task Up_FromPodIpsAndBack_LosesNothing()
+    {
+        await using var project = await CliProject.CreateAsync();
+        project.Write("endpointType: podIp");
+        (await project.UpAsync()).Succeeded();
+        var cluster = new LiveCluster(project);
+        await using var workload = await Workload.StartAsync(cluster, keys: 100, TimeSpan.FromMilliseconds(5));
+
+        foreach (var type in new[] { "ip", "podIp" })
+        {
+            project.Write($"endpointType: {type}");
+            (await project.UpAsync()).Succeeded().Says("6 pods restarted");
+            await cluster.IsWholeAsync(Poll.Healing);
+        }
+
+        Assert.Empty(await workload.FindLostAsync());
+        Assert.DoesNotContain("-ip", await project.KubectlAsync("get", "services,secrets", "-o", "name"));
+    }
+
+    [LabFact]
+    public async Task Up_ServiceOfSomethingElse_RefusesAndContinuesLater()
+    {
+        await using var project = await CliProject.CreateAsync();
+        await project.KubectlAsync("create", "service", "clusterip", Service, "--tcp=80");
+
+        (await project.UpAsync()).Failed("RI4653", Service);
+
+        await project.KubectlAsync("delete", "service", Service);
+        (await project.UpAsync()).Succeeded();
+    }
+
+    private static Task<string> IpAsync(CliProject project) =>
+        project.KubectlAsync("get", "service", Service, "-o", "jsonpath={.spec.clusterIP}");
+}

@@ -1,0 +1,121 @@
+using System.Net;
+using System.Net.Sockets;
+using RedisInfra.Cli.Common;
+
+namespace Kubernetes.Tests.Engine;
+
+/// <summary>What depends on the Pulumi CLI and its plugins: backends, signals, long runs, and programs of users.
+/// </summary>
+public sealed class EngineTests
+{
+    private const string Server = """
+        topology: standalone
+        storage: { claims: { size: 100Mi, retentionPolicy: Delete } }
+        resources: { cpu: 20m, memory: 128Mi }
+        """;
+
+    private const string Workload = "StatefulSet cache";
+
+    [LabFact]
+    public async Task Up_StateInABucket_ContinuesAfterAKill()
+    {
+        await using var project = await CliProject.CreateAsync();
+        var buckets = Path.Combine(Path.GetDirectoryName(project.StackFile)!, "buckets");
+        Directory.CreateDirectory(Path.Combine(buckets, "state"));
+        var address = FreeAddress();
+        await using var s3 = new CliRun(
+            await Rclone.FindAsync(CancellationToken.None),
+            ["serve", "s3", buckets, "--addr", address, "--auth-key", "test,test"], project.Environment);
+        await s3.WaitForAsync(address, Poll.Healing);
+        project.Environment["PULUMI_BACKEND_URL"] =
+            $"s3://state?endpoint={address}&disableSSL=true&s3ForcePathStyle=true&region=test";
+        project.Environment["AWS_ACCESS_KEY_ID"] = project.Environment["AWS_SECRET_ACCESS_KEY"] = "test";
+        project.WriteDeployment("cache", Server);
+
+        await using (var run = await StartAsync(project))
+            await run.KillAsync();
+        (await project.RunAsync("up", "--yes")).Succeeded().Says("Removed the lock", "An earlier run was killed");
+
+        (await project.RunAsync("status")).Succeeded();
+        Assert.DoesNotContain("pending", (await project.RunAsync("preview", "--expect-no-changes")).Succeeded().Output);
+        Assert.True(File.Exists(Path.Combine(buckets, "state/.pulumi/stacks/redis-infra/e2e.json")));
+        (await project.RunAsync("destroy", "--yes")).Succeeded();
+    }
+
+    [LabFact]
+    public async Task Up_CtrlC_ReachesTheEngineAndLeavesNoLock()
+    {
+        await using var project = await CliProject.CreateAsync();
+        project.WriteDeployment("cache", Server);
+
+        await using (var run = await StartAsync(project))
+        {
+            await run.InterruptAsync();
+            (await run.EndAsync(Poll.Healing)).Failed("Diagnostics:");
+        }
+
+        var next = (await project.UpAsync()).Succeeded().Output;
+        Assert.DoesNotContain("Removed the lock", next);
+        Assert.DoesNotContain("was killed", next);
+    }
+
+    /// <summary>The program waits, so that the providers get no call. gRPC drops a connection after 30 minutes.
+    /// </summary>
+    [LabFact(Timeout = 45 * 60 * 1000)]
+    [Trait("Category", "Soak")]
+    public async Task Up_ProvidersIdleFor35Minutes_EndsWell()
+    {
+        await using var project = await CliProject.CreateAsync();
+        project.WriteDeployment("cache", Server);
+        await using var run = await StartAsync(project);
+
+        var resume = await run.SuspendAsync("RedisInfra.Stacks.dll");
+        await Task.Delay(TimeSpan.FromMinutes(35));
+        Assert.False(run.HasExited, run.Text);
+        await resume();
+
+        (await run.EndAsync(CliProject.Limit)).Succeeded();
+        (await project.RunAsync("status")).Succeeded();
+    }
+
+    [LabFact]
+    public async Task PlainPulumi_InAnExample_DeploysAndDestroysIt()
+    {
+        await using var project = await CliProject.CreateAsync();
+        const string Script = """
+            eval "$("$0" setup)"
+            cd "$1"
+            trap 'rm -f Pulumi.trial.yaml' EXIT
+            pulumi stack init trial
+            pulumi config set kubernetes:namespace "$2"
+            pulumi up --yes --skip-preview
+            pulumi refresh --yes --skip-preview
+            pulumi preview --expect-no-changes
+            pulumi stack output
+            pulumi destroy --yes --skip-preview
+            """;
+
+        var example = Path.Combine(Repository.Root, "examples", "standalone");
+        await using var run = new CliRun(
+            "sh", ["-ec", Script, CliRun.Launcher, example, project.Namespace], project.Environment);
+
+        (await run.EndAsync(2 * CliProject.Limit)).Succeeded().Says(" created", " unchanged", " deleted");
+    }
+
+    /// <summary>A first up that is creating the workload.</summary>
+    private static async Task<CliRun> StartAsync(CliProject project)
+    {
+        var run = project.Start("up", "--yes", "--skip-preview");
+        await Poll.UntilAsync(
+            async () => run.HasExited || await project.UidAsync("cache-0") != "", Poll.Healing, () => run.Text);
+        Assert.Contains(Workload, run.Text);
+        return run;
+    }
+
+    private static string FreeAddress()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        return $"{listener.LocalEndpoint}";
+    }
+}

@@ -1,0 +1,74 @@
+using RedisInfra.Cli.Common;
+
+namespace Kubernetes.Tests.Harness;
+
+/// <summary>The running lab. <c>./redisinfra test</c> starts it before the first test.</summary>
+public static class Lab
+{
+    /// <summary>The oldest Redis that is supported. The lab also has the default images.</summary>
+    public const string OldRedisImage = "docker.io/lab/redis:7.0-debian12";
+
+    /// <summary>twemproxy has no default image.</summary>
+    public const string TwemproxyImage = "docker.io/lab/twemproxy:0.5-debian12";
+
+    public const string Context = "lab";
+
+    /// <summary>Below the 17 min after which a run counts as hanging (TestRunner).</summary>
+    public const int TestTimeoutMs = 960_000;
+    private const int Tries = 5;
+
+    /// <summary>What an API server or its etcd says when the machine keeps them waiting.</summary>
+    private static readonly string[] s_passing =
+    [
+        "etcdserver: request timed out", "etcdserver: leader changed", "TLS handshake timeout", "i/o timeout",
+        "context deadline exceeded", "connection refused", "connection reset by peer", "unexpected EOF",
+        "the server is currently unable to handle the request", "Client.Timeout exceeded", "was refused - did you",
+    ];
+
+    public static string Kubeconfig => LabScripts.Kubeconfig;
+
+    /// <summary>
+    /// Runs kubectl against the lab and returns its output; fails the test when kubectl fails. What only reads is tried
+    /// again when the API server was kept waiting.
+    /// </summary>
+    public static async Task<string> KubectlAsync(params string[] arguments)
+    {
+        var (exit, output) = await TryKubectlAsync(arguments);
+        for (var tries = 1; tries < Tries && exit != 0 && arguments.Contains("get") && IsPassing(output); tries++)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(2));
+            (exit, output) = await TryKubectlAsync(arguments);
+        }
+
+        // The output of exec is that of a pod, and a failure there may be about data.
+        if (exit != 0 && !arguments.Contains("exec") && IsPassing(output))
+            throw new SurroundingsException($"the lab didn't answer kubectl {string.Join(' ', arguments)}: {output}");
+        Assert.True(exit == 0, $"kubectl {string.Join(' ', arguments)}: {output}");
+        return output;
+    }
+
+    /// <summary>With WebSockets, kubectl exec adds warnings to the output on a busy machine.</summary>
+    public static Task<(int Exit, string Output)> TryKubectlAsync(params string[] arguments) => RunAsync(
+        "env",
+        [
+            "KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false", "kubectl", "--kubeconfig", Kubeconfig, "--context", Context,
+            .. arguments,
+        ]);
+
+    /// <summary>
+    /// Runs a command as a client outside of the cluster, which reaches node ports and load balancers, but no pods and
+    /// no ClusterIPs.
+    /// </summary>
+    public static Task<(int Exit, string Output)> RunOutsideAsync(params string[] command) =>
+        RunAsync("nsenter", ["--net=/run/netns/k8s-outside", .. command]);
+
+    private static async Task<(int Exit, string Output)> RunAsync(string program, string[] arguments)
+    {
+        var lines = new List<string>();
+        var exit = await Child.RunAsync(program, arguments, lines.Add, CancellationToken.None);
+        return (exit, string.Join('\n', lines));
+    }
+
+    private static bool IsPassing(string output) =>
+        s_passing.Any(text => output.Contains(text, StringComparison.Ordinal));
+}
