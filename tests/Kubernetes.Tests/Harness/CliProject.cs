@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using RedisInfra.Kubernetes;
 
 namespace Kubernetes.Tests.Harness;
 
@@ -19,6 +19,9 @@ internal sealed partial class CliProject : IAsyncDisposable
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-e2e-").FullName;
     private readonly LabNamespace _namespace = new();
+    private KubeClient _api = null!;
+    private Task<CliResult>? _outputs;
+    private DateTime _stateWrittenAt;
     private bool _isPlain;
 
     public string Namespace => _namespace.Name;
@@ -50,6 +53,7 @@ internal sealed partial class CliProject : IAsyncDisposable
                 """);
         project.Write();
         await project._namespace.InitializeAsync();
+        project._api = await KubeClient.ConnectAsync(new KubeTarget(Lab.Kubeconfig, Lab.Context, project.Namespace));
         return project;
     }
 
@@ -138,103 +142,34 @@ internal sealed partial class CliProject : IAsyncDisposable
 
     public Task<CliResult> UpAsync() => RunAsync("up", "--yes", "--skip-preview");
 
+    /// <summary>
+    /// Waits until <c>status</c> finds nothing wrong. Each try is a process, so wait for the pods first.
+    /// </summary>
+    public Task WaitUntilHealthyAsync()
+    {
+        var status = new CliResult(1, "");
+        return Poll.UntilAsync(
+            async () => (status = await RunAsync("status")).Exit == 0, Poll.Healing, () => status.Output);
+    }
+
     /// <summary>A value of one of the stack's outputs; null if there is none.</summary>
     public async Task<string?> OutputAsync(string output, string key)
     {
-        var all = (await RunAsync("stack", "output", "--json", "--show-secrets")).Succeeded().Output;
+        // Reading the outputs takes a second of CPU time, and they only change with the state.
+        var stateWrittenAt = File.GetLastWriteTimeUtc(StateFile);
+        if (_outputs is null || stateWrittenAt != _stateWrittenAt || !File.Exists(StateFile))
+        {
+            _outputs = RunAsync("stack", "output", "--json", "--show-secrets");
+            _stateWrittenAt = stateWrittenAt;
+        }
+
+        var all = (await _outputs).Succeeded().Output;
         return (string?)JsonNode.Parse(all[all.IndexOf('{')..])![output]?[key];
-    }
-
-    public Task<string> KubectlAsync(params string[] arguments) => _namespace.KubectlAsync(arguments);
-
-    /// <summary>Runs a script in the container of a Redis server.</summary>
-    public Task<string> ShellAsync(string pod, string script) =>
-        KubectlAsync("exec", pod, "-c", "redis", "--", "sh", "-c", script);
-
-    /// <summary>Sends a command to the server in a pod, as its administrator.</summary>
-    public Task<string> RedisAsync(string pod, string command) =>
-        ShellAsync(pod, $"sh /etc/redisinfra/cli.sh {command}");
-
-    /// <summary>The uid of a pod; "" if it doesn't exist.</summary>
-    public Task<string> UidAsync(string pod) =>
-        KubectlAsync("get", "pod", pod, "--ignore-not-found", "-o", "jsonpath={.metadata.uid}");
-
-    /// <summary>
-    /// Deletes pods, and waits until they are gone. kubectl's own wait can miss that and never end, if a StatefulSet
-    /// creates a pod again at once.
-    /// </summary>
-    /// <param name="which">What follows "kubectl delete pod". Options with two dashes don't select pods.</param>
-    public async Task DeletePodsAsync(params string[] which)
-    {
-        var deleted = await UidsAsync([.. which.Where(word => !word.StartsWith("--", StringComparison.Ordinal))]);
-        await KubectlAsync(["delete", "pod", .. which, "--wait=false"]);
-        await Poll.UntilAsync(
-            async () => !deleted.Intersect(await UidsAsync([])).Any(), Poll.Healing,
-            () => $"the end of pods {string.Join(' ', which)}");
-
-        async Task<string[]> UidsAsync(string[] pods) =>
-            (await KubectlAsync(["get", "pod", .. pods, "--ignore-not-found", "-o", "jsonpath={..metadata.uid}"]))
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
-    }
-
-    /// <summary>The folder of a pod's volume on this machine.</summary>
-    public async Task<string> VolumeAsync(string pod)
-    {
-        // The claim of a single server has the name of the deployment.
-        var volume = await KubectlAsync(
-            "get", "pvc", $"data-{pod}", $"{Deployment}-data", "--ignore-not-found", "-o", "jsonpath={..volumeName}");
-        return await KubectlAsync("get", "pv", volume, "-o", "jsonpath={.spec.local.path}");
-    }
-
-    /// <summary>The address of a Service.</summary>
-    public Task<string> AddressAsync(string service) =>
-        KubectlAsync("get", "service", service, "-o", "jsonpath={.spec.clusterIP}");
-
-    /// <summary>A value of a Secret.</summary>
-    public async Task<string> SecretAsync(string secret, string key)
-    {
-        var data = await KubectlAsync("get", "secret", secret, "-o", $"jsonpath={{.data.{key}}}");
-        return Encoding.UTF8.GetString(Convert.FromBase64String(data));
-    }
-
-    /// <summary>A client of a deployment's Service.</summary>
-    public async Task<ProxyClient> ConnectAsync(string deployment, int port) =>
-        new(await AddressAsync(deployment), port, await SecretAsync($"{deployment}-auth", "password"));
-
-    /// <summary>The pods with these labels that aren't going and have an address.</summary>
-    public async Task<IReadOnlyList<LivePod>> PodsAsync(string labels = "")
-    {
-        var list = JsonNode.Parse(await KubectlAsync("get", "pods", "-l", labels, "-o", "json"))!;
-        return
-        [
-            .. list["items"]!.AsArray()
-                .Where(pod => pod!["metadata"]!["deletionTimestamp"] is null && pod["status"]!["podIP"] is not null)
-                .Select(pod => new LivePod(
-                    (string)pod!["metadata"]!["name"]!, (string)pod["metadata"]!["uid"]!,
-                    (string)pod["status"]!["podIP"]!,
-                    pod["status"]!["conditions"]!.AsArray().Any(
-                        c => (string?)c!["type"] == "Ready" && (string?)c["status"] == "True"))),
-        ];
-    }
-
-    /// <summary>The ids and restarts of all pods: the same text as long as none is replaced or restarts.</summary>
-    public Task<string> PodStartsAsync() => KubectlAsync(
-        "get", "pods", "-o",
-        "jsonpath={range .items[*]}{.metadata.uid} {.status.containerStatuses[*].restartCount};{end}");
-
-    /// <summary>All objects that a deployment could have made, "kind/name" -> (uid, resourceVersion).</summary>
-    public async Task<Dictionary<string, (string Uid, string Version)>> ObjectsAsync()
-    {
-        const string Kinds = "pods,services,configmaps,secrets,serviceaccounts,persistentvolumeclaims,statefulsets,"
-            + "poddisruptionbudgets,networkpolicies,deployments,jobs";
-        var list = JsonNode.Parse(await KubectlAsync("get", Kinds, "-o", "json"))!;
-        return list["items"]!.AsArray().Where(o => !IsKubernetesOwn(o!)).ToDictionary(
-            o => $"{o!["kind"]}/{o["metadata"]!["name"]}",
-            o => ((string)o!["metadata"]!["uid"]!, (string)o["metadata"]!["resourceVersion"]!));
     }
 
     public async ValueTask DisposeAsync()
     {
+        await _api.DisposeAsync();
         await _namespace.DisposeAsync();
         Directory.Delete(_folder, recursive: true);
     }
@@ -251,8 +186,4 @@ internal sealed partial class CliProject : IAsyncDisposable
 
     [GeneratedRegex(@"size: \d+Gi")]
     private static partial Regex SizeOfClaims();
-
-    // Every namespace has them from the start.
-    private static bool IsKubernetesOwn(JsonNode o) => (string?)o["metadata"]!["name"] is { } name
-        && (name is "kube-root-ca.crt" or "default" || name.StartsWith("default-token-", StringComparison.Ordinal));
 }

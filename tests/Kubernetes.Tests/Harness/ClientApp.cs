@@ -23,6 +23,7 @@ internal sealed class ClientApp : IAsyncDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-app-").FullName;
     private readonly CliProject _project;
     private readonly Process _process;
+    private string _name = "";
 
     private ClientApp(CliProject project, bool isOutside, TimeSpan pause = default, string[]? application = null)
     {
@@ -43,8 +44,8 @@ internal sealed class ClientApp : IAsyncDisposable
     }
 
     /// <summary>Outside of the Kubernetes cluster: it only reaches node ports and load balancers.</summary>
-    public static Task<ClientApp> OutsideAsync(CliProject project, string name) =>
-        StartAsync(new ClientApp(project, isOutside: true), name);
+    public static Task<ClientApp> OutsideAsync(CliProject project, string name, TimeSpan pause = default) =>
+        StartAsync(new ClientApp(project, isOutside: true, pause), name);
 
     /// <summary>With the names and addresses that a pod of the deployment's namespace has.</summary>
     public static Task<ClientApp> InsideAsync(CliProject project, string name, TimeSpan pause = default) =>
@@ -64,6 +65,7 @@ internal sealed class ClientApp : IAsyncDisposable
     /// <param name="certificate">The own certificate and its key as PEM; null for none.</param>
     public async Task<Report> ConnectAsync(string name, string? certificate = null)
     {
+        _name = name.Split(',')[0];
         if (name.Contains(':'))
             return await AskAsync($"connect {name}");
         var command = $"connect {await _project.OutputAsync("connectionStrings", name)}";
@@ -102,7 +104,7 @@ internal sealed class ClientApp : IAsyncDisposable
         var writes = report.Writes;
         await Poll.UntilAsync(
             async () => (report = await ReportAsync()).Writes > writes + 2000, Poll.Healing,
-            () => $"more writes than {report}");
+            () => $"more writes to {_name} than {report}");
     }
 
     /// <summary>Stops writing, and reads all keys back.</summary>

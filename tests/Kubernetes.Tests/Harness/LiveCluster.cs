@@ -2,15 +2,13 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
-using System.Text.Json.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Kubernetes;
 
 namespace Kubernetes.Tests.Harness;
 
 /// <summary>The deployed pods, asked one by one at their own addresses, which the lab's host can reach.</summary>
-internal sealed class LiveCluster(CliProject project)
+internal sealed class LiveCluster(CliProject project, string name = CliProject.Deployment)
 {
     public const int Members = 6;
     public const int RedisPort = 6379;
@@ -18,22 +16,15 @@ internal sealed class LiveCluster(CliProject project)
     private string? _password;
     private Task<Dictionary<string, string>>? _ips;
 
-    public static IEnumerable<string> Pods => [.. from shard in Enumerable.Range(0, 3)
-                                                  from index in Enumerable.Range(0, 2)
-                                                  select $"{CliProject.Deployment}-{shard}-{index}"];
+    /// <summary>The pods of the cluster that <see cref="CliProject.Write"/> declares.</summary>
+    public static IEnumerable<string> Pods => PodsOf(CliProject.Deployment);
 
-    /// <summary>Addresses of the pods that have one and aren't going, by pod name.</summary>
-    public async Task<Dictionary<string, string>> AddressesAsync()
-    {
-        var list = JsonNode.Parse(await project.KubectlAsync("get", "pods", "-o", "json"))!;
-        return list["items"]!.AsArray()
-            .Where(p => p!["metadata"]!["deletionTimestamp"] is null && p["status"]!["podIP"] is not null)
-            .ToDictionary(p => (string)p!["metadata"]!["name"]!, p => (string)p!["status"]!["podIP"]!);
-    }
+    /// <summary>Addresses of the members that have one and aren't terminating, by pod name.</summary>
+    public async Task<Dictionary<string, string>> AddressesAsync() =>
+        (await project.PodsAsync(CliProject.MemberLabels(name))).ToDictionary(pod => pod.Name, pod => pod.Address);
 
     /// <summary>The IP of the Service for clients.</summary>
-    public Task<string> ServiceAsync() =>
-        project.KubectlAsync("get", "service", CliProject.Deployment, "-o", "jsonpath={.spec.clusterIP}");
+    public Task<string> ServiceAsync() => project.AddressAsync(name);
 
     /// <summary>The pods of the masters, in the order of their names.</summary>
     public async Task<string[]> MastersAsync()
@@ -48,18 +39,7 @@ internal sealed class LiveCluster(CliProject project)
         return [.. masters.Order(StringComparer.Ordinal)];
     }
 
-    public async Task<string> PasswordAsync()
-    {
-        if (_password is null)
-        {
-            var secret = JsonNode.Parse(await project.KubectlAsync(
-                "get", "secret", $"{CliProject.Deployment}-auth", "-o", "json"))!;
-            var data = secret["data"]!.AsObject().Single(d => d.Key.Contains("password", StringComparison.Ordinal));
-            _password = Encoding.UTF8.GetString(Convert.FromBase64String((string)data.Value!));
-        }
-
-        return _password;
-    }
+    public async Task<string> PasswordAsync() => _password ??= await project.SecretAsync($"{name}-auth", "password");
 
     public async Task<RespConnection> ConnectAsync(string address, int port = RedisPort)
     {
@@ -115,17 +95,19 @@ internal sealed class LiveCluster(CliProject project)
             async () =>
             {
                 last = string.Join('\n', await Task.WhenAll((await AddressesAsync()).Select(DescribeAsync)));
-                return last == string.Join('\n', Pods.Select(p => $"{p} whole"));
+                return last == string.Join('\n', PodsOf(name).Select(p => $"{p} whole"));
             },
             limit,
             () => $"a whole cluster; last seen:\n{last}");
     }
 
-    private async Task<Dictionary<string, string>> IpsAsync()
-    {
-        var secret = await project.KubectlAsync("get", "secret", $"{CliProject.Deployment}-ips", "-o", "json");
-        return JsonNode.Parse(secret)!.AsObject().SecretTexts().ToDictionary();
-    }
+    private static IEnumerable<string> PodsOf(string deployment) =>
+        from shard in Enumerable.Range(0, 3)
+        from index in Enumerable.Range(0, 2)
+        select $"{deployment}-{shard}-{index}";
+
+    private async Task<Dictionary<string, string>> IpsAsync() =>
+        (await project.GetAsync("Secret", $"{name}-ips"))!.SecretTexts().ToDictionary();
 
     private async Task<RespValue> AskOnceAsync(string address, params string[] command)
     {

@@ -5,7 +5,8 @@ internal sealed class LiveSet(CliProject project, string name)
 {
     private const int Port = 6379;
     private const int SentinelPort = 26379;
-    private const string Members = "app.kubernetes.io/name=redis,app.kubernetes.io/component=node";
+
+    private string Members => CliProject.MemberLabels(name);
 
     /// <summary>Waits until so many members are one master and replicas whose links are up.</summary>
     public Task FollowAsync(int members) => Poll.UntilAsync(

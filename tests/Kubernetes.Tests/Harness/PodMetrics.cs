@@ -35,7 +35,7 @@ internal static class PodMetrics
 
     private static async Task<string> TargetAsync(CliProject project, string deployment, string pod)
     {
-        var file = await project.SecretAsync($"{deployment}-exporter", @"passwords\.json");
+        var file = await project.SecretAsync($"{deployment}-exporter", "passwords.json");
         var known = JsonNode.Parse(file)!.AsObject().Select(entry => entry.Key).ToList();
         return known.Single(address => known.Count == 1 || address.Contains($"@{pod}."))
             .Replace("redisinfra-exporter@", "");

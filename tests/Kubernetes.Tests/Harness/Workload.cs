@@ -47,9 +47,12 @@ internal sealed class Workload : IAsyncDisposable
     /// <param name="keys">
     /// The keys of each writer, which it writes again and again: so many that they never fill the members' memory.
     /// </param>
-    /// <param name="pause">The pause of each writer between two writes.</param>
-    public static async Task<Workload> StartAsync(LiveCluster cluster, int keys = 1000, TimeSpan pause = default) =>
-        new(cluster, await cluster.ServiceAsync(), keys, pause);
+    /// <param name="pause">
+    /// The pause of each writer between two writes. The default gives each of three shards a write about every 2 ms.
+    /// Without a pause, the writers would take one of two cores.
+    /// </param>
+    public static async Task<Workload> StartAsync(LiveCluster cluster, int keys = 1000, TimeSpan? pause = null) =>
+        new(cluster, await cluster.ServiceAsync(), keys, pause ?? TimeSpan.FromMilliseconds(5));
 
     /// <summary>Until each writer has written all its keys.</summary>
     public Task HasAllKeysAsync(TimeSpan limit) => Poll.UntilAsync(

@@ -51,7 +51,7 @@ public sealed class TlsTests
     {
         await using var project = await CliProject.CreateAsync();
         (await project.UpAsync()).Succeeded();
-        await using var stored = await Workload.StartAsync(new LiveCluster(project), keys: 12_500);
+        await using var stored = await Workload.StartAsync(new LiveCluster(project), keys: 12_500, TimeSpan.Zero);
         await stored.HasAllKeysAsync(Poll.Healing);
         Assert.Empty(await stored.FindLostAsync());
         var plain = (await project.OutputAsync("connectionStrings", Name))!;
@@ -107,7 +107,7 @@ public sealed class TlsTests
     }
 
     private static Task<string> AuthorityAsync(CliProject project) =>
-        project.SecretAsync($"{CliProject.Deployment}-access", "ca\\.crt");
+        project.SecretAsync($"{CliProject.Deployment}-access", "ca.crt");
 
     /// <summary>Sends PING to a pod with TLS, which checks that the certificate has the pod's DNS name.</summary>
     private static async Task<string> PingAsync(CliProject project, string authority)
