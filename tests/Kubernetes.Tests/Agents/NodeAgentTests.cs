@@ -7,10 +7,7 @@ namespace Kubernetes.Tests.Agents;
 public sealed class NodeAgentTests(SentinelSet set) : IClassFixture<SentinelSet>
 {
     [LabFact]
-    public Task NodeAgent_IsAwayForAWhile_ClientsGoOn() => ScenarioRuns.OfAsync(
-        "sentinel-in-memory", "the node's agent ended and started again", AgentAsync);
-
-    private async Task<string> AgentAsync()
+    public async Task NodeAgent_IsAwayForAWhile_ClientsGoOn()
     {
         await set.Live.FollowAsync(3);
         var before = await set.Live.MasterAsync();
@@ -27,6 +24,6 @@ public sealed class NodeAgentTests(SentinelSet set) : IClassFixture<SentinelSet>
         Assert.Empty(await workload.FindWrongAsync());
         Assert.Equal(before, await set.Live.MasterAsync());
         TimeLimitException.ThrowIfOver(TimeSpan.FromSeconds(15), longest, "a write");
-        return $"the same master; a write waited {longest.TotalMilliseconds:0} ms at most; none lost";
+        Console.WriteLine($"the same master; a write waited {longest.TotalMilliseconds:0} ms at most; none lost");
     }
 }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 
 namespace Kubernetes.Tests.Cluster;
 
@@ -15,15 +14,12 @@ public sealed class HealTests(ChangingIpsCluster scenario) : IClassFixture<Chang
     private static readonly TimeSpan s_serving = TimeSpan.FromSeconds(2);
 
     [LabFact]
-    public Task AllPodsDeleted_HealsWithEveryKey() => ScenarioRuns.OfAsync(
-        "cluster-changing-ips", "all pods deleted at once", HealsAsync);
+    public Task AllPodsDeleted_HealsWithEveryKey() => HealsAsync(round: 1);
 
     [LabTheory]
     [Rounds(20)]
     [Trait("Category", "Soak")]
-    public Task AllPodsDeleted_AgainAndAgain_HealsWithEveryKey(int round) => ScenarioRuns.OfAsync(
-        "cluster-changing-ips", "all pods deleted at once, again and again", async () =>
-            $"round {round}, {await HealsAsync()}");
+    public Task AllPodsDeleted_AgainAndAgain_HealsWithEveryKey(int round) => HealsAsync(round);
 
     /// <summary>Once as the kubelet does, with a handover, and once with too little time for one.</summary>
     [LabTheory]
@@ -46,7 +42,7 @@ public sealed class HealTests(ChangingIpsCluster scenario) : IClassFixture<Chang
         Assert.Empty(await workload.FindLostAsync());
     }
 
-    private async Task<string> HealsAsync()
+    private async Task HealsAsync(int round)
     {
         await scenario.Cluster.IsWholeAsync(s_settling);
         var before = await PodsAsync();
@@ -63,9 +59,8 @@ public sealed class HealTests(ChangingIpsCluster scenario) : IClassFixture<Chang
         await scenario.Cluster.IsWholeAsync(s_settling);
         var after = await PodsAsync();
         Assert.Empty(after.Values.Select(pod => pod.Address).Intersect(before.Values.Select(pod => pod.Address)));
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"ready {Stopwatch.GetElapsedTime(deleted, ready).TotalSeconds:0.0} s after the deletion, "
+        Console.WriteLine(
+            $"round {round}: ready {Stopwatch.GetElapsedTime(deleted, ready).TotalSeconds:0.0} s after the deletion, "
             + $"ok on all {ok.TotalSeconds:0.0} s later, whole {Stopwatch.GetElapsedTime(ready).TotalSeconds:0.0} s");
     }
 

@@ -45,28 +45,26 @@ public abstract class ClusterTrial : IAsyncLifetime
     protected async Task ThroughAsync(string what, int mayBeLost, Func<Task> happens)
     {
         (await Project.UpAsync()).Succeeded();
-        await ScenarioRuns.OfAsync("cluster", what, async () =>
-        {
-            await using var application = await ClientApp.InsideAsync(Project, CliProject.Deployment, s_pause);
-            await using var simple = await Workload.StartAsync(Cluster, keys: 200, s_pause);
-            await simple.HasAllKeysAsync(Poll.Healing);
-            simple.TakeLongest(); // Its first write includes reading the password with kubectl.
+        await using var application = await ClientApp.InsideAsync(Project, CliProject.Deployment, s_pause);
+        await using var simple = await Workload.StartAsync(Cluster, keys: 200, s_pause);
+        await simple.HasAllKeysAsync(Poll.Healing);
+        simple.TakeLongest(); // Its first write includes reading the password with kubectl.
 
-            await happens();
-            var ended = Stopwatch.GetTimestamp();
-            await simple.GoesOnAsync(Poll.Healing);
-            await Cluster.IsWholeAsync(Poll.Healing);
-            var recovery = Stopwatch.GetElapsedTime(ended);
-            await application.GoesOnAsync();
-            await simple.GoesOnAsync(Poll.Healing);
+        await happens();
+        var ended = Stopwatch.GetTimestamp();
+        await simple.GoesOnAsync(Poll.Healing);
+        await Cluster.IsWholeAsync(Poll.Healing);
+        var recovery = Stopwatch.GetElapsedTime(ended);
+        await application.GoesOnAsync();
+        await simple.GoesOnAsync(Poll.Healing);
 
-            var report = await application.StopAsync();
-            string[] lost = [.. report.Lost!, .. await simple.FindLostAsync()];
-            Array.ForEach(lost, write => Console.WriteLine($"lost: {write}"));
-            Assert.True(lost.Length <= mayBeLost, $"{lost.Length} lost: {string.Join("; ", lost.Take(5))}");
-            return $"{lost.Length} of {report.Writes + simple.Acknowledged} writes lost; longest wait "
-                + $"{report.SlowestMs / 1000.0:0.0} s and {simple.TakeLongest().TotalSeconds:0.0} s; "
-                + $"whole after {recovery.TotalSeconds:0} s";
-        });
+        var report = await application.StopAsync();
+        string[] lost = [.. report.Lost!, .. await simple.FindLostAsync()];
+        Array.ForEach(lost, write => Console.WriteLine($"lost: {write}"));
+        Assert.True(lost.Length <= mayBeLost, $"{lost.Length} lost: {string.Join("; ", lost.Take(5))}");
+        Console.WriteLine(
+            $"cluster, {what}: {lost.Length} of {report.Writes + simple.Acknowledged} writes lost; longest wait "
+            + $"{report.SlowestMs / 1000.0:0.0} s and {simple.TakeLongest().TotalSeconds:0.0} s; "
+            + $"whole after {recovery.TotalSeconds:0} s");
     }
 }

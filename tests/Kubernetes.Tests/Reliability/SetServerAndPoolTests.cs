@@ -87,39 +87,40 @@ public sealed class SetServerAndPoolTests : IAsyncLifetime
         }
     }
 
-    private Task ThroughAsync(Trial trial, string what, int mayBeLost, Func<string, Task> happens) =>
-        ScenarioRuns.OfAsync(trial.Name, what, async () =>
+    private async Task ThroughAsync(Trial trial, string what, int mayBeLost, Func<string, Task> happens)
+    {
+        var applications = new List<ClientApp>();
+        try
         {
-            var applications = new List<ClientApp>();
-            try
+            foreach (var way in trial.Ways)
             {
-                foreach (var way in trial.Ways)
-                {
-                    applications.Add(await ClientApp.InsideAsync(_project, way, s_pause));
-                    applications.Add(await ClientApp.IoredisAsync(_project, way));
-                }
-
-                await Task.WhenAll(applications.Select(application => application.GoesOnAsync()));
-                await happens(await trial.MasterAsync());
-                var ended = Stopwatch.GetTimestamp();
-                await Task.WhenAll(applications.Select(application => application.GoesOnAsync()));
-                await Poll.UntilAsync(
-                    async () => (await _project.PodsAsync()).All(pod => pod.Ready), Poll.Healing, () => "ready pods");
-                var recovery = Stopwatch.GetElapsedTime(ended);
-
-                var reports = await Task.WhenAll(applications.Select(application => application.StopAsync()));
-                var lost = reports.SelectMany(report => report.Lost!).ToList();
-                Assert.True(lost.Count <= mayBeLost, $"{lost.Count} lost: {string.Join("; ", lost.Take(5))}");
-                return $"{lost.Count} of {reports.Sum(report => report.Writes)} writes lost; longest wait "
-                    + string.Join(", ", reports.Select(report => $"{report.SlowestMs / 1000.0:0.0} s"))
-                    + $"; whole after {recovery.TotalSeconds:0} s";
+                applications.Add(await ClientApp.InsideAsync(_project, way, s_pause));
+                applications.Add(await ClientApp.IoredisAsync(_project, way));
             }
-            finally
-            {
-                foreach (var application in applications)
-                    await application.DisposeAsync();
-            }
-        });
+
+            await Task.WhenAll(applications.Select(application => application.GoesOnAsync()));
+            await happens(await trial.MasterAsync());
+            var ended = Stopwatch.GetTimestamp();
+            await Task.WhenAll(applications.Select(application => application.GoesOnAsync()));
+            await Poll.UntilAsync(
+                async () => (await _project.PodsAsync()).All(pod => pod.Ready), Poll.Healing, () => "ready pods");
+            var recovery = Stopwatch.GetElapsedTime(ended);
+
+            var reports = await Task.WhenAll(applications.Select(application => application.StopAsync()));
+            var lost = reports.SelectMany(report => report.Lost!).ToList();
+            Assert.True(lost.Count <= mayBeLost, $"{lost.Count} lost: {string.Join("; ", lost.Take(5))}");
+            Console.WriteLine(
+                $"{trial.Name}, {what}: {lost.Count} of {reports.Sum(report => report.Writes)} writes lost; "
+                + "longest wait "
+                + string.Join(", ", reports.Select(report => $"{report.SlowestMs / 1000.0:0.0} s"))
+                + $"; whole after {recovery.TotalSeconds:0} s");
+        }
+        finally
+        {
+            foreach (var application in applications)
+                await application.DisposeAsync();
+        }
+    }
 
     /// <summary>A deployment with the names of its connection strings, and its text for an amount of memory.</summary>
     private sealed record Trial(

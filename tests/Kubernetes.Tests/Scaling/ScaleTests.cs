@@ -12,8 +12,7 @@ public sealed partial class ScaleTests
     private static readonly TimeSpan s_beginning = TimeSpan.FromSeconds(60);
 
     [LabFact]
-    public Task Up_ShardsOutAndInAndOutAgain_MovesWhatPreviewSaidAndLosesNothing() => ScenarioRuns.OfAsync(
-        "cluster-on-claims", "3 to 4 to 3 to 4 to 3 shards under load, up killed once", OutAndInAndOutAgainAsync);
+    public Task Up_ShardsOutAndInAndOutAgain_MovesWhatPreviewSaidAndLosesNothing() => OutAndInAndOutAgainAsync();
 
     [LabFact]
     public async Task PlainPulumi_ShardsOutAndInAndKilledInAMove_LosesNothing()
@@ -103,7 +102,7 @@ public sealed partial class ScaleTests
         Assert.Empty(await workload.FindLostAsync());
     }
 
-    private async Task<string> OutAndInAndOutAgainAsync()
+    private async Task OutAndInAndOutAgainAsync()
     {
         await using var project = await CliProject.CreateAsync();
         var cluster = new LiveCluster(project);
@@ -131,7 +130,6 @@ public sealed partial class ScaleTests
         (await project.RunAsync("up", "--yes", "--expect-no-changes")).Succeeded();
         await workload.GoesOnAsync(Poll.Healing);
         Assert.Empty(await workload.FindLostAsync());
-        return "what preview said moved; nothing lost";
     }
 
     private static void WriteScenario(CliProject project, int shards) =>

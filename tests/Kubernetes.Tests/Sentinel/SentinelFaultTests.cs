@@ -17,20 +17,20 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
     private static readonly TimeSpan s_forming = TimeSpan.FromSeconds(30);
 
     [LabFact]
-    public Task MastersProcessStops_AnotherTakesOver_AndItComesBackAsAReplica() => ThroughAsync(
-        "the master's process stopped for 30 s", set.ByProxy, MayBeLost,
+    public Task MastersProcessStops_AnotherTakesOver_AndItComesBackAsAReplica() => FailsOverAsync(
+        set.ByProxy, MayBeLost,
         async master => await PodFaults.StopProcessAsync(await set.Project.UidAsync(master)));
 
     [LabFact]
-    public Task MastersLinkIsCut_AnotherTakesOver_AndItComesBackAsAReplica() => ThroughAsync(
-        "the master's link cut for 30 s", set.BySentinels, MayBeLost,
+    public Task MastersLinkIsCut_AnotherTakesOver_AndItComesBackAsAReplica() => FailsOverAsync(
+        set.BySentinels, MayBeLost,
         async master => await PodFaults.CutLinkAsync(await set.Project.UidAsync(master)));
 
     [LabTheory]
     [Rounds(10)]
     [Trait("Category", "Soak")]
-    public Task MastersPodDeleted_AnotherTakesOver_NothingIsLost(int round) => ThroughAsync(
-        "the master's pod deleted, again and again", round % 2 == 0 ? set.ByProxy : set.BySentinels, 0,
+    public Task MastersPodDeleted_AnotherTakesOver_NothingIsLost(int round) => FailsOverAsync(
+        round % 2 == 0 ? set.ByProxy : set.BySentinels, 0,
         async master =>
         {
             await set.Project.KubectlAsync("delete", "pod", master, "--wait=false");
@@ -54,10 +54,7 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
     /// <summary>The pods are rolled, and masters hand over.</summary>
     [LabFact]
     [Trait("Category", "Soak")]
-    public Task Up_OtherRules_HoldAfterwards_AndNoWriteIsLost() => ScenarioRuns.OfAsync(
-        "sentinel-in-memory", "a user's rules changed under load", OtherRulesAsync);
-
-    private async Task<string> OtherRulesAsync()
+    public async Task Up_OtherRules_HoldAfterwards_AndNoWriteIsLost()
     {
         await set.Live.FollowAsync(Size);
         await using var workload = ProxyWorkload.StartNumbered(set.ByProxy);
@@ -71,26 +68,21 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
         Assert.Empty(await workload.FindWrongAsync());
         await set.UpAsync(Size);
         TimeLimitException.ThrowIfOver(s_failover, longest, "a write");
-        return $"a write waited {longest.TotalMilliseconds:0} ms at most; none of {workload.Acknowledged} lost";
+        Console.WriteLine(
+            $"a write waited {longest.TotalMilliseconds:0} ms at most; none of {workload.Acknowledged} lost");
     }
 
     [LabFact]
-    public Task AllPodsDeleted_FormsAgainWithTheNewestData() =>
-        ScenarioRuns.OfAsync("sentinel-in-memory", "all pods deleted at once", () => AllPodsAsync(1));
+    public Task AllPodsDeleted_FormsAgainWithTheNewestData() => AllPodsAsync(1);
 
     [LabTheory]
     [Rounds(10)]
     [Trait("Category", "Soak")]
-    public Task AllPodsDeleted_AgainAndAgain_FormsWithTheNewestData(int round) =>
-        ScenarioRuns.OfAsync("sentinel-in-memory", "all pods deleted at once, again and again", () =>
-            AllPodsAsync(round));
+    public Task AllPodsDeleted_AgainAndAgain_FormsWithTheNewestData(int round) => AllPodsAsync(round);
 
     [LabFact]
     [Trait("Category", "Soak")]
-    public Task Up_FiveAndBackToThree_ClientsGoOn() => ScenarioRuns.OfAsync(
-        "sentinel-in-memory", "3 to 5 to 3 members and Sentinels under load", OutAndInAsync);
-
-    private async Task<string> OutAndInAsync()
+    public async Task Up_FiveAndBackToThree_ClientsGoOn()
     {
         var longest = TimeSpan.Zero;
         await set.Live.FollowAsync(Size);
@@ -109,17 +101,14 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
         }
 
         Assert.Empty(await workload.FindWrongAsync());
-        return $"a write waited {longest.TotalMilliseconds:0} ms at most; none of {workload.Acknowledged} lost";
+        Console.WriteLine(
+            $"a write waited {longest.TotalMilliseconds:0} ms at most; none of {workload.Acknowledged} lost");
     }
 
     /// <summary>
     /// Writers find another master in time, and little of what they were told is gone, after the old one is back too.
     /// </summary>
-    private Task ThroughAsync(
-        string fault, Func<Task<IWorkloadClient>> connect, int mayBeLost, Func<string, Task<PodFaults?>> cause) =>
-        ScenarioRuns.OfAsync("sentinel-in-memory", fault, () => FailsOverAsync(connect, mayBeLost, cause));
-
-    private async Task<string> FailsOverAsync(
+    private async Task FailsOverAsync(
         Func<Task<IWorkloadClient>> connect, int mayBeLost, Func<string, Task<PodFaults?>> cause)
     {
         await set.Live.FollowAsync(Size);
@@ -143,10 +132,11 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
         var lost = await workload.FindWrongAsync();
         Assert.InRange(lost.Count, 0, mayBeLost);
         TimeLimitException.ThrowIfOver(s_failover, longest, "a write");
-        return $"a write waited {longest.TotalMilliseconds:0} ms at most; {lost.Count} of {workload.Acknowledged} lost";
+        Console.WriteLine(
+            $"a write waited {longest.TotalMilliseconds:0} ms at most; {lost.Count} of {workload.Acknowledged} lost");
     }
 
-    private async Task<string> AllPodsAsync(int round)
+    private async Task AllPodsAsync(int round)
     {
         await set.Live.FollowAsync(Size);
         await using var client = await set.Live.ConnectAsync(SentinelSet.Name);
@@ -173,6 +163,6 @@ public sealed class SentinelFaultTests(SentinelSet set) : IClassFixture<Sentinel
         TimeLimitException.ThrowIfOver(s_forming, took, "forming again");
         await set.Live.FollowAsync(Size);
         await client.WriteAsync("after", Keys, Poll.Healing);
-        return $"every key {took.TotalSeconds:0.0} s after the last pod was ready";
+        Console.WriteLine($"every key {took.TotalSeconds:0.0} s after the last pod was ready");
     }
 }

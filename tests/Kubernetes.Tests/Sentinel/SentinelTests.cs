@@ -26,10 +26,7 @@ public sealed class SentinelTests : IAsyncLifetime
     }
 
     [LabFact]
-    public Task Up_Scenario_MastersPodDeleted_LosesNothing() => ScenarioRuns.OfAsync(
-        "sentinel-in-memory", "the stack file, and the master's pod deleted under load", LosesNothingAsync);
-
-    private async Task<string> LosesNothingAsync()
+    public async Task Up_Scenario_MastersPodDeleted_LosesNothing()
     {
         const string Annotations = "{ pulumi.com/skipAwait: \"true\" }";
         const string Service =
@@ -77,7 +74,7 @@ public sealed class SentinelTests : IAsyncLifetime
         (await _project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Empty(await _project.ObjectsAsync());
         TimeLimitException.ThrowIfOver(s_failover, longest, "a write");
-        return $"a write waited {longest.TotalMilliseconds:0} ms at most; none lost";
+        Console.WriteLine($"a write waited {longest.TotalMilliseconds:0} ms at most; none lost");
     }
 
     private void Write(string more) => _project.WriteDeployment(Name, $$"""

@@ -50,8 +50,7 @@ public sealed class StandaloneTests : IAsyncLifetime
         await using (var client = await ConnectAsync())
         {
             await client.WriteAsync("key", Keys, Poll.Healing);
-            await ScenarioRuns.OfAsync("standalone-on-nfs", $"the pod of a {workload} deleted", () =>
-                DeleteThePodAsync(client));
+            await DeleteThePodAsync(client);
             await client.WriteAsync("after", Keys, Poll.Healing);
 
             var old = await PodAsync();
@@ -94,7 +93,7 @@ public sealed class StandaloneTests : IAsyncLifetime
         Assert.Equal(("Bound", Volume), ((string)claim["status"]!["phase"]!, (string)claim["spec"]!["volumeName"]!));
     }
 
-    private async Task<string> DeleteThePodAsync(ProxyClient client)
+    private async Task DeleteThePodAsync(ProxyClient client)
     {
         var before = await PodAsync();
 
@@ -104,7 +103,6 @@ public sealed class StandaloneTests : IAsyncLifetime
             async () => await PodAsync() is { Ready: true } now && now.Uid != before.Uid
                 && await client.CountAsync("key", Keys) == Keys,
             Poll.Healing, () => "every key, from another pod");
-        return "every key is there";
     }
 
     private Task<ProxyClient> ConnectAsync() => _project.ConnectAsync(_name, Port);

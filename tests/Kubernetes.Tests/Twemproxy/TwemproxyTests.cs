@@ -62,15 +62,13 @@ public sealed class TwemproxyTests : IAsyncLifetime
         (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
         await PreviewRingChangesAsync();
-        await ScenarioRuns.OfAsync(
-            "twemproxy-on-nfs", "4 to 6 to 4 shards under load, up killed twice", () => OutAndInAsync(client));
-        await ScenarioRuns.OfAsync("twemproxy-on-nfs", "the pods of all shards deleted", () =>
-            MoveAllShardsAsync(client));
-        await ScenarioRuns.OfAsync("twemproxy-on-nfs", "a proxy's pod deleted", () => LoseAProxyAsync(client));
+        await OutAndInAsync(client);
+        await MoveAllShardsAsync(client);
+        await LoseAProxyAsync(client);
     }
 
     /// <summary>4 -> 6 -> 4 shards, with clients all the time: every key has its last acknowledged value.</summary>
-    private async Task<string> OutAndInAsync(ProxyClient client)
+    private async Task OutAndInAsync(ProxyClient client)
     {
         await using var workload = ProxyWorkload.Start(ConnectAsync);
         await workload.GoesOnAsync(Poll.Healing);
@@ -94,8 +92,9 @@ public sealed class TwemproxyTests : IAsyncLifetime
         await workload.GoesOnAsync(Poll.Healing);
         await ServesAsync(client, "key");
         Assert.Empty(await workload.FindWrongAsync());
-        return $"a write waited {longestOut.TotalMilliseconds:0} ms at most, {longestIn.TotalMilliseconds:0} ms with "
-            + $"the killed ones; none of {workload.Acknowledged} lost";
+        Console.WriteLine(
+            $"a write waited {longestOut.TotalMilliseconds:0} ms at most, {longestIn.TotalMilliseconds:0} ms with "
+            + $"the killed ones; none of {workload.Acknowledged} lost");
     }
 
     /// <summary>kill -9 of up so long after it has begun to move keys; the next one continues.</summary>
@@ -119,7 +118,7 @@ public sealed class TwemproxyTests : IAsyncLifetime
     }
 
     /// <summary>Every shard gets a new address; the proxies that run find them by their names.</summary>
-    private async Task<string> MoveAllShardsAsync(ProxyClient client)
+    private async Task MoveAllShardsAsync(ProxyClient client)
     {
         var (shards, proxies) = (await PodsAsync(ShardLabel), await PodsAsync(ProxyLabel));
         Assert.Equal((Shards, 2), (shards.Count, proxies.Count));
@@ -135,11 +134,10 @@ public sealed class TwemproxyTests : IAsyncLifetime
         Assert.Empty(moved.Values.Select(pod => pod.Address).Intersect(shards.Values.Select(pod => pod.Address)));
         Assert.Equal(proxies.Keys.Order(), (await PodsAsync(ProxyLabel)).Keys.Order());
         await client.WriteAsync("after", Keys, Poll.Healing);
-        return "the same proxies serve every key";
     }
 
     /// <summary>One proxy goes, and another comes: clients only connect again.</summary>
-    private async Task<string> LoseAProxyAsync(ProxyClient client)
+    private async Task LoseAProxyAsync(ProxyClient client)
     {
         await Poll.UntilAsync(
             async () => (await PodsAsync(ProxyLabel)).Values.Count(pod => pod.Ready) == 2, Poll.Healing,
@@ -159,7 +157,6 @@ public sealed class TwemproxyTests : IAsyncLifetime
             Poll.Healing, () => $"another proxy in the place of {gone}");
         await ServesAsync(client, "key");
         await ServesAsync(client, "after");
-        return "";
     }
 
     /// <summary>A connection may break with its proxy, and a busy machine may cost a shard its 400 ms; the next one

@@ -59,9 +59,9 @@ public sealed class ZookeeperTests : IAsyncLifetime
         (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
         await RefuseEvenAsync();
-        await ScenarioRuns.OfAsync("zookeeper-on-nfs", "the leader's pod deleted", () => LoseTheLeaderAsync(session));
-        await ScenarioRuns.OfAsync("zookeeper-on-nfs", "3 to 5 to 3 servers under load", () => OutAndInAsync(session));
-        await ScenarioRuns.OfAsync("zookeeper-on-nfs", "all pods deleted at once", LoseAllPodsAsync);
+        await LoseTheLeaderAsync(session);
+        await OutAndInAsync(session);
+        await LoseAllPodsAsync();
 
         (await _project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Empty(await _project.ObjectsAsync());
@@ -138,7 +138,7 @@ public sealed class ZookeeperTests : IAsyncLifetime
     }
 
     /// <summary>The session goes on at another server, and so do its ephemeral nodes.</summary>
-    private async Task<string> LoseTheLeaderAsync(ZookeeperClient session)
+    private async Task LoseTheLeaderAsync(ZookeeperClient session)
     {
         var id = session.SessionId;
         var leader = (await RolesAsync(3)).Single(role => role.Value == "leader").Key;
@@ -148,11 +148,10 @@ public sealed class ZookeeperTests : IAsyncLifetime
         await session.WriteAsync(PathOf(0), ValueOf(0));
         Assert.Equal((id, (long?)id), (session.SessionId, await session.OwnerAsync(Alive)));
         await HealedAsync(3);
-        return "the session and its ephemeral node live on";
     }
 
     /// <summary>3 -> 5 -> 3, and a client writes all the time: a majority serves throughout.</summary>
-    private async Task<string> OutAndInAsync(ZookeeperClient session)
+    private async Task OutAndInAsync(ZookeeperClient session)
     {
         var id = session.SessionId;
         await using var workload = await ZookeeperWorkload.StartAsync(new ZookeeperClient(_address));
@@ -180,11 +179,12 @@ public sealed class ZookeeperTests : IAsyncLifetime
 
         Assert.Equal(last, int.Parse(await session.ReadAsync(ZookeeperWorkload.Path), CultureInfo.InvariantCulture));
         Assert.Equal((id, (long?)id), (session.SessionId, await session.OwnerAsync(Alive)));
-        return $"a write waited {longestOut.TotalMilliseconds:0} and {longestIn.TotalMilliseconds:0} ms at most; "
-            + "none lost";
+        Console.WriteLine(
+            $"a write waited {longestOut.TotalMilliseconds:0} and {longestIn.TotalMilliseconds:0} ms at most; "
+            + "none lost");
     }
 
-    private async Task<string> LoseAllPodsAsync()
+    private async Task LoseAllPodsAsync()
     {
         await _project.DeletePodsAsync(
             "-l", $"app.kubernetes.io/instance={_name}", "--grace-period=0", "--force");
@@ -194,7 +194,6 @@ public sealed class ZookeeperTests : IAsyncLifetime
         for (var i = 0; i < Nodes; i++)
             Assert.Equal(ValueOf(i), await client.ReadAsync(PathOf(i)));
         Assert.NotEqual("0", await client.ReadAsync(ZookeeperWorkload.Path));
-        return "every node is there";
     }
 
     private async Task HealedAsync(int servers) => await Poll.UntilAsync(
