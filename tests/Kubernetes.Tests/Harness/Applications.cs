@@ -7,6 +7,8 @@ internal sealed class Applications : IAsyncDisposable
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(20);
     private readonly Dictionary<string, ClientApp> _byConnection = [];
 
+    public ClientApp this[string connection] => _byConnection[connection];
+
     /// <summary>Starts them with the names and addresses that a pod of the project's namespace has.</summary>
     /// <param name="project">The deployed project.</param>
     /// <param name="connections">Keys of the stack's output <c>connectionStrings</c>.</param>
@@ -16,6 +18,14 @@ internal sealed class Applications : IAsyncDisposable
     /// <summary>Starts them outside of the Kubernetes cluster.</summary>
     public static Task<Applications> OutsideAsync(CliProject project, params string[] connections) =>
         StartAsync(connections, connection => ClientApp.OutsideAsync(project, connection, s_pause));
+
+    /// <summary>Gives each application the connection string that the stack has now, as a new deployment would.
+    /// </summary>
+    public async Task ReconnectAsync()
+    {
+        foreach (var (connection, application) in _byConnection)
+            await application.ConnectAsync(connection);
+    }
 
     /// <summary>Waits until each application has many more acknowledged writes.</summary>
     public Task GoOnAsync() => Task.WhenAll(_byConnection.Values.Select(application => application.GoesOnAsync()));

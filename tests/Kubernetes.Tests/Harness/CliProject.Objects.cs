@@ -53,6 +53,11 @@ internal sealed partial class CliProject
             Poll.Healing, () => $"the end of pods {string.Join(' ', which)}");
     }
 
+    /// <summary>Evicts a pod as a drain does: again and again, until its disruption budget allows it.</summary>
+    public Task EvictAsync(LivePod pod) => Poll.UntilAsync(
+        () => _api.TryEvictAsync(pod.Name, pod.Uid, CancellationToken.None), Poll.Healing,
+        () => $"the eviction of {pod.Name}");
+
     /// <summary>Deletes pods of StatefulSets at the same time, and waits until their successors are ready.</summary>
     public async Task ReplacePodsAsync(params string[] pods)
     {
@@ -71,6 +76,27 @@ internal sealed partial class CliProject
                 return unready.Length == 0;
             },
             Poll.Healing, () => $"ready pods {string.Join(' ', unready)}");
+    }
+
+    /// <summary>Waits until a container of a pod has logged this text. The pod may not have started yet.</summary>
+    public Task WaitForLogAsync(string pod, string text, string container = "agent")
+    {
+        var log = "";
+        return Poll.UntilAsync(
+            async () =>
+            {
+                try
+                {
+                    log = await _api.LogsAsync(pod, container);
+                }
+                catch (KubeException notStarted)
+                {
+                    log = notStarted.Message;
+                }
+
+                return log.Contains(text, StringComparison.Ordinal);
+            },
+            Poll.Healing, () => $"\"{text}\" in the log of {pod}:\n{log}");
     }
 
     /// <summary>The folder of a pod's volume on this machine.</summary>
@@ -123,6 +149,19 @@ internal sealed partial class CliProject
         return list["items"]!.AsArray().Where(o => !IsKubernetesOwn(o!)).ToDictionary(
             o => $"{o!["kind"]}/{o["metadata"]!["name"]}",
             o => ((string)o!["metadata"]!["uid"]!, (string)o["metadata"]!["resourceVersion"]!));
+    }
+
+    /// <summary>Waits until the namespace has exactly these objects, each as "kind/name".</summary>
+    public Task WaitUntilOnlyAsync(params string[] objects)
+    {
+        HashSet<string> found = [];
+        return Poll.UntilAsync(
+            async () =>
+            {
+                found = [.. (await ObjectsAsync()).Keys];
+                return found.SetEquals(objects);
+            },
+            Poll.Healing, () => $"only {string.Join(' ', objects)}, but there is {string.Join(' ', found)}");
     }
 
     private static async Task<T> ReadAsync<T>(Task<T> request)

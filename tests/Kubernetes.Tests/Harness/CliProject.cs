@@ -84,8 +84,11 @@ internal sealed partial class CliProject : IAsyncDisposable
     /// <summary>Writes a stack file with one deployment of any kind.</summary>
     /// <param name="name">The deployment's.</param>
     /// <param name="lines">What stands below its name.</param>
-    public void WriteDeployment(string name, string lines) =>
-        WriteDeployments($"{name}:\n  {lines.Replace("\n", "\n  ")}");
+    public void WriteDeployment(string name, string lines) => WriteDeployments((name, lines));
+
+    /// <summary>Writes a stack file with several deployments: their names, and the lines below each name.</summary>
+    public void WriteDeployments(params IEnumerable<(string Name, string Lines)> deployments) => WriteDeployments(
+        string.Join('\n', deployments.Select(entry => $"{entry.Name}:\n  {entry.Lines.Replace("\n", "\n  ")}")));
 
     /// <summary>Writes a stack file with these lines below <c>redis-infra:redis</c>.</summary>
     public void WriteDeployments(string lines) => Save($"""
@@ -165,6 +168,15 @@ internal sealed partial class CliProject : IAsyncDisposable
 
         var all = (await _outputs).Succeeded().Output;
         return (string?)JsonNode.Parse(all[all.IndexOf('{')..])![output]?[key];
+    }
+
+    /// <summary>The connection strings that the stack has now, by these keys.</summary>
+    public async Task<Dictionary<string, string>> ConnectionStringsAsync(params string[] keys)
+    {
+        var connectionStrings = new Dictionary<string, string>();
+        foreach (var key in keys)
+            connectionStrings[key] = (await OutputAsync("connectionStrings", key))!;
+        return connectionStrings;
     }
 
     public async ValueTask DisposeAsync()
