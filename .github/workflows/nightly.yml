@@ -6,7 +6,8 @@ on:
   workflow_dispatch:
 permissions: {}
 jobs:
-  # Together, the groups are "./redisinfra test all". Each has a job of its own, because a job ends after 6 hours.
+  # Together, the main tests and the features are "./redisinfra test all". The soak tests are divided, because a job
+  # ends after 6 hours.
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 355
@@ -15,7 +16,27 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [unit, redis, kubernetes, soak]
+        name:
+          - "" # the main tests
+          - cluster
+          - scaling
+          - sentinel
+          - twemproxy
+          - zookeeper
+          - backups
+          - takeover
+          - versions
+          - monitoring
+          - storage
+          - changes
+          - agents
+          - security
+          - engine
+          - packages
+          - kubernetes
+        include:
+          - { name: soak, filter: FullyQualifiedName~.Reliability. }
+          - { name: soak, filter: FullyQualifiedName!~.Reliability. }
     # The lab needs Debian 12, root, the machine's cgroups, and a folder that isn't on overlayfs.
     container:
       image: docker.io/library/debian:bookworm
@@ -24,7 +45,8 @@ jobs:
     env:
       PulumiSdk: stand-ins
       LAB_HOME: /lab
-      GROUP: ${{ matrix.group }}
+      NAME: ${{ matrix.name }}
+      FILTER: ${{ matrix.filter }}
     steps:
       - run: |
           apt-get update
@@ -39,7 +61,7 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      - run: ./redisinfra test "$GROUP"
+      - run: ./redisinfra test ${NAME:+"$NAME"} ${FILTER:+--filter "$FILTER"}
 
   smoke:
     runs-on: ubuntu-24.04
@@ -61,6 +83,7 @@ jobs:
       - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
         with:
           cluster_name: kind
+          config: tests/smoke/kind.yaml
       - run: |
           docker build --tag localhost/twemproxy:smoke infra/images/twemproxy
           kind load docker-image localhost/twemproxy:smoke

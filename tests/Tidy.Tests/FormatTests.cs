@@ -4,6 +4,7 @@ namespace Tidy.Tests;
 /// All code has the style of .editorconfig. The compiler checks names, braces and usings; this checks the layout, which
 /// <c>dotnet format whitespace --folder</c> corrects.
 /// </summary>
+[Trait("Category", "Default")]
 public class FormatTests
 {
     [Fact]

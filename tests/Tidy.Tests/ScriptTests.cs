@@ -24,6 +24,7 @@ public class ScriptTests
 
     /// <summary>With the settings of .shellcheckrc.</summary>
     [ShellCheckFact]
+    [Trait("Category", "Default")]
     public Task Script_Always_PassesShellCheck() => Tool.PassesAsync(
         "shellcheck",
         ["--severity=warning", "--format=gcc", .. Scripts.Where(s => !s.IsGenerated).Select(s => s.FullPath)]);

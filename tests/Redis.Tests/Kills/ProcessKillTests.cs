@@ -6,7 +6,7 @@ namespace Redis.Tests.Kills;
 /// <summary>
 /// kill -9 of <c>redisinfra cluster rebalance</c> and <c>drain --keep</c> at drawn points, under a client workload;
 /// some of the runs that resume are killed, too. Few in CI; the whole count:
-/// REDISINFRA_ALL_KILLS=1 ./redisinfra test redis.
+/// REDISINFRA_ALL_KILLS=1 ./redisinfra test scaling.
 /// </summary>
 public sealed class ProcessKillTests(ITestOutputHelper output)
 {

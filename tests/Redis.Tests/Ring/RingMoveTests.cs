@@ -27,7 +27,7 @@ public sealed class RingMoveTests : RingScene
         await AssertAllAsync();
     }
 
-    /// <summary>kill -9 of our process anywhere; 30 times with REDISINFRA_KILLS=30 ./redisinfra test redis.</summary>
+    /// <summary>kill -9 of our process anywhere; 30 times with the variable REDISINFRA_KILLS=30.</summary>
     [Fact]
     public async Task RunAsync_KilledAnywhere_TheNextRunContinues()
     {

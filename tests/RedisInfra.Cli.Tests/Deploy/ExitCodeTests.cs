@@ -4,6 +4,7 @@ using RedisInfra.Cli.Common;
 namespace RedisInfra.Cli.Tests.Deploy;
 
 /// <summary>The whole command line as a process of its own, where no Kubernetes answers.</summary>
+[Trait("Category", "Default")]
 public sealed class ExitCodeTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-cli-").FullName;

@@ -3,6 +3,7 @@ using RedisInfra.Cli.Common;
 
 namespace RedisInfra.Cli.Tests.Packages;
 
+[Trait("Category", "Default")]
 public class OfficialPackagesTests
 {
     /// <summary>It restores nothing, because many machines can't get these packages.</summary>

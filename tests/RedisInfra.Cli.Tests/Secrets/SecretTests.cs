@@ -6,6 +6,7 @@ namespace RedisInfra.Cli.Tests.Secrets;
 /// <summary>
 /// Passwords appear only in Secrets of Kubernetes and, encrypted, in the state. The lab has a test with running pods.
 /// </summary>
+[Trait("Category", "Default")]
 public sealed class SecretTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-secrets-").FullName;

@@ -21,7 +21,7 @@ public class TestResultTests
                 </Results></TestRun>
                 """);
             var tests = TestResult.Read(file);
-            Assert.Equal("2 passed, 2 failed, 1 skipped", TestCounts.Of(tests).ToString());
+            Assert.Equal("2 passed, 2 failed, 1 skipped", TestCounts.Count(tests).ToString());
             Assert.Equal(new TestResult("E.F", TestOutcome.Passed, TimeSpan.FromSeconds(62.5)), tests[1]);
             Assert.Equal("1 isn't 2\nat A.B()", tests[2].Reason);
         }

@@ -4,59 +4,102 @@ using Spectre.Console;
 
 namespace RedisInfra.Runner.Testing;
 
-/// <summary><c>redisinfra test [unit|redis|kubernetes|soak|all]</c>.</summary>
+/// <summary><c>redisinfra test [unit | FEATURE... | all | soak]</c>.</summary>
 internal static class TestCommand
 {
-    private const string All = "all";
+    private static readonly Choice[] s_choices =
+    [
+        new("unit", "the quick unit tests, without servers or analyzers", TestPlan.Unit),
+        .. Features.All.Select(feature => new Choice(feature.Name, feature.Description, TestPlan.ForFeature(feature))),
+        new("all", "everything except soak tests", TestPlan.All),
+        new("soak", "long simulations, and the same faults again and again: hours", TestPlan.Soak),
+    ];
+
+    private static string ListOfChoices =>
+        string.Join('\n', s_choices.Select(choice => $"  {choice.Name,-11} {choice.Description}"));
 
     public static Command Create(IAnsiConsole console)
     {
-        var group = new Argument<string[]>("group")
-        {
-            Description = "What to run: unit, redis (real servers), kubernetes (the lab), soak (what takes long, "
-                + "and the same faults again and again: hours), all. When left out: the tests of every run, "
-                + "which take about 20 minutes.",
-            Arity = ArgumentArity.ZeroOrMore,
-        };
-        group.AcceptOnlyFromAmong([.. TestGroup.All.Select(g => g.Name), All]);
+        var names = CreateNames();
         var filter = new Option<string?>("--filter")
         {
-            Description = "Only tests that match, as in dotnet test; of all but soak when no group is named.",
+            Description = "Only tests that match, as in dotnet test. Without a name, it selects from all.",
         };
-        var record = new Option<FileInfo>("--record")
+        var noLab = new Option<bool>("--no-lab") { Description = "Leave out the tests that need the lab." };
+        var budget = new Option<uint?>("--budget")
         {
-            Description = "A Markdown file: what the tests ran of the scenarios goes into its table.",
+            Description = "After the main tests, run features in the order of --show-order. After the first feature, "
+                + "none starts later than this many minutes into the run.",
+            HelpName = "minutes",
         };
-        record.AcceptExistingOnly();
-        var share = new Option<uint?>("--share")
+        var showOrder = new Option<bool>("--show-order")
         {
-            Description = "Run a share of the tests that aren't in every run. Any number selects one.",
+            Description = "Print the order of the features for this commit, and run nothing.",
         };
-        var durations = new Option<bool>("--record-durations")
+        var command = new Command("test", "Run the project's own tests.") { names, filter, noLab, budget, showOrder };
+        command.SetAction(async (parsed, token) =>
         {
-            Description = $"Write how long the tests took to tests/{Shares.File}, from which the shares are made.",
-        };
-        var command = new Command("test", "Run the project's own tests.") { group, filter, share, record, durations };
-        command.Validators.Add(result =>
-        {
-            if (result.GetResult(share) is not null && result.GetResult(group) is { Tokens.Count: > 0 })
-                result.AddError("--share selects tests of all groups. Leave out the group.");
-        });
-        command.SetAction((parsed, token) =>
-        {
-            var groups = parsed.GetValue(share) is { } number
-                ? TestGroup.Others((int)(number % int.MaxValue))
-                : Choose(parsed.GetValue(group) ?? [], parsed.GetValue(filter) is not null);
-            return new TestRunner(console, Repository.Root, TimeProvider.System)
-                .RunAsync(groups, parsed.GetValue(filter), parsed.GetValue(record), parsed.GetValue(durations), token);
+            if (parsed.GetValue(showOrder))
+                return await ShowOrderAsync(console, token);
+
+            var chosenNames = parsed.GetValue(names) ?? [];
+            var plan = Choose(chosenNames, parsed.GetValue(filter));
+            if (parsed.GetValue(noLab))
+                plan = plan.Without(Suite.Lab);
+
+            var runner = new TestRunner(console, Repository.Root, TimeProvider.System);
+            if (parsed.GetValue(budget) is not { } minutes)
+                return await runner.RunAsync(plan, token);
+
+            if (plan != TestPlan.Main)
+                throw new RefusedException("--budget chooses the tests. Leave out names, --filter and --no-lab.");
+
+            var order = await FindOrderAsync(token);
+            return await runner.RunWithFeaturesAsync(order, TimeSpan.FromMinutes(minutes), token);
         });
         return command;
     }
 
-    internal static IReadOnlyList<TestGroup> Choose(string[] names, bool isFiltered) => names switch
+    internal static TestPlan Choose(string[] names, string? filter)
     {
-        [] when isFiltered => [.. TestGroup.All.Where(group => group.Name != "soak")],
-        [] => TestGroup.Default,
-        _ => [.. TestGroup.All.Where(group => names.Contains(group.Name) || names.Contains(All))],
-    };
+        if (names.Length == 0)
+            return filter is null ? TestPlan.Main : TestPlan.All.Where(filter);
+
+        var plan = s_choices.Where(choice => names.Contains(choice.Name))
+            .Select(choice => choice.Plan)
+            .Aggregate((first, second) => first.Union(second));
+        return filter is null ? plan : plan.Where(filter);
+    }
+
+    private static Argument<string[]> CreateNames()
+    {
+        var names = new Argument<string[]>("names")
+        {
+            Description = $"What to run. Without a name, the main tests run.\n{ListOfChoices}",
+            Arity = ArgumentArity.ZeroOrMore,
+        };
+        names.Validators.Add(result =>
+        {
+            var unknown = result.Tokens.Select(token => token.Value).Except(s_choices.Select(choice => choice.Name));
+            if (unknown.FirstOrDefault() is { } name)
+                result.AddError($"There are no tests named \"{name}\". Choose from:\n{ListOfChoices}");
+        });
+        return names;
+    }
+
+    private static async Task<int> ShowOrderAsync(IAnsiConsole console, CancellationToken cancellationToken)
+    {
+        foreach (var ranked in await FindOrderAsync(cancellationToken))
+        {
+            var reason = ranked.IsChanged ? $"changed, weight {ranked.Weight:F1}" : "in rotation";
+            console.WriteLine($"{ranked.Feature.Name,-11} {reason}");
+        }
+
+        return ExitCodes.Done;
+    }
+
+    private static async Task<IReadOnlyList<RankedFeature>> FindOrderAsync(CancellationToken cancellationToken) =>
+        FeatureOrder.Choose(await RecentChanges.ReadAsync(Repository.Root, cancellationToken));
+
+    private sealed record Choice(string Name, string Description, TestPlan Plan);
 }

@@ -3,9 +3,11 @@ namespace RedisInfra.Runner.Testing;
 /// <summary>How many tests passed, failed and were skipped.</summary>
 internal readonly record struct TestCounts(int Passed, int Failed, int Skipped)
 {
-    public static TestCounts Of(IEnumerable<TestResult> tests)
+    public static TestCounts Count(IEnumerable<TestResult> tests) => Count(tests.Select(test => test.Outcome));
+
+    public static TestCounts Count(IEnumerable<TestOutcome> outcomes)
     {
-        var counts = tests.CountBy(test => test.Outcome).ToDictionary();
+        var counts = outcomes.CountBy(outcome => outcome).ToDictionary();
         return new(
             counts.GetValueOrDefault(TestOutcome.Passed), counts.GetValueOrDefault(TestOutcome.Failed),
             counts.GetValueOrDefault(TestOutcome.Skipped));

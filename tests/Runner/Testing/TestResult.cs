@@ -25,8 +25,8 @@ internal sealed record TestResult(string Name, TestOutcome Outcome, TimeSpan Too
     public bool MayRunAgain => Outcome == TestOutcome.Failed && Reason.Split(" : ")[0]
         is "RedisInfra.Tests.TimeLimitException" or "RedisInfra.Tests.SurroundingsException";
 
-    /// <summary>The full name of a test's method: its name without arguments.</summary>
-    public static string MethodOf(string name) => name.Split('(')[0];
+    /// <summary>The full name of a test's class: the test's name without its method and arguments.</summary>
+    public static string ClassOf(string name) => string.Join('.', name.Split('(')[0].Split('.').SkipLast(1));
 
     /// <summary>The results in a .trx file; one that is neither passed nor skipped failed.</summary>
     public static IReadOnlyList<TestResult> Read(string trx)

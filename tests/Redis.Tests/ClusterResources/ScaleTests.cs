@@ -9,7 +9,7 @@ using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
 
-namespace Redis.Tests.Provider;
+namespace Redis.Tests.ClusterResources;
 
 /// <summary>ClusterDrain and ClusterTopology together, as an engine calls them when shards come and go.</summary>
 public sealed class ScaleTests : IAsyncLifetime

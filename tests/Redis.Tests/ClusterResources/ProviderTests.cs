@@ -6,7 +6,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
 
-namespace Redis.Tests.Provider;
+namespace Redis.Tests.ClusterResources;
 
 /// <summary>ClusterTopology against real servers, as an engine calls it.</summary>
 public sealed class ProviderTests : IAsyncLifetime

@@ -1,0 +1,69 @@
+using System.Text.RegularExpressions;
+using RedisInfra.Cli.Common;
+
+namespace RedisInfra.Runner.Testing;
+
+/// <summary>Runs tests of a suite that is built, with one <c>dotnet test</c>, and reads its .trx file.</summary>
+internal static partial class DotNetTest
+{
+    /// <summary>If no test starts or ends for this long, a test hangs: the run is ended, and names it.</summary>
+    private const string HangLimit = "17m", SoakHangLimit = "45m";
+
+    /// <summary>The end of the output says why a run was aborted.</summary>
+    private const int LastLines = 25;
+
+    /// <summary>A filter for just these tests.</summary>
+    public static string FilterFor(IEnumerable<TestResult> tests) =>
+        string.Join('|', tests.Select(test => $"DisplayName={Special().Replace(test.Name, @"\$0")}"));
+
+    /// <param name="root">The repository.</param>
+    /// <param name="suite">Its projects run side by side.</param>
+    /// <param name="filter">Which of its tests, as in dotnet test.</param>
+    /// <param name="output">Gets each line that the tool prints.</param>
+    /// <param name="cancellationToken">Ends the tests.</param>
+    public static async Task<SuiteResult> RunAsync(
+        string root, Suite suite, string filter, Action<string> output, CancellationToken cancellationToken)
+    {
+        var folder = Directory.CreateTempSubdirectory("redisinfra-test-");
+        try
+        {
+            var trx = Path.Combine(folder.FullName, "results.trx");
+            var lines = new List<string>();
+            // Unit tests run beside tests with real servers, whose timeouts must not expire for lack of a processor.
+            var niceness = suite == Suite.Unit ? "5" : "0";
+            var exit = await Child.RunAsync(
+                "nice",
+                [
+                    "-n", niceness, "env", "DOTNET_CLI_UI_LANGUAGE=en", DotNet.Program,
+                    "test", .. suite.FindProjects(root).Select(AssemblyIn), "--filter", filter,
+                    "--logger", "console;verbosity=normal", "--logger", $"trx;LogFileName={trx}",
+                    "--results-directory", folder.FullName, "--blame-hang-dump-type", "none",
+                    "--blame-hang-timeout", filter.Contains(TestPlan.SoakFilter) ? SoakHangLimit : HangLimit,
+                    "--", "RunConfiguration.MaxCpuCount=0",
+                ],
+                line =>
+                {
+                    lines.Add(line);
+                    output(line);
+                },
+                cancellationToken);
+
+            var result = new SuiteResult(suite, File.Exists(trx) ? TestResult.Read(trx) : []);
+            var wasAborted = lines.Any(line => line.StartsWith("Test Run Aborted", StringComparison.Ordinal));
+            var failedWithoutReason = exit != ExitCodes.Done && !result.Failed.Any();
+            return wasAborted || failedWithoutReason
+                ? result.WithObstacle("the run was aborted", string.Join('\n', lines.TakeLast(LastLines)))
+                : result;
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private static string AssemblyIn(string project) =>
+        Path.Combine(project, "bin", "Release", "net10.0", $"{Path.GetFileName(project)}.dll");
+
+    [GeneratedRegex(@"[\\()&|=!~]")]
+    private static partial Regex Special();
+}

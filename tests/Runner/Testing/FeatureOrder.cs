@@ -1,0 +1,60 @@
+namespace RedisInfra.Runner.Testing;
+
+/// <summary>Decides in which order continuous integration runs the features. It only has time for a few.</summary>
+internal static class FeatureOrder
+{
+    /// <summary>
+    /// The most changed feature comes first, then the other changed features, and then the rest. The last two groups
+    /// start at a place that depends on the commit, so that successive commits don't always run the same features.
+    /// </summary>
+    public static IReadOnlyList<RankedFeature> Choose(RecentChanges changes)
+    {
+        var ranked = Features.All
+            .Select(feature => new RankedFeature(feature, Weigh(feature, changes.Commits)))
+            .OrderByDescending(candidate => candidate.Weight)
+            .ToList();
+        var changed = ranked.Where(candidate => candidate.IsChanged).ToList();
+        var unchanged = ranked.Where(candidate => !candidate.IsChanged).ToList();
+        return
+        [
+            .. changed.Take(1),
+            .. Rotate([.. changed.Skip(1)], changes.Rotation),
+            .. Rotate(unchanged, changes.Rotation),
+        ];
+    }
+
+    /// <summary>
+    /// A newer commit counts more than an older commit. Its weight is divided among its files, so that a commit that
+    /// renames something everywhere doesn't outweigh the others.
+    /// </summary>
+    private static double Weigh(Feature feature, IReadOnlyList<IReadOnlyList<string>> commits)
+    {
+        var weight = 0.0;
+        foreach (var (age, files) in commits.Index())
+        {
+            var owners = files.Select(Features.FindForFile).OfType<Feature>().ToList();
+            if (!owners.Contains(feature))
+                continue;
+
+            var part = (double)owners.Count(owner => owner == feature) / owners.Count;
+            weight += part * (commits.Count - age);
+        }
+
+        return weight;
+    }
+
+    private static List<RankedFeature> Rotate(List<RankedFeature> features, int rotation)
+    {
+        if (features.Count == 0)
+            return features;
+
+        var first = rotation % features.Count;
+        return [.. features[first..], .. features[..first]];
+    }
+}
+
+/// <summary>A feature, and how much the recent commits have changed it.</summary>
+internal sealed record RankedFeature(Feature Feature, double Weight)
+{
+    public bool IsChanged => Weight > 0;
+}

@@ -1,0 +1,58 @@
+namespace RedisInfra.Runner.Testing;
+
+/// <summary>The table of features. Together with the main tests, they have all tests except soak tests.</summary>
+internal static class Features
+{
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        new("cluster", "how a Redis Cluster forms, fails over and heals",
+            ["Cluster", "ClusterMembers", "Commands", "Discovery", "Formation", "Repair", "Verification"]),
+        new("scaling", "adding and removing the shards of a cluster, and moving slots",
+            ["Scaling", "Bench", "ClusterResources", "Kills", "Migration", "Rebalancing", "Removal", "Simulation"]),
+        new("sentinel", "Sentinel sets and their proxies", ["Sentinel", "SentinelSets"]),
+        new("twemproxy", "pools, their proxies, and changes of a ring", ["Twemproxy", "Proxies", "Ring", "Rings"]),
+        new("zookeeper", "ZooKeeper ensembles", ["Zookeeper"]),
+        new("backups", "backups and restores", ["Backups"]),
+        new("takeover", "taking over an existing Redis", ["Takeover", "Inspect"]),
+        new("versions", "versions of Redis and Valkey, modules, and client libraries",
+            ["Versions", "Client", "Clients", "Connection", "Redis", "Resp"]),
+        new("monitoring", "exporters, alerts and dashboards", ["Monitoring"]),
+        new("storage", "volumes, data folders and persistence, and standalone servers",
+            ["Storage", "Folders", "Persistence", "Repairs", "Standalone"]),
+        new("changes", "restarts in order, checks of the data, and drift", ["Changes", "Files", "Previews", "Rollout"]),
+        new("agents", "pods and their agents",
+            ["Agents", "Pods", "Servers", "RedisInfra.Agent", "RedisInfra.Agent.Loader"]),
+        new("security", "TLS, users, passwords, and access over the network",
+            ["Security", "Copies", "Network", "Secrets", "Services", "Tls", "Users"]),
+        new("engine", "the command line, the Pulumi engine and its stand-ins",
+            ["Engine", "Deploy", "Identity", "Provider", "RedisInfra.Cli", "stacks", "stand-ins"]),
+        new("packages", "the release, the examples, and other languages",
+            ["Packages", "Construction", "Languages", "examples"]),
+        new("kubernetes", "the Kubernetes API, preflight checks, and the lab with its node faults",
+            ["Api", "Infrastructure", "Preflight", "RedisInfra.Kubernetes", "Lab", "lab"]),
+    ];
+
+    /// <summary>Folders with code that many features use, or with only main tests or soak tests.</summary>
+    public static IReadOnlyList<string> SharedFolders { get; } =
+    [
+        "Common", "Copying", "Diagnostics", "Nodes", "RedisInfra.Cli.Common", "Shared", "Tracking", "commands",
+        "images", "Harness", "Overview", "Reliability",
+    ];
+
+    /// <summary>
+    /// The feature that a file of the repository belongs to, or null. The innermost folder that a feature names
+    /// decides, so Cluster/Migration belongs to scaling.
+    /// </summary>
+    public static Feature? FindForFile(string path) =>
+        path.Split('/').SkipLast(1).Select(FindForFolder).LastOrDefault(feature => feature is not null);
+
+    /// <summary>The feature that runs a test, or null. The first folder below the test's project decides.</summary>
+    public static Feature? FindForTest(string fullName) =>
+        All.FirstOrDefault(feature => feature.Folders.Any(folder => fullName.Contains(NamespacePart(folder))));
+
+    /// <summary>What the full names of all tests in a folder contain.</summary>
+    public static string NamespacePart(string folder) => $".Tests.{folder}.";
+
+    private static Feature? FindForFolder(string folder) =>
+        All.FirstOrDefault(feature => feature.Folders.Contains(folder));
+}

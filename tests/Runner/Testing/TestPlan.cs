@@ -1,0 +1,71 @@
+namespace RedisInfra.Runner.Testing;
+
+/// <summary>Which tests run. The trait Category and the folder of a test decide: see docs/contributing.md.</summary>
+/// <param name="Filters">The filter for <c>dotnet test</c> of each suite that runs.</param>
+internal sealed record TestPlan(IReadOnlyDictionary<Suite, string> Filters)
+{
+    public const string SoakFilter = "Category=Soak";
+    private const string NotSoak = "Category!=Soak";
+    private const string MainUnitTests = $"Category!=Slow&{NotSoak}";
+    private const string MainServerTests = $"Category=Default&{NotSoak}";
+
+    /// <summary><c>redisinfra test unit</c>.</summary>
+    public static TestPlan Unit { get; } =
+        new(new Dictionary<Suite, string> { [Suite.Unit] = $"Category!=Default&{MainUnitTests}" }) { IsQuick = true };
+
+    /// <summary><c>redisinfra test</c>.</summary>
+    public static TestPlan Main { get; } = Create(MainUnitTests, MainServerTests);
+
+    public static TestPlan All { get; } = Create(NotSoak, NotSoak);
+
+    public static TestPlan Soak { get; } = Create(SoakFilter, SoakFilter);
+
+    /// <summary>Whether it only has the quick unit tests, which need no analyzers and no other program.</summary>
+    public bool IsQuick { get; private init; }
+
+    /// <summary>
+    /// The tests in the folders of a feature, and all quick unit tests, because many of them, such as the snapshots
+    /// of manifests, cover several features at once.
+    /// </summary>
+    public static TestPlan ForFeature(Feature feature)
+    {
+        var filter = $"{InFolders(feature)}&{NotSoak}";
+        return Create(filter, filter).Union(Unit);
+    }
+
+    /// <summary>The tests of a feature that <see cref="Main"/> doesn't have.</summary>
+    public static TestPlan ForRestOfFeature(Feature feature)
+    {
+        var filter = $"{InFolders(feature)}&{NotSoak}";
+        return Create($"{filter}&Category=Slow", $"{filter}&Category!=Default");
+    }
+
+    /// <summary>The tests of both plans, each test once.</summary>
+    public TestPlan Union(TestPlan other)
+    {
+        var filters = Filters.Concat(other.Filters)
+            .GroupBy(pair => pair.Key, pair => $"({pair.Value})")
+            .ToDictionary(group => group.Key, group => string.Join('|', group));
+        return new(filters) { IsQuick = IsQuick && other.IsQuick };
+    }
+
+    /// <summary>Only the tests that also match the user's filter.</summary>
+    public TestPlan Where(string filter) =>
+        this with { Filters = Filters.ToDictionary(pair => pair.Key, pair => $"({pair.Value})&({filter})") };
+
+    public TestPlan Without(Suite suite) =>
+        this with { Filters = Filters.Where(pair => pair.Key != suite).ToDictionary() };
+
+    private static string InFolders(Feature feature)
+    {
+        var conditions = feature.Folders.Select(folder => $"FullyQualifiedName~{Features.NamespacePart(folder)}");
+        return $"({string.Join('|', conditions)})";
+    }
+
+    private static TestPlan Create(string unitFilter, string serverFilter) => new(new Dictionary<Suite, string>
+    {
+        [Suite.Unit] = unitFilter,
+        [Suite.Redis] = serverFilter,
+        [Suite.Lab] = serverFilter,
+    });
+}
