@@ -22,7 +22,7 @@ internal static class LabScripts
     }
 
     public static async Task<bool> IsUpAsync(CancellationToken cancellationToken) =>
-        await RunAsync("status.sh", [], null, cancellationToken) == ExitCodes.Done;
+        await RunAsync("status.sh", ["--quiet"], null, cancellationToken) == ExitCodes.Done;
 
     /// <summary>Creates and starts the lab, if that isn't done yet. Returns the first exit code that isn't 0.</summary>
     public static async Task<int> UpAsync(Action<string> line, CancellationToken cancellationToken)
@@ -30,19 +30,20 @@ internal static class LabScripts
         if (await RunAsync("check.sh", [], line, cancellationToken) is not ExitCodes.Done and var impossible)
             return impossible;
 
-        try
-        {
-            var installer = ToolInstaller.Create(text => line($"lab: {text}"), Path.Combine(Home, "tools"));
-            await LabKubernetes.LinkAsync(Home, installer, cancellationToken);
-        }
-        catch (RefusedException refused)
-        {
-            line(refused.Message);
-            return ExitCodes.Failed;
-        }
+        // Both mostly download, and neither needs the other.
+        var gate = new Lock();
+        var packages = RunAsync("install.sh", [], Tell, cancellationToken);
+        var exits = await Task.WhenAll(packages, InstallKubernetesAsync(Tell, cancellationToken));
+        var failure = exits.FirstOrDefault(exit => exit != ExitCodes.Done, ExitCodes.Done);
+        return failure != ExitCodes.Done ? failure : await RunAsync("start.sh", [], line, cancellationToken);
 
-        var installed = await RunAsync("install.sh", [], line, cancellationToken);
-        return installed != ExitCodes.Done ? installed : await RunAsync("start.sh", [], line, cancellationToken);
+        void Tell(string text)
+        {
+            lock (gate)
+            {
+                line(text);
+            }
+        }
     }
 
     /// <summary>Runs a script by its file name. Its lines go to <paramref name="line"/>.</summary>
@@ -51,5 +52,20 @@ internal static class LabScripts
     {
         var path = Path.Combine(Repository.Root, "infra", "lab", script);
         return Child.RunAsync("bash", [path, .. arguments], line, cancellationToken);
+    }
+
+    private static async Task<int> InstallKubernetesAsync(Action<string> line, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var installer = ToolInstaller.Create(text => line($"lab: {text}"), Path.Combine(Home, "tools"));
+            await LabKubernetes.LinkAsync(Home, installer, cancellationToken);
+            return ExitCodes.Done;
+        }
+        catch (RefusedException refused)
+        {
+            line(refused.Message);
+            return ExitCodes.Failed;
+        }
     }
 }

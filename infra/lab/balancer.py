@@ -2,7 +2,7 @@
 """balancer.py KUBECONFIG NETWORK: gives each Service of type LoadBalancer an address of the network.
 
 The status of the Services is the only record of it, so an address is free when its Service is. kube-proxy forwards the
-connections, and start.sh creates the routes to the node.
+connections, and start.sh creates the routes to the hub.
 """
 import signal
 import sys

@@ -2,33 +2,30 @@
 # shellcheck shell=bash
 L=${LAB_HOME:-$HOME/.cache/redisinfra/lab}
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-NETNS=k8s
-NODE_IP=10.250.0.2
+CLUSTER=$L/cluster # objects, certificates, nodes and volumes: everything that `lab down --wipe` deletes
+VOLUMES=$CLUSTER/volumes
+OWNER_FILE=/run/redisinfra-lab.home # contains the LAB_HOME of the running lab
+CGROUP=redisinfra-lab
+PYTHON=/usr/bin/python3 # Debian's packages aren't visible to another Python on the PATH
+IMPOSSIBLE=3            # exit code: this machine can't run a lab
+
+# The hub is a network namespace with the control plane, DNS and NFS. It routes between this machine, the nodes, and
+# a client outside of the cluster, which reaches node ports and load balancers, but no pods and no ClusterIPs.
+HUB=k8s
+OUTSIDE=k8s-outside
 HOST_IP=10.250.0.1
+HUB_IP=10.250.0.2
+OUTSIDE_IP=10.250.0.3
 NODE_NET=10.250.0.0/24
+NODE_IPS=10.250.0.11-10.250.0.19
 POD_NET=10.244.0.0/16
 SERVICE_NET=10.96.0.0/16
 BALANCER_NET=10.251.0.0/24 # addresses of Services of type LoadBalancer
-IN_NETNS="nsenter --net=/run/netns/$NETNS"
-OUTSIDE_NETNS=k8s-outside # a client that reaches the node and load balancers, but no pods and no ClusterIPs
-OUTSIDE_IP=10.250.0.3
-IN_OUTSIDE="nsenter --net=/run/netns/$OUTSIDE_NETNS"
-OWNER_FILE=/run/redisinfra-lab.home # contains the LAB_HOME of the running lab
-# The lab's images. The servers have the minor versions of the default images: a test checks that.
-REDIS_VERSION=8.8
-REDIS_IMAGE=docker.io/lab/redis:$REDIS_VERSION-debian12
-VALKEY_VERSION=9.1
-VALKEY_IMAGE=docker.io/lab/valkey:$VALKEY_VERSION-debian12
-OLD_REDIS_IMAGE=docker.io/lab/redis:7.0-debian12
-TWEMPROXY_IMAGE=docker.io/lab/twemproxy:0.5-debian12
-HAPROXY_IMAGE=docker.io/lab/haproxy:3.0-debian13
-EXPORTER_IMAGE=docker.io/lab/redis-exporter:1.69-debian13
-ZOOKEEPER_IMAGE=docker.io/lab/zookeeper:3.9-debian13
-AGENT_IMAGE=docker.io/lab/dotnet:10.0-debian12
-RCLONE_VERSION=1.73.3
-RCLONE_IMAGE=docker.io/lab/rclone:$RCLONE_VERSION
-IMPOSSIBLE=3 # exit code: this machine can't run a lab
-export CONTAINERD_ADDRESS=$L/run/containerd.sock
+LAB_NETS=("$NODE_NET" "$POD_NET" "$SERVICE_NET" "$BALANCER_NET")
+
+# The servers of the lab, apart from its nodes. Each has run/NAME.pid and log/NAME.log.
+SERVERS=(etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy labdns provisioner balancer rpcbind
+  ganesha socat)
 
 # refuse CODE EXIT TEXT: prints an error with its code from docs/reference/errors.md, and exits
 refuse() {
@@ -37,18 +34,37 @@ refuse() {
 }
 
 # stage TEXT: prints the current step, which the command line shows live
-STAGE=0
-stage() {
-  STAGE=$((STAGE + 1))
-  printf 'lab: stage %d of %d, %ds: %s\n' "$STAGE" "$STAGES" "$SECONDS" "$*"
-}
+stage() { echo "lab: $*"; }
+
+# inside NAMESPACE COMMAND...: runs the command in a network namespace
+inside() { nsenter --net="/run/netns/$1" "${@:2}"; }
+
+lab_kubectl() { kubectl --kubeconfig "$L/kubeconfig" --request-timeout=10s "$@"; }
 
 # alive NAME: whether the process in run/NAME.pid runs and is ours. After a reboot, the id may belong to another
-# process.
+# process. A zombie has no command line, so it doesn't count.
 alive() {
-  local pid
-  pid=$(cat "$L/run/$1.pid" 2> /dev/null) && [ -n "$pid" ] && [ -r "/proc/$pid/cmdline" ] \
-    && tr '\0' ' ' < "/proc/$pid/cmdline" 2> /dev/null | grep -q -- "$1"
+  local pid words
+  { read -r pid < "$L/run/$1.pid" && mapfile -d '' words < "/proc/$pid/cmdline"; } 2> /dev/null \
+    && [[ ${words[*]} == *"$1"* ]]
+}
+
+ended() { ! alive "$1"; }
+
+# start_server NAME COMMAND...: starts a server in the background, unless it is already running
+start_server() {
+  alive "$1" && return 0
+  setsid "${@:2}" > "$L/log/$1.log" 2>&1 < /dev/null 9>&- &
+  echo $! > "$L/run/$1.pid"
+}
+
+# kill_server NAME: no server of the lab has anything to save, and etcd recovers from its log
+kill_server() {
+  if alive "$1"; then
+    kill -KILL "$(< "$L/run/$1.pid")"
+    wait_for 30 "the end of $1" ended "$1"
+  fi
+  rm -f "$L/run/$1.pid"
 }
 
 # wait_for SECONDS WHAT COMMAND...: repeats the command until it succeeds
@@ -56,46 +72,51 @@ wait_for() {
   local deadline=$((SECONDS + $1)) what=$2
   shift 2
   until "$@" > /dev/null 2>&1; do
-    [ "$SECONDS" -lt "$deadline" ] || refuse RI6006 1 "$what did not start in time, but the lab needs it. Read $L/log."
+    [ "$SECONDS" -lt "$deadline" ] || refuse RI6006 1 "timed out while waiting for $what. Read the logs in $L/log."
     sleep 0.25
   done
 }
 
-# lock: makes install.sh, start.sh and stop.sh of the same LAB_HOME wait for each other
+# side_by_side FUNCTION ARGUMENT...: calls the function once for each argument, all at the same time
+side_by_side() {
+  local argument job jobs=() status=0
+  for argument in "${@:2}"; do
+    "$1" "$argument" &
+    jobs+=($!)
+  done
+  for job in "${jobs[@]}"; do wait "$job" || status=$?; done
+  return $status
+}
+
+# lock: makes the commands that change the lab in one LAB_HOME wait for each other
 lock() {
   mkdir -p "$L"
-  [ -n "${LAB_LOCKED:-}" ] && return 0
   exec 9> "$L/lock"
-  flock -n 9 || { echo "lab: waiting for another lab command"; flock 9; }
-  export LAB_LOCKED=1
+  flock -n 9 || { stage "waiting for another lab command"; flock 9; }
 }
 
-# debian_sources FOLDER: writes the machine's Debian sources as files for mmdebstrap
-debian_sources() {
-  local f
-  rm -rf "$1" && mkdir -p "$1"
-  for f in /etc/apt/sources.list.d/*.sources; do
-    [ -e "$f" ] && grep -qE '^Suites:.* ?\bbookworm( |$)' "$f" || continue
-    sed "s/^Types:.*/Types: deb/" "$f" > "$1/$(basename "$f")"
+# link_to_hub NAME NAMESPACE ADDRESS: connects a new network namespace to the hub, where its interface has this name
+link_to_hub() {
+  local name=$1 namespace=$2 address=$3
+  inside $HUB ip link del "$name" 2> /dev/null || true
+  ip netns del "$namespace" 2> /dev/null || true
+  ip netns add "$namespace"
+  inside $HUB ip -batch - << BATCH
+link add $name type veth peer name eth0 netns $namespace
+addr add $HUB_IP peer $address dev $name
+link set $name up
+BATCH
+  inside "$namespace" ip -batch - << BATCH
+link set lo up
+addr add $address peer $HUB_IP dev eth0
+link set eth0 up
+BATCH
+}
+
+# unmount_below FOLDER: unmounts the folder and what is mounted in it, the deepest first
+unmount_below() {
+  local mount
+  findmnt -rno TARGET | sort -r | while read -r mount; do
+    [[ $mount/ != "$1"/* ]] || umount --lazy "$mount"
   done
-  sed -nE "s/^deb(-src)?( .*[^a-z-]bookworm(-updates|-security)? .*)/deb\2/p" \
-    /etc/apt/sources.list /etc/apt/sources.list.d/*.list 2> /dev/null | sort -u > "$1/debian.list"
-  [ -s "$1/debian.list" ] || rm "$1/debian.list"
-}
-
-# rootfs_with_server ENGINE VERSION FOLDER: writes FOLDER/rootfs.tar, Debian with this redis or valkey from conda-forge.
-# It is in /usr/local, as in the official image. Debian's Redis is removed, so that it can't run by mistake.
-rootfs_with_server() {
-  micromamba create -y -q -p "$3/usr/local" -c conda-forge "$1-server=$2" > /dev/null
-  tar --delete --wildcards './usr/bin/redis-*' < "$L/rootfs-servers.tar" > "$3/rootfs.tar"
-  (cd "$3" && tar -rf rootfs.tar ./usr/local/bin/"$1"-* ./usr/local/lib/*.so*)
-}
-
-# rootfs_with_programs FILE PATH...: writes a tar archive with these programs and folders of this machine, and with the
-# libraries that the programs need.
-rootfs_with_programs() {
-  local out=$1
-  shift
-  { printf '%s\n' "$@"; ldd "$@" 2> /dev/null | grep -oP '/\S+(?= \(0x)'; } | sort -u \
-    | tar -chf "$out" --hard-dereference -T - 2> /dev/null
 }

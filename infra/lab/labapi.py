@@ -11,7 +11,7 @@ import time
 
 
 class Api:
-    """The API server of a kubeconfig that mkpki.sh created."""
+    """The API server of a kubeconfig that pki.sh created."""
 
     def __init__(self, kubeconfig):
         with open(kubeconfig, encoding="ascii") as f:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""mkimage.py OUT.tar ROOTFS.tar CONFIG.json NAME...: creates a docker-archive with one layer."""
+"""mkimage.py OUT.tar ROOTFS.tar CONFIG-JSON NAME...: creates a docker-archive with one layer."""
 import hashlib
 import io
 import json
@@ -17,15 +17,13 @@ def digest(path):
         return hashlib.file_digest(f, "sha256").hexdigest()
 
 
-def main(out, rootfs, config_file, *names):
+def main(out, rootfs, settings, *names):
     layer = digest(rootfs)
-    with open(config_file, encoding="utf-8") as f:
-        run = json.load(f)
     config = json.dumps({
         "architecture": ARCHITECTURES[platform.machine()],
         "os": "linux",
         "created": CREATED,
-        "config": run,
+        "config": json.loads(settings),
         "rootfs": {"type": "layers", "diff_ids": ["sha256:" + layer]},
         "history": [{"created": CREATED, "created_by": "mkimage.py"}],
     }).encode()

@@ -11,6 +11,11 @@ done
 [ "$(id -u)" = 0 ] || refuse RI6001 $IMPOSSIBLE \
   "${missing[*]} are missing, but only root can install packages. Run it as root."
 
+stage "installing ${#missing[@]} Debian packages"
+exec 7> /run/redisinfra-packages.lock
+flock 7 # images are built side by side
+log=$(mktemp)
+
 # Services of packages would use ports and memory of this machine. The file may still exist from an interrupted run.
 policy=/usr/sbin/policy-rc.d
 if [ ! -e $policy ] || grep -q 'redisinfra lab' $policy; then
@@ -20,12 +25,17 @@ if [ ! -e $policy ] || grep -q 'redisinfra lab' $policy; then
 fi
 # Debian asks this preset only about units that are new, so the machine's own services stay as they are.
 preset=/run/systemd/system-preset/00-redisinfra-lab.preset
-trap 'rm -f $preset ${temporary:-}' EXIT
+trap 'rm -f $log $preset ${temporary:-}' EXIT
 mkdir -p ${preset%/*}
 echo 'disable *' > $preset
 export DEBIAN_FRONTEND=noninteractive
-failed() { refuse RI6003 1 "$1, but ${missing[*]} must be installed. Look at the output of apt-get."; }
-apt_get() { nice apt-get -qq -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "$@" < /dev/null; }
+failed() {
+  tail -n 20 "$log" >&2
+  refuse RI6003 1 "$1, but ${missing[*]} must be installed. Its output is above."
+}
+apt_get() {
+  apt-get -qq -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "$@" < /dev/null > "$log" 2>&1
+}
 dpkg --configure -a > /dev/null # completes an interrupted installation
 apt_get update || failed "apt-get update failed"
-apt_get install -y --no-install-recommends "${missing[@]}" > /dev/null || failed "apt-get install failed"
+apt_get install -y --no-install-recommends "${missing[@]}" || failed "apt-get install failed"

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""policies.py KUBECONFIG NODE-ADDRESS: enforces the NetworkPolicies of the lab, for pods with an address of their own.
+"""policies.py KUBECONFIG HUB-ADDRESS: enforces the NetworkPolicies on one node, for pods with an address of their own.
 
 All rules are in one nftables table that is replaced as a whole. It sees packets after kube-proxy has replaced the
 address of a Service by that of a pod. Connections from the node to its pods don't pass the hook "forward", so they are
-always allowed, as Kubernetes demands.
+always allowed, as Kubernetes demands. So are connections from the API server in the hub, for `kubectl proxy`.
 """
 import signal
 import subprocess
@@ -23,6 +23,7 @@ table ip lab_policies {{
   chain forward {{
     type filter hook forward priority filter
     ct state established,related accept
+    ip saddr {hub} accept
     {own}
     {egress}
     {ingress}
@@ -56,12 +57,13 @@ ANYWHERE = Peer(ip_network("0.0.0.0/0"))
 class Ruleset:
     """The nftables table for the current objects."""
 
-    def __init__(self, policies, pods, namespaces, node):
+    def __init__(self, policies, pods, namespaces, hub):
+        self._hub = hub
         self._policies = list(policies.values())
         self._pods = find_pods(pods.values())
         self._namespaces = {name: o["metadata"].get("labels") or {} for (_, name), o in namespaces.items()}
         # The lab's DNS server isn't a pod, but policies allow it by the labels that its pods have elsewhere.
-        dns = Peer(ip_network(node), "kube-system", {"k8s-app": "kube-dns"}, only="th dport 53 ")
+        dns = Peer(ip_network(hub), "kube-system", {"k8s-app": "kube-dns"}, only="th dport 53 ")
         self._peers = [*self._pods, dns]
 
     def __str__(self):
@@ -76,7 +78,7 @@ class Ruleset:
                     chains += "\n    ".join([f"  chain {name} {{", *rules, "drop"]) + "\n  }\n"
         own = ", ".join(f"{p.address} . {p.address}" for p in self._pods)  # a pod may always reach itself
         return TABLE.format(
-            chains=chains, own=own and f"ip saddr . ip daddr {{ {own} }} accept",
+            chains=chains, hub=self._hub, own=own and f"ip saddr . ip daddr {{ {own} }} accept",
             ingress=jumps["ingress"] and f"ip daddr vmap {{ {', '.join(jumps['ingress'])} }}" or "",
             egress=jumps["egress"] and f"ip saddr vmap {{ {', '.join(jumps['egress'])} }}" or "")
 
@@ -161,12 +163,12 @@ def conditions(ports, destination):
 
 
 class Enforcer:
-    def __init__(self, node):
-        self._node = node
+    def __init__(self, hub):
+        self._hub = hub
         self._applied = None
 
     def apply(self, policies, pods, namespaces):
-        rules = str(Ruleset(policies, pods, namespaces, self._node))
+        rules = str(Ruleset(policies, pods, namespaces, self._hub))
         if rules != self._applied:
             subprocess.run(["nft", "-f", "-"], input=rules, text=True, check=True)
             self._applied = rules

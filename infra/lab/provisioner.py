@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """provisioner.py KUBECONFIG FOLDER: creates a local volume for each claim of the lab's classes that a pod waits for.
 
-A volume is FOLDER/<namespace>-<claim>-<uid>. When its claim is deleted, it is deleted too (reclaimPolicy Delete) or
-kept (Retain). If a claim requests a larger size, only the reported size changes, because sizes aren't enforced.
+A volume is FOLDER/<node>/<namespace>-<claim>-<uid>; those of the class lab-movable have "movable" in place of the node.
+When its claim is deleted, a volume is deleted too (reclaimPolicy Delete) or kept (Retain).
+If a claim requests a larger size, only the reported size changes, because sizes aren't enforced.
 Only volumes of the class lab-disk are file systems of their own, which tests can fill and freeze.
 """
 import os
@@ -13,7 +14,8 @@ import threading
 
 from labapi import Api
 
-CLASSES = ("lab", "lab-fixed", "lab-disk")  # the API server only allows claims of the first one to grow
+MOVABLE = "lab-movable"
+CLASSES = ("lab", MOVABLE, "lab-fixed", "lab-disk")  # the API server only allows claims of the first two to grow
 DRIVER = "redisinfra.io/lab"
 PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
@@ -49,7 +51,8 @@ class Provisioner:
         if not node:
             return
         name = f"pvc-{meta['uid']}"
-        path = os.path.join(self._folder, f"{meta['namespace']}-{meta['name']}-{meta['uid']}")
+        place = "movable" if spec["storageClassName"] == MOVABLE else node
+        path = os.path.join(self._folder, place, f"{meta['namespace']}-{meta['name']}-{meta['uid']}")
         os.makedirs(path, exist_ok=True)
         if spec["storageClassName"] == "lab-disk" and not os.path.ismount(path):
             mount_disk(path, spec["resources"]["requests"]["storage"])
@@ -78,7 +81,8 @@ class Provisioner:
         meta, spec = claim["metadata"], claim["spec"]
         reference = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "namespace": meta["namespace"],
                      "name": meta["name"], "uid": meta["uid"], "resourceVersion": meta["resourceVersion"]}
-        here = {"key": "kubernetes.io/hostname", "operator": "In", "values": [node]}
+        nodes = {"operator": "Exists"} if spec["storageClassName"] == MOVABLE else {"operator": "In", "values": [node]}
+        here = {"key": "kubernetes.io/hostname", **nodes}
         return {
             "apiVersion": "v1", "kind": "PersistentVolume",
             "metadata": {"name": name, "annotations": {PROVISIONED_BY: DRIVER}},
@@ -98,11 +102,12 @@ class Provisioner:
         if not ours or not released or spec["persistentVolumeReclaimPolicy"] != "Delete":
             return
         path = os.path.realpath(spec["local"]["path"])
-        if os.path.dirname(path) != os.path.realpath(self._folder):
+        if os.path.dirname(os.path.dirname(path)) != os.path.realpath(self._folder):
             print(f"{meta['name']}: {path} is outside {self._folder} and isn't deleted", flush=True)
             return
         if os.path.ismount(path):
             subprocess.run(["umount", "--lazy", path], check=True)
+            os.remove(f"{path}.ext4")
         shutil.rmtree(path, ignore_errors=True)
         status, reply = self._api.call("DELETE", f"{VOLUMES}/{meta['name']}")
         print(f"{meta['name']}: removed" if status in (200, 202, 404) else f"{meta['name']}: {reply}", flush=True)
@@ -112,7 +117,6 @@ def mount_disk(path, size):
     image = f"{path}.ext4"
     subprocess.run(["mkfs.ext4", "-q", "-m", "0", image, size.rstrip("i")], check=True)
     subprocess.run(["mount", "-o", "loop", image, path], check=True)
-    os.remove(image)  # the space is free again when it is unmounted
 
 
 if __name__ == "__main__":

@@ -1,21 +1,36 @@
 #!/bin/bash
-# status.sh: shows which parts of the lab run. Exit code 0: all. 1: not all. 3: this machine can't run a lab.
+# status.sh [--quiet]: shows which servers and nodes of the lab run. Exit code 0: the lab is up, although nodes may be
+# off. 1: it isn't. 3: this machine can't run a lab. With --quiet, there is only the exit code 0 or 1.
 set -u
 . "$(dirname "$0")/common.sh"
-"$HERE/check.sh" || exit $?
+. "$HERE/nodes.sh"
 
-[ -x "$L/bin/kubelet" ] && installed=yes || installed=no
 running=() missing=()
-for name in etcd containerd kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy \
-  labdns provisioner policies balancer rpcbind ganesha socat; do
-  if alive $name; then running+=("$name"); else missing+=("$name"); fi
+for name in "${SERVERS[@]}"; do
+  if alive "$name"; then running+=("$name"); else missing+=("$name"); fi
 done
+is_up() { [ "${#missing[@]}" = 0 ] && [ -e "$L/run/started" ]; }
+
+node_state() {
+  if ! alive "$1"; then
+    echo off
+  elif is_cut "$1"; then
+    echo "on, cut off from $(inside "$HUB-$1" nft list table ip cut | grep -oP 'chain \K\w+(?=-in)' | xargs)"
+  else
+    echo on
+  fi
+}
+
+if [ "${1:-}" = --quiet ]; then
+  is_up
+  exit
+fi
+"$HERE/check.sh" || exit $?
 echo "home       $L"
-echo "installed  $installed"
 echo "running    ${running[*]:-none}"
 echo "missing    ${missing[*]:-none}"
-[ "${#missing[@]}" = 0 ] || exit 1
+is_up || exit 1
 echo "kubeconfig $L/kubeconfig"
-columns='NODE:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status'
-columns+=',VERSION:.status.nodeInfo.kubeletVersion'
-kubectl --kubeconfig "$L/kubeconfig" --request-timeout=5s get node lab-node -o "custom-columns=$columns" || exit 1
+for node in $(all_nodes); do
+  echo "$node     $(< "$CLUSTER/nodes/$node/zone"), $(node_address "$node"), $(node_state "$node")"
+done

@@ -93,7 +93,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
                 "Set kubernetes:context or KUBECONFIG to a cluster that answers")]);
         }
 
-        const string Offer = "No cluster is configured. Create a lab on this machine (about 4 minutes the first time, "
+        const string Offer = "No cluster is configured. Create a lab on this machine (about a minute the first time, "
             + "later seconds) and deploy to it?";
         var agreed = request.Yes || (request.MayAsk && await probe.AskAsync(Offer, cancellationToken));
         if (!agreed)

@@ -25,7 +25,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:
 subjects:
 - {kind: User, name: "system:kube-proxy", apiGroup: rbac.authorization.k8s.io}
 ---
-# provisioner.py creates the volumes of these three classes
+# provisioner.py creates the volumes of these classes. All but those of lab-movable are bound to their first node.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
@@ -38,7 +38,7 @@ allowVolumeExpansion: true
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
-metadata: {name: lab-disk} # a file system of the claim's size, until the machine restarts
+metadata: {name: lab-disk} # a file system of the claim's size
 provisioner: redisinfra.io/lab
 reclaimPolicy: Delete
 volumeBindingMode: WaitForFirstConsumer
@@ -49,3 +49,11 @@ metadata: {name: lab-fixed}
 provisioner: redisinfra.io/lab
 reclaimPolicy: Delete
 volumeBindingMode: WaitForFirstConsumer
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: lab-movable} # follows its pod to any node; nothing keeps two nodes from mounting it
+provisioner: redisinfra.io/lab
+reclaimPolicy: Delete
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true

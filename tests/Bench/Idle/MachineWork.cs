@@ -13,12 +13,10 @@ internal readonly record struct MachineWork(TimeSpan Elapsed, TimeSpan Busy, Tim
     /// <summary>Of /proc/stat, on every machine that runs Linux.</summary>
     private const int TicksPerSecond = 100;
 
-    /// <summary>The kubelet's group: version 1 in nanoseconds, version 2 in microseconds.</summary>
+    /// <summary>The group of all pods of the lab: version 1 in nanoseconds, version 2 in microseconds.</summary>
     private static readonly (string File, double PerSecond)[] s_podTimes =
     [
-        ("/sys/fs/cgroup/cpuacct/kubepods/cpuacct.usage", 1e9), ("/sys/fs/cgroup/kubepods/cpu.stat", 1e6),
-        ("/sys/fs/cgroup/cpuacct/kubepods.slice/cpuacct.usage", 1e9),
-        ("/sys/fs/cgroup/kubepods.slice/cpu.stat", 1e6),
+        ("/sys/fs/cgroup/cpuacct/redisinfra-lab/cpuacct.usage", 1e9), ("/sys/fs/cgroup/redisinfra-lab/cpu.stat", 1e6),
     ];
 
     /// <summary>What is done from now on for so long.</summary>

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Agents;
 
@@ -15,7 +14,6 @@ public sealed class AgentTests
     [Trait("Category", "Default")]
     public async Task Server_WithoutAShell_ServesWhileItsAgentIsKilled_AndChangesWithItsKeys()
     {
-        Assert.Equal(ExitCodes.Done, await LabScripts.RunAsync("bare.sh", [], null, CancellationToken.None));
         await using var project = await CliProject.CreateAsync();
         Write(project, "persistence: { appendOnly: off, snapshots: true }");
         (await project.UpAsync()).Succeeded();
@@ -46,7 +44,6 @@ public sealed class AgentTests
     public async Task Deployment_WithOnlyBusyBox_KeepsItsKeysWithNewOwnPasswords(string lines, int port)
     {
         const string Image = "docker.io/lab/servers:busybox";
-        Assert.Equal(ExitCodes.Done, await LabScripts.RunAsync("bare.sh", ["busybox"], null, CancellationToken.None));
         await using var project = await CliProject.CreateAsync();
         lines = lines.Replace("SMALL", "storage: { ephemeral: {} }\nresources: { cpu: 20m, memory: 64Mi }")
             + $"\nimage: {Image}\nproxy: {{ image: \"{Image}\" }}";

@@ -1,8 +1,6 @@
-using Kubernetes.Tests.Reliability;
-
 namespace Kubernetes.Tests.Agents;
 
-/// <summary>The kubelet stops, which all pods of the lab notice.</summary>
+/// <summary>The kubelets stop, which all pods of the lab notice.</summary>
 [Collection(WholeLabCollection.Name)]
 public sealed class NodeAgentTests(SentinelSet set) : IClassFixture<SentinelSet>
 {
@@ -14,7 +12,7 @@ public sealed class NodeAgentTests(SentinelSet set) : IClassFixture<SentinelSet>
         await using var workload = ProxyWorkload.StartNumbered(set.ByProxy);
         await workload.GoesOnAsync(Poll.Healing);
         workload.TakeLongest();
-        await using (await PodFaults.KillLabServerAsync("kubelet"))
+        await using (await PodFaults.StopKubeletsAsync())
         {
             await workload.GoesOnAsync(Poll.Healing);
         }

@@ -7,7 +7,7 @@ public sealed class ExternalTests(ITestOutputHelper output)
 {
     [LabTheory]
     [InlineData("external: { type: LoadBalancer }")]
-    [InlineData("external: { type: NodePort, host: 10.250.0.2, firstNodePort: 31400 }")]
+    [InlineData("external: { type: NodePort, host: 10.250.0.11, firstNodePort: 31400 }")]
     public async Task Up_ShardsComeAndGo_ClientsOutsideGoOn(string external)
     {
         var lines = $"{external}\n      tls: {{}}";
@@ -30,7 +30,7 @@ public sealed class ExternalTests(ITestOutputHelper output)
 
     [LabTheory]
     [InlineData("external: { type: LoadBalancer }")]
-    [InlineData("external: { type: NodePort, host: 10.250.0.2, firstNodePort: 31500 }")]
+    [InlineData("external: { type: NodePort, host: 10.250.0.11, firstNodePort: 31500 }")]
     public async Task SentinelSet_MasterIsDeleted_ClientsOutsideGoOn(string external)
     {
         await using var project = await CliProject.CreateAsync();

@@ -5,13 +5,16 @@ namespace Kubernetes.Tests.Harness;
 /// <summary>The running lab. <c>./redisinfra test</c> starts it before the first test.</summary>
 public static class Lab
 {
-    /// <summary>The oldest Redis that is supported. The lab also has the default images.</summary>
+    /// <summary>The oldest Redis that is supported. The lab also builds the default images.</summary>
     public const string OldRedisImage = "docker.io/lab/redis:7.0-debian12";
 
     /// <summary>twemproxy has no default image.</summary>
     public const string TwemproxyImage = "docker.io/lab/twemproxy:0.5-debian12";
 
     public const string Context = "lab";
+
+    /// <summary>The address of the first node, for node ports.</summary>
+    public const string NodeAddress = "10.250.0.11";
 
     /// <summary>Below the 17 min after which a run counts as hanging (TestRunner).</summary>
     public const int TestTimeoutMs = 960_000;
@@ -24,6 +27,9 @@ public static class Lab
         "context deadline exceeded", "connection refused", "connection reset by peer", "unexpected EOF",
         "the server is currently unable to handle the request", "Client.Timeout exceeded", "was refused - did you",
     ];
+
+    /// <summary>The names of the nodes, which are in zone-a, zone-b and zone-c.</summary>
+    public static IReadOnlyList<string> Nodes { get; } = ["node-a", "node-b", "node-c"];
 
     public static string Kubeconfig => LabScripts.Kubeconfig;
 

@@ -23,25 +23,45 @@ internal sealed class PodFaults : IAsyncDisposable
         var process = FindProcess(uid).ToString(CultureInfo.InvariantCulture);
         var own = await RunAsync("nsenter", "-t", process, "-n", "ip", "-o", "link", "show", "eth0");
         var number = own.Split("@if")[1].Split(':')[0];
-        var links = await RunAsync("nsenter", "--net=/run/netns/k8s", "ip", "-o", "link");
+        var node = $"--net=/run/netns/k8s-{NodeOf(process)}";
+        var links = await RunAsync("nsenter", node, "ip", "-o", "link");
         var link = links.Split('\n').Select(line => line.Split(": "))
             .First(words => words[0] == number)[1].Split('@')[0];
-        await SetLinkAsync(link, "down");
-        return new PodFaults(() => SetLinkAsync(link, "up"));
+        await SetLinkAsync(node, link, "down");
+        return new PodFaults(() => SetLinkAsync(node, link, "up"));
     }
 
-    /// <summary>A server of the lab is killed, such as the kubelet. The lab's start script starts it again.</summary>
+    /// <summary>A server of the lab is killed, such as etcd. The lab's start script starts it again.</summary>
     public static async Task<PodFaults> KillLabServerAsync(string name)
     {
         await RunAsync("kill", "-KILL", LabProcess(name));
         return new PodFaults(StartLabAsync);
     }
 
+    /// <summary>The kubelets of all nodes hang. In the end they are killed, and their nodes start them again.</summary>
+    public static async Task<PodFaults> StopKubeletsAsync()
+    {
+        var found = await RunAsync("pgrep", "--full", $"^{LabScripts.Home}/bin/kubelet");
+        var kubelets = found.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        await RunAsync("kill", ["-STOP", .. kubelets]);
+        return new PodFaults(async () =>
+        {
+            await RunAsync("kill", ["-KILL", .. kubelets]);
+            foreach (var node in Lab.Nodes)
+            {
+                string[] health = ["get", "--raw", $"/api/v1/nodes/{node}/proxy/healthz"];
+                await Poll.UntilAsync(
+                    async () => (await Lab.TryKubectlAsync(health)).Exit == 0, Poll.Healing,
+                    () => $"a new kubelet on {node}");
+            }
+        });
+    }
+
     /// <summary>The NFS server answers nobody.</summary>
     public static Task<PodFaults> StopNfsAsync() => StopAsync(LabProcess("ganesha"));
 
-    /// <summary>The node is shut down, with Kubernetes and all pods, and started again.</summary>
-    public static async Task RestartNodeAsync()
+    /// <summary>All nodes are shut down, with Kubernetes and all pods, and started again.</summary>
+    public static async Task RestartLabAsync()
     {
         await LabScripts.RunAsync("stop.sh", [], _ => { }, CancellationToken.None);
         await StartLabAsync();
@@ -101,8 +121,12 @@ internal sealed class PodFaults : IAsyncDisposable
     private static async Task StartLabAsync() =>
         Assert.Equal(ExitCodes.Done, await LabScripts.UpAsync(_ => { }, CancellationToken.None));
 
-    private static Task SetLinkAsync(string link, string state) =>
-        RunAsync("nsenter", "--net=/run/netns/k8s", "ip", "link", "set", link, state);
+    private static Task SetLinkAsync(string node, string link, string state) =>
+        RunAsync("nsenter", node, "ip", "link", "set", link, state);
+
+    /// <summary>The control group of a pod's process is below the group of its node.</summary>
+    private static string NodeOf(string process) =>
+        Read($"/proc/{process}", "cgroup").Split("/redisinfra-lab/")[1].Split('/')[0];
 
     /// <summary>By its control group, which is named after the pod's uid. The one that answers probes is no server.
     /// </summary>

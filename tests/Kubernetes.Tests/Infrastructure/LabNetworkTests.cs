@@ -55,7 +55,7 @@ public sealed class LabNetworkTests(LabNetwork network) : IClassFixture<LabNetwo
         var address = await WaitForAddressAsync("first");
         await WaitUntilReachedAsync(address, "80");
         await WaitUntilReachedAsync(address, "81");
-        await WaitUntilReachedAsync("10.250.0.2", await GetAsync("service/first", "{.spec.ports[0].nodePort}"));
+        await WaitUntilReachedAsync(Lab.NodeAddress, await GetAsync("service/first", "{.spec.ports[0].nodePort}"));
         var unreachable = new[]
         {
             (await GetAsync("service/first", "{.spec.clusterIP}"), "80"),

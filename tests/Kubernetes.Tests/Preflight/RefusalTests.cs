@@ -14,7 +14,7 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
     {
         using var stack = new StackFolder(place.Name, """
             spread: required, image: "lab/Redis:7.0", storage: { claims: { size: 1Gi, storageClass: fast-ssd } },
-            clusterDomain: other.example
+            clusterDomain: other.example, replicasPerShard: 3
             """.ReplaceLineEndings(" "));
         var before = await ObjectsAsync();
 
@@ -22,8 +22,8 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
 
         Assert.True(exit != 0, output);
         Assert.Contains(
-            "RI4602 RedisCluster \"refused\": Spread = Required keeps 2 members apart by kubernetes.io/hostname, "
-            + "but the nodes that take them have 1 value: lab-node.", output);
+            "RI4602 RedisCluster \"refused\": Spread = Required keeps 4 members apart by kubernetes.io/hostname, "
+            + "but the nodes that take them have 3 values: node-a, node-b, node-c.", output);
         Assert.Contains(
             "RI4603 RedisCluster \"refused\": Storage.StorageClass = \"fast-ssd\", but the cluster has", output);
         Assert.Contains("RI4605 RedisCluster \"refused\": Image = \"lab/Redis:7.0\"", output);

@@ -63,7 +63,7 @@ public sealed class ChangeTests : ClusterTrial
     [LabFact]
     public async Task Up_NewerRedis_LosesNothing()
     {
-        string[] images = [await ImageAsync("7.2"), $"image: {Images.Redis}"];
+        string[] images = [Image("7.2"), $"image: {Images.Redis}"];
         Project.Write($"image: {Lab.OldRedisImage}");
         await ThroughAsync("change: Redis 7.0 to 7.2 to 8", 0, async () =>
         {

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Reliability;
 
@@ -28,12 +27,8 @@ public abstract class ClusterTrial : IAsyncLifetime
 
     public async Task DisposeAsync() => await Project.DisposeAsync();
 
-    /// <summary>Creates an image with this version of Redis, and returns its line for the stack file.</summary>
-    protected static async Task<string> ImageAsync(string version)
-    {
-        Assert.Equal(0, await LabScripts.RunAsync("image.sh", [version], Console.WriteLine, CancellationToken.None));
-        return $"image: docker.io/lab/redis:{version}";
-    }
+    /// <summary>The line of the stack file for an image with this version of Redis.</summary>
+    protected static string Image(string version) => $"image: docker.io/lab/redis:{version}";
 
     internal async Task<CliResult> UpAsync(string more = "", string shards = "3", string claims = "size: 100Mi")
     {

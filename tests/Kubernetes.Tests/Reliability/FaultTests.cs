@@ -109,12 +109,12 @@ public sealed class FaultTests : ClusterTrial
 
     [LabFact]
     public Task Node_Restarted_LosesNothing() =>
-        ThroughAsync("fault: the node restarts", 0, PodFaults.RestartNodeAsync);
+        ThroughAsync("fault: the node restarts", 0, PodFaults.RestartLabAsync);
 
     [LabFact]
     public async Task Clock_Jumps_Heals()
     {
-        Project.Write(await ImageAsync("7.2"));
+        Project.Write(Image("7.2"));
         await ThroughAsync("fault: a master's clock jumps an hour ahead, and back", NotReplicated, async () =>
         {
             await Project.ShellAsync(Master, "touch /tmp/clock-ahead");

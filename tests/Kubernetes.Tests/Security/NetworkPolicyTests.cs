@@ -43,7 +43,7 @@ public sealed class NetworkPolicyTests(ProtectedDeployments deployments) : IClas
             "get", "service", "alone", "-o", "jsonpath={.spec.ports[0].nodePort}");
 
         var (exit, output) = await Lab.RunOutsideAsync(
-            "timeout", "5", "bash", "-c", $"exec 3<> /dev/tcp/10.250.0.2/{port}");
+            "timeout", "5", "bash", "-c", $"exec 3<> /dev/tcp/{Lab.NodeAddress}/{port}");
 
         Assert.True(exit == 0, output);
     }

@@ -104,7 +104,8 @@ public sealed class SecretTests
             container => (string)container!["name"]!);
         foreach (var name in pods.Select(pod => (string)pod!["metadata"]!["name"]!))
             _marks.Check($"the log of {name}", await _project.KubectlAsync("logs", name, "--all-containers"));
-        foreach (var log in Directory.EnumerateFiles(Path.Combine(LabScripts.Home, "log"), "*.log"))
+        var everywhere = SearchOption.AllDirectories;
+        foreach (var log in Directory.EnumerateFiles(Path.Combine(LabScripts.Home, "log"), "*.log", everywhere))
             _marks.Check(log, await File.ReadAllTextAsync(log));
         CheckProcesses(containers);
     }

@@ -25,8 +25,6 @@ public sealed class ValkeyTests : BackupLab
     public async Task Up_FromAnOlderRedis_LosesNoWrite_AndRefusesTheWayBack(string topology, string version)
     {
         var pod = PodOf(topology);
-        if (version != "7.0")
-            Assert.Equal(ExitCodes.Done, await LabScripts.RunAsync("image.sh", [version], null, default));
         var redis = $"image: {(version == "7.0" ? Lab.OldRedisImage : $"docker.io/lab/redis:{version}")}";
         Write(topology, redis);
         (await Project.UpAsync()).Succeeded();

@@ -10,8 +10,8 @@ public sealed class ImagesTests
     [InlineData(Images.Redis, "REDIS_VERSION=")]
     [InlineData(Images.Valkey, "VALKEY_VERSION=")]
     [InlineData(Images.Rclone, "RCLONE_VERSION=")]
-    [InlineData(Images.HaProxy, "lab/haproxy:")]
-    [InlineData(Images.Zookeeper, "lab/zookeeper:")]
+    [InlineData(Images.HaProxy, "HAPROXY_VERSION=")]
+    [InlineData(Images.Zookeeper, "ZOOKEEPER_VERSION=")]
     public void Default_HasTheMinorVersionOfTheLab_AndNoKnownVulnerability(string image, string inLab)
     {
         var minor = Regex.Match(image, @":(\d+\.\d+)\.\d+").Groups[1].Value;
@@ -66,5 +66,5 @@ public sealed class ImagesTests
     }
 
     private static string LabSettings([CallerFilePath] string here = "") =>
-        File.ReadAllText(Path.GetFullPath(Path.Combine(here, "../../../../infra/lab/common.sh")));
+        File.ReadAllText(Path.GetFullPath(Path.Combine(here, "../../../../infra/lab/image.sh")));
 }

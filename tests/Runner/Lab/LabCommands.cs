@@ -4,29 +4,30 @@ using Spectre.Console;
 
 namespace RedisInfra.Runner.Lab;
 
-/// <summary><c>redisinfra lab up | down | status | check</c>.</summary>
+/// <summary><c>redisinfra lab up | down | status | check | node</c>.</summary>
 internal static class LabCommands
 {
     public static Command Create(IAnsiConsole console)
     {
-        var lab = new Command("lab", "A real single-node Kubernetes on this machine.");
+        var lab = new Command("lab", "A real Kubernetes with three nodes on this machine.");
         lab.Add(Up(console));
         lab.Add(Down(console));
         lab.Add(Status(console));
         lab.Add(Check(console));
+        lab.Add(new NodeCommands(console).Create());
         return lab;
     }
 
     private static Command Up(IAnsiConsole console)
     {
-        var command = new Command("up", "Make the lab where there is none (about 4 minutes, once) and start it.");
+        var command = new Command("up", "Create the lab if there is none, and start whatever doesn't run of it.");
         command.SetAction((_, token) => LabProgress.ShowAsync(console, LabScripts.UpAsync, token));
         return command;
     }
 
     private static Command Down(IAnsiConsole console)
     {
-        var wipe = new Option<bool>("--wipe") { Description = "Forget its objects and volumes too." };
+        var wipe = new Option<bool>("--wipe") { Description = "Also delete its objects, nodes and volumes." };
         var command = new Command("down", "Stop the lab; objects and volumes stay.") { wipe };
         command.SetAction((parsed, token) => LabProgress.ShowAsync(
             console, (line, t) => LabScripts.RunAsync("stop.sh", parsed.GetValue(wipe) ? ["--wipe"] : [], line, t),
