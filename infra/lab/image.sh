@@ -158,7 +158,7 @@ build_exporter() {
 
 # A Java runtime and the classes of ZooKeeper. Debian's package zookeeper would add a desktop runtime for three scripts.
 build_zookeeper() {
-  from_debian_13 libzookeeper-java,openjdk-21-jre-headless,bash,dash,coreutils,grep,sed,hostname
+  from_debian_13 libzookeeper-java,openjdk-21-jre-headless,bash,dash,coreutils,grep,sed,hostname,tar,gzip
   ln -sr "$root"/usr/lib/jvm/java-21-openjdk-*/bin/java "$root/usr/bin/java"
   # TLS needs the jars of Netty, and zookeeper.jar doesn't name them.
   local jars=(/usr/share/java/{zookeeper,slf4j-log4j12,log4j-1.2}.jar
