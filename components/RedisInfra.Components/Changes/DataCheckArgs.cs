@@ -74,7 +74,7 @@ internal sealed class DataCheckArgs : ResourceArgs
     [Input("change")]
     public Input<string>? Change { get; }
 
-    /// <summary>Set by the provider: whether pods may have to restart, or data folders need a check.</summary>
-    [Input("restarts")]
-    public Input<bool>? Restarts { get; }
+    /// <summary>Set by the provider: counts up while pods may have to restart, or data folders need work.</summary>
+    [Input("forcedUpdate")]
+    public Input<int>? ForcedUpdate { get; }
 }

@@ -110,4 +110,8 @@ internal sealed class PreflightArgs : ResourceArgs
     /// <summary>Set by the provider: the pods that aren't ready.</summary>
     [Input("unready")]
     public InputList<string>? Unready { get; }
+
+    /// <summary>Set by the provider: counts up while pods aren't ready.</summary>
+    [Input("forcedUpdate")]
+    public Input<int>? ForcedUpdate { get; }
 }

@@ -17,7 +17,7 @@ internal sealed record DataCheckInputs(
     : IInputs<DataCheckInputs>
 {
     /// <summary>The inputs that the check sets.</summary>
-    public const string ChangeName = "change", RestartsName = "restarts";
+    public const string ChangeName = "change";
 
     public string Id => Subject;
 

@@ -18,15 +18,17 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 {
     private const int MaxNamed = 4;
 
-    /// <summary>Pods that must restart always make an update, also after an interrupted one. Their absence makes none.
-    /// </summary>
-    public override DiffResponse Diff(DiffRequest request) =>
-        PropertyValues.Difference(OldOf(request.OldInputs, request.OldOutputs).Remove(RestartsName), request.NewInputs);
+    /// <summary>Pods that must restart, and work on data folders, force an update.</summary>
+    public override DiffResponse Diff(DiffRequest request)
+    {
+        var old = ForcedUpdate.Baseline(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs);
+        return PropertyValues.Difference(old, request.NewInputs);
+    }
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, DataCheckInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
     {
-        var bag = request.NewInputs.Remove(RestartsName).SetItem(ChangeName, ChangeOf(request, inputs));
+        var bag = request.NewInputs.Remove(ForcedUpdate.Name).SetItem(ChangeName, ChangeOf(request, inputs));
         var (urn, old) = (request.Urn, Read(request.OldInputs));
         if (Read(bag) is not { } declared)
         {
@@ -49,7 +51,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             cancellationToken);
         if (restart is not null)
             await ReportAsync(urn, restart, failures);
-        return restart is { Pods.Count: 0 } && !hasFolderWork ? bag : bag.SetItem(RestartsName, new(true));
+        var mayRestartPods = restart is not { Pods.Count: 0 };
+        return mayRestartPods || hasFolderWork ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
     }
 
     /// <summary>Only the update needs the consent. An unknown value would hide the order of restarts.</summary>

@@ -31,7 +31,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, PreflightInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
     {
-        var bag = request.NewInputs.Remove(PreflightInputs.UnreadyName);
+        var bag = request.NewInputs.Remove(PreflightInputs.UnreadyName).Remove(ForcedUpdate.Name);
         if (request.OldInputs.IsEmpty)
             return bag;
         // Findings name the component's argument, which users know, and no property of this resource: the engine prints
@@ -44,17 +44,20 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             return bag;
 
         var unready = await _unready.FindAsync(request.Urn, settings, selector, cancellationToken);
-        return unready.Count == 0 ? bag : bag.SetItem(PreflightInputs.UnreadyName, PropertyValues.Texts(unready));
+        if (unready.Count == 0)
+            return bag;
+        bag = bag.SetItem(PreflightInputs.UnreadyName, PropertyValues.Texts(unready));
+        return ForcedUpdate.Request(bag, request.OldInputs);
     }
 
     /// <summary>
-    /// Another namespace is checked again, but nothing is replaced. Pods that aren't ready always make an update; their
-    /// absence makes none.
+    /// Another namespace is checked again, but nothing is replaced. Pods that aren't ready force an update.
     /// </summary>
     public override DiffResponse Diff(DiffRequest request)
     {
-        var old = OldOf(request.OldInputs, request.OldOutputs).Remove(PreflightInputs.UnreadyName);
+        var old = ForcedUpdate.Baseline(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs);
         var changed = PropertyValues.Changes(old, request.NewInputs);
+        changed.Remove(PreflightInputs.UnreadyName);
         return new DiffResponse { Changes = changed.Count > 0, Diffs = changed };
     }
 

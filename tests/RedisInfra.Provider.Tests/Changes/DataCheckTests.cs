@@ -50,6 +50,15 @@ public sealed class DataCheckTests
         Assert.False(await DiffersAsync(interrupted, await CheckAsync(interrupted)));
     }
 
+    /// <summary>A refresh calls no check, and compares the state with itself.</summary>
+    [Fact]
+    public async Task Diff_RefreshAfterAForcedUpdate_FindsNoChange()
+    {
+        var state = await CheckAsync(Inputs());
+
+        Assert.False(await DiffersAsync(state, state));
+    }
+
     [Fact]
     public async Task Update_ClusterDoesNotAnswer_Fails()
     {

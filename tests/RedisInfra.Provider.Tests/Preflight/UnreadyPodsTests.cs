@@ -94,6 +94,25 @@ public sealed class UnreadyPodsTests : IDisposable
         Assert.False((await DiffAsync(inputs, old)).Changes);
     }
 
+    /// <summary>A refresh calls no check, and compares the state with itself.</summary>
+    [Fact]
+    public async Task Diff_RefreshAfterAForcedUpdate_FindsNoChange()
+    {
+        var state = await CheckAsync();
+
+        Assert.False((await DiffAsync(state, state)).Changes);
+    }
+
+    [Fact]
+    public async Task Diff_SamePodIsStillNotReady_IsAnotherUpdate()
+    {
+        var state = await CheckAsync();
+
+        var inputs = await CheckAsync(state);
+
+        Assert.True((await DiffAsync(inputs, state)).Changes);
+    }
+
     [Fact]
     public async Task Update_NoRightToDelete_SaysWhatToDo()
     {
@@ -112,9 +131,11 @@ public sealed class UnreadyPodsTests : IDisposable
             ("namespace", new PropertyValue("prod")))),
         ("pods", new PropertyValue("app.kubernetes.io/instance=cache")));
 
-    private async Task<ImmutableDictionary<string, PropertyValue>> CheckAsync()
+    private async Task<ImmutableDictionary<string, PropertyValue>> CheckAsync(
+        ImmutableDictionary<string, PropertyValue>? old = null)
     {
-        var response = await _provider.Check(new CheckRequest(s_urn, Inputs(), Inputs(), []), CancellationToken.None);
+        var request = new CheckRequest(s_urn, old ?? Inputs(), Inputs(), []);
+        var response = await _provider.Check(request, CancellationToken.None);
         Assert.Empty(response.Failures ?? []);
         return response.Inputs!.ToImmutableDictionary();
     }

@@ -1,0 +1,24 @@
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>
+/// The input with which a check makes the engine update a resource although the declaration hasn't changed.
+/// </summary>
+/// <remarks>
+/// The input stays in the state, so it is a counter and not a flag. A refresh compares the state with itself, and must
+/// find no change. A check that finds the work of an interrupted update counts on, and so causes another update.
+/// </remarks>
+internal static class ForcedUpdate
+{
+    public const string Name = "forcedUpdate";
+
+    /// <summary>Returns the new inputs with a counter that differs from the counter in the old inputs.</summary>
+    public static PropertyBag Request(PropertyBag newInputs, PropertyBag oldInputs)
+    {
+        var count = oldInputs.Find(Name) is { } value && value.TryGetNumber(out var number) ? number : 0;
+        return newInputs.SetItem(Name, new(count + 1));
+    }
+
+    /// <summary>The old inputs to compare with. A counter that is gone means that the work is done.</summary>
+    public static PropertyBag Baseline(PropertyBag oldInputs, PropertyBag newInputs) =>
+        newInputs.ContainsKey(Name) ? oldInputs : oldInputs.Remove(Name);
+}
