@@ -3,7 +3,7 @@ namespace Pulumi;
 /// <summary>An output whose type argument doesn't matter.</summary>
 internal interface IOutput
 {
-    Task<OutputData<object?>> GetDataAsync();
+    Task<OutputData> DataTask { get; }
 
     Output<TResult> UntypedApply<TResult>(Func<object?, Output<TResult>> func);
 }

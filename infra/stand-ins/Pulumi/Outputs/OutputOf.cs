@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Pulumi;
 
 /// <summary>
@@ -7,14 +5,16 @@ namespace Pulumi;
 /// </summary>
 public sealed class Output<T> : IOutput
 {
-    internal Output(Task<OutputData<T>> data)
+    internal Output(Task<OutputData> data)
     {
         DataTask = data;
         // A failure anywhere must end the run, and the run must not end before every Apply has ended.
         Deployment.Current?.Tasks.Add(data);
     }
 
-    internal Task<OutputData<T>> DataTask { get; }
+    internal Task<OutputData> DataTask { get; }
+
+    Task<OutputData> IOutput.DataTask => DataTask;
 
     public static Output<T> Create(Task<T> value) => Create(value, isSecret: false);
 
@@ -54,53 +54,26 @@ public sealed class Output<T> : IOutput
         return message;
     }
 
-    async Task<OutputData<object?>> IOutput.GetDataAsync() => (await DataTask.ConfigureAwait(false)).Untyped();
-
     internal static Output<T> Create(Task<T> value, bool isSecret)
     {
         ArgumentNullException.ThrowIfNull(value);
         return new(Resolve());
 
-        async Task<OutputData<T>> Resolve() =>
-            new(ImmutableHashSet<Resource>.Empty, await value.ConfigureAwait(false), IsKnown: true, isSecret);
+        async Task<OutputData> Resolve() => new([], await value.ConfigureAwait(false), IsKnown: true, isSecret);
     }
 
-    internal static Output<T> Unknown(T value) => new(Task.FromResult(
-        new OutputData<T>(ImmutableHashSet<Resource>.Empty, value, IsKnown: false, IsSecret: false)));
+    internal static Output<T> Unknown(T value) =>
+        new(Task.FromResult(new OutputData([], value, IsKnown: false, IsSecret: false)));
 
-    /// <summary>The same output with changed data.</summary>
-    internal Output<T> With(Func<OutputData<T>, OutputData<T>> change)
-    {
-        return new(Resolve());
-
-        async Task<OutputData<T>> Resolve() => change(await DataTask.ConfigureAwait(false));
-    }
+    /// <summary>An unknown value may be null, also for a value type.</summary>
+    internal static T Cast(object? value) => value is null ? default! : (T)value;
 
     internal async Task<T> GetValueAsync(T whenUnknown)
     {
         var data = await DataTask.ConfigureAwait(false);
-        return data.IsKnown ? data.Value : whenUnknown;
+        return data.IsKnown ? Cast(data.Value) : whenUnknown;
     }
 
-    private Output<TResult> Then<TResult>(Func<T, Output<TResult>?> func)
-    {
-        return new(Resolve());
-
-        async Task<OutputData<TResult>> Resolve()
-        {
-            var data = await DataTask.ConfigureAwait(false);
-            if (!data.IsKnown)
-                return new(data.Resources, default!, IsKnown: false, data.IsSecret);
-
-            if (func(data.Value) is not { } inner)
-                return new(data.Resources, default!, IsKnown: true, data.IsSecret);
-
-            var result = await inner.DataTask.ConfigureAwait(false);
-            return result with
-            {
-                Resources = data.Resources.Union(result.Resources),
-                IsSecret = data.IsSecret || result.IsSecret,
-            };
-        }
-    }
+    private Output<TResult> Then<TResult>(Func<T, Output<TResult>?> func) =>
+        new(OutputData.ThenAsync(DataTask, value => func(Cast(value)), empty: default(TResult)));
 }

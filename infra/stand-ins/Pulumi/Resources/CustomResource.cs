@@ -9,7 +9,7 @@ public class CustomResource : Resource
     }
 
     private protected CustomResource(string urn, string? id) : base(urn) =>
-        Id = new(Task.FromResult(new OutputData<string>([this], id ?? "", IsKnown: id is not null, IsSecret: false)));
+        Id = new(Task.FromResult(new OutputData([this], id ?? "", IsKnown: id is not null, IsSecret: false)));
 
     [Output("id")]
     public Output<string> Id { get; private protected set; } = null!;

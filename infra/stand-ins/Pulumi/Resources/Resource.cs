@@ -42,7 +42,7 @@ public class Resource
         (_type, _name) = (Pulumi.Urn.Type(urn), Pulumi.Urn.Name(urn));
         (_transformations, _providers) = ([], ImmutableDictionary<string, ProviderResource>.Empty);
         Slots = [];
-        Urn = new(Task.FromResult(new OutputData<string>([this], urn, IsKnown: true, IsSecret: false)));
+        Urn = new(Task.FromResult(new OutputData([this], urn, IsKnown: true, IsSecret: false)));
     }
 
     [Output("urn")]

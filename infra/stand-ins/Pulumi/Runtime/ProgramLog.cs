@@ -49,7 +49,7 @@ internal sealed class ProgramLog(IMonitor monitor, InFlightTasks tasks)
             return null;
         var data = resource.Urn.DataTask;
         await ((Task)data).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return data.IsCompletedSuccessfully && (await data.ConfigureAwait(false)).Value is { Length: > 0 } urn
+        return data.IsCompletedSuccessfully && (await data.ConfigureAwait(false)).Value is string { Length: > 0 } urn
             ? new Urn(urn) : null;
     }
 }

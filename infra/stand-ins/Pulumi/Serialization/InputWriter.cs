@@ -48,7 +48,7 @@ internal sealed class InputWriter
 
     private async Task<PropertyValue> WriteOutputAsync(IOutput output, string context)
     {
-        var data = await output.GetDataAsync().ConfigureAwait(false);
+        var data = await output.DataTask.ConfigureAwait(false);
         Dependencies.UnionWith(data.Resources);
         var value = data.IsKnown
             ? await WriteAsync(data.Value, context).ConfigureAwait(false)

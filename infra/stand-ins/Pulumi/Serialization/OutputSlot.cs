@@ -66,7 +66,7 @@ internal abstract class OutputSlot
 
 internal sealed class OutputSlot<T> : OutputSlot
 {
-    private readonly TaskCompletionSource<OutputData<T>> _source =
+    private readonly TaskCompletionSource<OutputData> _source =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private readonly Resource _resource;
@@ -84,11 +84,11 @@ internal sealed class OutputSlot<T> : OutputSlot
     {
         var context = $"{_resource.GetType().FullName}.{_name}";
         var (converted, isKnown, isSecret) = OutputReader.Read(value, typeof(T), context, warn);
-        _source.TrySetResult(new([_resource], converted is T known ? known : default!, isKnown, isSecret));
+        _source.TrySetResult(new([_resource], converted is T ? converted : default(T), isKnown, isSecret));
     }
 
     public override void SetDefault(bool isKnown) =>
-        _source.TrySetResult(new([_resource], default!, isKnown, IsSecret: false));
+        _source.TrySetResult(new([_resource], default(T), isKnown, IsSecret: false));
 
     public override void Fail(Exception exception) => _source.TrySetException(exception);
 }

@@ -22,7 +22,7 @@ public class PropertyValueSerializer
         if (targetType != typeof(Output<string>))
             throw new NotSupportedException("The stand-in SDK only deserializes an Output<string>.");
         value.TryGetString(out var text);
-        return new Output<string>(Task.FromResult(new OutputData<string>(
+        return new Output<string>(Task.FromResult(new OutputData(
             [.. value.Dependencies.Select(urn => new ReferencedResource(urn))], text!, !value.IsComputed,
             value.IsSecret)));
     }

@@ -43,7 +43,7 @@ internal sealed class MockMonitor(IMocks mocks) : IMonitor
             var plain = new PlainReader();
             var value = plain.Read(pair.Value);
             return new Output<object?>(Task.FromResult(
-                new OutputData<object?>([], value, plain.IsKnown, plain.IsSecret)));
+                new OutputData([], value, plain.IsKnown, plain.IsSecret)));
         })));
 
     public Task LogAsync(LogRequest message)
