@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using k8s;
 using YamlDotNet.Core;
@@ -17,6 +18,9 @@ internal static class KubeconfigFiles
         "certificate-authority", "idp-certificate-authority", "client-certificate", "client-key", "tokenFile",
         "command",
     ];
+
+    /// <summary>Building it costs more than reading a file, and a provider reads the file for each call.</summary>
+    private static readonly IDeserializer s_yaml = new DeserializerBuilder().Build();
 
     private static string Home => Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
 
@@ -76,9 +80,8 @@ internal static class KubeconfigFiles
     {
         try
         {
-            var yaml = new DeserializerBuilder().Build().Deserialize<object?>(text) ?? new Dictionary<object, object>();
-            var json = JsonNode.Parse(new SerializerBuilder().JsonCompatible().Build().Serialize(yaml)) as JsonObject
-                ?? throw KubeErrors.BadKubeconfig(file, "it isn't a map");
+            var yaml = s_yaml.Deserialize<object?>(text) ?? new Dictionary<object, object>();
+            var json = ToJson(yaml) as JsonObject ?? throw KubeErrors.BadKubeconfig(file, "it isn't a map");
             if (file is not null)
                 MakePathsFull(json, Path.GetFullPath(file));
 
@@ -89,6 +92,15 @@ internal static class KubeconfigFiles
             throw KubeErrors.BadKubeconfig(file, e.Message);
         }
     }
+
+    private static JsonNode? ToJson(object? yaml) => yaml switch
+    {
+        null => null,
+        Dictionary<object, object?> map =>
+            new JsonObject(map.Select(pair => KeyValuePair.Create($"{pair.Key}", ToJson(pair.Value)))),
+        List<object?> list => new JsonArray([.. list.Select(ToJson)]),
+        _ => Convert.ToString(yaml, CultureInfo.InvariantCulture),
+    };
 
     private static void MakePathsFull(JsonObject all, string file)
     {
