@@ -53,6 +53,8 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
     {
         cancellationToken.ThrowIfCancellationRequested();
         start.WorkingDirectory = Folder;
+        // The CLI is a Go program with a small heap, and spends a fifth of its time collecting garbage by default.
+        start.Environment.TryAdd("GOGC", "400");
         foreach (var (name, value) in Variables)
             start.Environment[name] = value;
         // A signal to the whole group must not arrive twice: the second Ctrl-C ends the engine in the middle of a step.
