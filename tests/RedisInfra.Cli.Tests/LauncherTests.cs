@@ -33,6 +33,7 @@ public sealed class LauncherTests : IDisposable
 
     private readonly string _root = Directory.CreateTempSubdirectory("redisinfra-launcher-").FullName;
     private string _launcher = "redisinfra";
+    private string _checked = "";
 
     public LauncherTests()
     {
@@ -57,6 +58,20 @@ public sealed class LauncherTests : IDisposable
         await File.WriteAllTextAsync(Path.Combine(_root, "stacks", "New.cs"), "");
         Assert.Equal(Building, (await RunAsync(sdk: "", "status")).Errors);
         Assert.Equal(2, Builds);
+    }
+
+    [Theory]
+    [InlineData("infra/RedisInfra.Cli", 1)]
+    [InlineData("tests/Runner", 2)]
+    public async Task Launcher_StartedByACommand_OnlyTrustsTheBuildThatThisCommandChecked(string project, int builds)
+    {
+        await RunAsync(sdk: "", "status");
+        await File.WriteAllTextAsync(Path.Combine(_root, "stacks", "New.cs"), "");
+        _checked = $"{_root}/{project}/obj/launcher.stamp stand-ins";
+
+        await RunAsync(sdk: "", "status");
+
+        Assert.Equal(builds, Builds);
     }
 
     [Theory]
@@ -117,6 +132,7 @@ public sealed class LauncherTests : IDisposable
                 ["PATH"] = $"{_root}:{Environment.GetEnvironmentVariable("PATH")}",
                 ["PULUMI_HOME"] = _root,
                 ["PulumiSdk"] = sdk,
+                ["REDISINFRA_CHECKED"] = _checked,
             },
         };
         using var process = Process.Start(start)!;
