@@ -58,8 +58,12 @@ internal static class PulumiCommands
             {
                 Review = json => review.Of(parsed, json),
                 NeedsReview = verb != "refresh" && review.IsAsked(parsed),
+                Confirm = console.Profile.Capabilities.Interactive ? ConfirmAsync : null,
             }.RunAsync(ProjectFolder.Of(parsed), parsed.GetValue(s_stack), token));
         return command;
+
+        Task<bool> ConfirmAsync(string question, CancellationToken cancellationToken) =>
+            new ConfirmationPrompt(question) { DefaultValue = false }.ShowAsync(console, cancellationToken);
     }
 
     private static Command Passing(string verb, string help)

@@ -7,8 +7,8 @@ using RedisInfra.Model.Diagnostics;
 namespace RedisInfra.Cli.Deploy;
 
 /// <summary>
-/// up, preview, refresh or destroy: finds the cluster, cleans up after a killed run, shows the effects, and then leaves
-/// the work to the Pulumi CLI.
+/// up, preview, refresh or destroy: finds the cluster, cleans up after a killed run, shows the preview with its
+/// effects, asks, and then leaves the work to the Pulumi CLI.
 /// </summary>
 /// <param name="verb">The command.</param>
 /// <param name="options">The options for the CLI.</param>
@@ -20,17 +20,33 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     private static readonly string[] s_notForEffects =
         ["--continue-on-error", "--expect-no-changes", "--remove", "--show-full-output", "--diff"];
 
+    private static readonly string[] s_details =
+        ["--diff", "--show-sames", "--show-config", "--show-reads", "--show-replacement-steps"];
+
+    private static readonly string[] s_confirmed = ["--yes", "--skip-preview"];
+
     /// <summary>The effects of a preview as text; and why the command is refused, if it is.</summary>
     public required Func<JsonNode, (string Text, string? Refusal)> Review { get; init; }
 
     /// <summary>Whether an option depends on the effects.</summary>
     public required bool NeedsReview { get; init; }
 
+    /// <summary>Asks the user a question; null without a terminal.</summary>
+    public required Func<string, CancellationToken, Task<bool>>? Confirm { get; init; }
+
     private bool SkipsPreview => Has("--skip-preview", "-f");
 
     private bool IsJson => Has("--json", "-j");
 
     private bool OnlyLooks => verb == "preview" || Has("--preview-only");
+
+    /// <summary>Whether an option asks for details that only the CLI's own display of a preview has.</summary>
+    private bool WantsDetails => Has(s_details);
+
+    /// <summary>Whether this command asks for the confirmation. The CLI only asks after a preview of its own.</summary>
+    private bool AsksItself =>
+        Confirm is not null && !yes && !OnlyLooks && !WantsDetails && !Has("--json", "-j", "--non-interactive")
+        && Environment.GetEnvironmentVariable("PULUMI_SKIP_CONFIRMATIONS") is null;
 
     public async Task<int> RunAsync(string folder, string? name, CancellationToken cancellationToken)
     {
@@ -53,48 +69,84 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         if (!OnlyLooks)
             await run.RecoverAsync(hasCluster, cancellationToken);
 
-        var reviews = verb != "refresh" && !SkipsPreview;
-        if (reviews && await ReviewAsync(run, cancellationToken) is { } exit)
-            return exit;
-        // Whoever is asked sees the steps first. Others have no use for a second preview.
-        string[] answer = !yes || OnlyLooks ? [] : reviews ? ["--yes", "--skip-preview"] : ["--yes"];
-        var result = await run.ShowAsync([verb, .. options, .. answer], cancellationToken);
-        return Tell(result) ? ExitCodes.Done : ExitCodes.Failed;
+        if (verb == "refresh" || SkipsPreview)
+            return await LeaveToCliAsync(run, yes && !OnlyLooks ? ["--yes"] : [], cancellationToken);
+        return await ReviewAndRunAsync(stack, run, cancellationToken);
     }
 
-    /// <summary>Shows the effects. Returns the exit code if the command ends here.</summary>
-    private async Task<int?> ReviewAsync(StackRun run, CancellationToken cancellationToken)
+    private async Task<int> ReviewAndRunAsync(Stack stack, StackRun run, CancellationToken cancellationToken)
     {
+        var reviewedState = AsksItself ? await stack.ReadAsync(mayCreate: false, [], cancellationToken) : null;
         string[] preview = verb == "destroy" ? ["destroy", "--preview-only"] : ["preview"];
         var result = await run.ReadAsync(
             [.. preview, "--json", "--show-sames", .. options.Where(word => !Is(word, s_notForEffects))],
             cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
-        if (!result.Output.StartsWith('{'))
-            return Tell(result) ? throw new IOException("pulumi printed no preview") : ExitCodes.Refused;
-
-        var json = JsonNode.Parse(result.Output)!;
-        var summary = new PreviewSummary(json);
-        if (!result.Succeeded)
-        {
-            Console.Write(IsJson ? result.Output : summary.Messages);
-            Tell(result);
+        if (ShowEffects(result) is not { } summary)
             return ExitCodes.Refused;
+        if (OnlyLooks)
+        {
+            return WantsDetails && summary.HasChanges
+                ? await LeaveToCliAsync(run, [], cancellationToken) : ShowPreview(result, summary);
+        }
+
+        // The CLI would find out by its own preview, which is skipped.
+        if (summary.HasChanges && Has("--expect-no-changes"))
+            throw new RefusedException("RI6051 --expect-no-changes: nothing was changed: the preview has changes.");
+        if (yes)
+            return await LeaveToCliAsync(run, s_confirmed, cancellationToken);
+        if (!AsksItself)
+            return await LeaveToCliAsync(run, [], cancellationToken);
+
+        Console.WriteLine(summary.Text);
+        if (!await Confirm!($"Do you want to perform this {(verb == "up" ? "update" : verb)}?", cancellationToken))
+        {
+            Console.Error.WriteLine("Nothing was changed.");
+            return ExitCodes.Failed;
+        }
+
+        // The stack isn't locked while the user thinks, so somebody else may have updated it.
+        if (JsonNode.DeepEquals(reviewedState, await stack.ReadAsync(mayCreate: false, [], cancellationToken)))
+            return await LeaveToCliAsync(run, s_confirmed, cancellationToken);
+        Console.Error.WriteLine("The stack has changed since this preview. Here is a new preview.");
+        return await ReviewAndRunAsync(stack, run, cancellationToken);
+    }
+
+    /// <summary>Shows the effects of a preview. If it has failed, shows the errors and returns null.</summary>
+    /// <exception cref="RefusedException">The effects aren't allowed.</exception>
+    private PreviewSummary? ShowEffects(PulumiResult preview)
+    {
+        if (!preview.Output.StartsWith('{'))
+            return Tell(preview) ? throw new IOException("pulumi printed no preview") : null;
+
+        var json = JsonNode.Parse(preview.Output)!;
+        var summary = new PreviewSummary(json);
+        if (!preview.Succeeded)
+        {
+            Console.Write(IsJson ? preview.Output : summary.Messages);
+            Tell(preview);
+            return null;
         }
 
         var (effects, refusal) = Review(json);
         (IsJson ? Console.Error : Console.Out).WriteLine(effects);
-        if (refusal is not null)
-            throw new RefusedException(refusal);
-        // The CLI would find out by its own preview, which an update that asks nothing skips.
-        if (summary.HasChanges && !OnlyLooks && Has("--expect-no-changes"))
-            throw new RefusedException("RI6051 --expect-no-changes: nothing was changed: the preview has changes.");
-        if (!OnlyLooks || summary.HasChanges)
-            return null;
-        // A second preview would only say the same.
-        Console.Write(IsJson ? result.Output : summary.Messages + summary.Unchanged);
-        Tell(result);
-        return ExitCodes.Done;
+        return refusal is null ? summary : throw new RefusedException(refusal);
+    }
+
+    private int ShowPreview(PulumiResult preview, PreviewSummary summary)
+    {
+        Console.Write(IsJson ? preview.Output : summary.Text);
+        Tell(preview);
+        if (!summary.HasChanges || !Has("--expect-no-changes"))
+            return ExitCodes.Done;
+        Console.Error.WriteLine("error: no changes were expected but changes were proposed");
+        return ExitCodes.Failed;
+    }
+
+    private async Task<int> LeaveToCliAsync(StackRun run, string[] answer, CancellationToken cancellationToken)
+    {
+        var result = await run.ShowAsync([verb, .. options, .. answer], cancellationToken);
+        return Tell(result) ? ExitCodes.Done : ExitCodes.Failed;
     }
 
     private async Task<bool> FindClusterAsync(StackRun run, CancellationToken cancellationToken)

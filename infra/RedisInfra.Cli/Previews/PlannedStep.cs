@@ -41,6 +41,10 @@ internal sealed record PlannedStep(JsonNode Json)
     public bool OnlyGrowsClaims => Reasons.Count > 0
         && Reasons.All(path => path.StartsWith("spec.volumeClaimTemplates", StringComparison.Ordinal));
 
+    /// <summary>The names of the changed inputs.</summary>
+    public IReadOnlyList<string> ChangedInputs =>
+        [.. (Json["diffReasons"] as JsonArray ?? []).Select(name => $"{name}")];
+
     /// <summary>The paths of the changed properties, also of secret ones, whose values are hidden.</summary>
     public IEnumerable<string> ChangedPaths => (Json["detailedDiff"] as JsonObject ?? []).Select(path => path.Key);
 

@@ -2,19 +2,60 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Cli.Previews;
 
-/// <summary>A preview that has failed or has no changes, in the words of the Pulumi CLI.</summary>
+/// <summary>A preview in the words of the Pulumi CLI, which would only show it by running it again.</summary>
 /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
 internal sealed class PreviewSummary(JsonNode json)
 {
+    private const string Same = "same";
     private readonly JsonObject _changes = json["changeSummary"] as JsonObject ?? [];
 
-    public bool HasChanges => _changes.Any(change => change.Key != "same");
+    public bool HasChanges => _changes.Any(change => change.Key != Same);
 
-    public string Unchanged => $"Resources:\n    {_changes["same"] ?? 0} unchanged\n";
+    /// <summary>The steps that change something, the messages, and the number of resources by operation.</summary>
+    public string Text => Steps + Messages + Counts;
 
     /// <summary>The messages, below the name of their resource.</summary>
     public string Messages => json["diagnostics"] is JsonArray { Count: > 0 } all
         ? "Diagnostics:\n" + string.Concat(all.GroupBy(message => (string?)message!["urn"] ?? "").Select(Block)) : "";
+
+    private string Steps
+    {
+        get
+        {
+            var steps = PreviewDocument.Read(json).Steps.Where(step => step.Op != Same);
+            var lines = string.Concat(steps.GroupBy(step => step.Urn).Select(LineFor));
+            return lines.Length == 0 ? "" : $"Changes:\n{lines}\n";
+        }
+    }
+
+    private string Counts
+    {
+        get
+        {
+            var lines = _changes.Where(change => change.Key != Same)
+                .Select(change => $"    {SignFor(change.Key)} {change.Value} to {change.Key}\n");
+            var unchanged = _changes[Same] is { } count ? $"    {count} unchanged\n" : "";
+            return $"Resources:\n{string.Concat(lines)}{unchanged}";
+        }
+    }
+
+    /// <summary>A replacement has several steps, but only one line.</summary>
+    private static string LineFor(IEnumerable<PlannedStep> stepsOfResource)
+    {
+        var step = stepsOfResource.FirstOrDefault(step => step.Op == "replace") ?? stepsOfResource.First();
+        var retained = step is { Op: "delete", IsRetained: true } ? "[retain]" : "";
+        var diff = step.ChangedInputs.Count == 0 ? "" : $" [diff: {string.Join(", ", step.ChangedInputs)}]";
+        return $"    {SignFor(step.Op)} {step.Type} {step.Name} {step.Op}{retained}{diff}\n";
+    }
+
+    private static string SignFor(string operation) => operation switch
+    {
+        "create" => "+",
+        "update" => "~",
+        "delete" or "delete-replaced" => "-",
+        "replace" => "+-",
+        _ => "=",
+    };
 
     private static string Block(IGrouping<string, JsonNode?> messages) =>
         (messages.Key == "" ? "" : $"  {PlannedStep.TypeIn(messages.Key)} ({PlannedStep.NameIn(messages.Key)}):\n")

@@ -27,10 +27,19 @@ public sealed class ExitCodeTests : IDisposable
         var (exit, text) = await RunAsync("preview");
 
         Assert.True(exit == 0, text);
-        Assert.Matches("(?s)^Pulumi: .*Effects: .*Previewing update.* to create", text);
+        Assert.Matches("(?s)^Pulumi: .*Effects: .*Changes:.*RedisCluster orders create.* to create", text);
         Assert.Equal(before, Files());
 
         string[] Files() => [.. Directory.GetFiles(_folder).Order().Select(File.ReadAllText)];
+    }
+
+    [Fact]
+    public async Task Preview_ChangesAreNotExpected_Exits1()
+    {
+        var (exit, text) = await RunAsync("preview", "--expect-no-changes");
+
+        Assert.True(exit == ExitCodes.Failed, $"exit code {exit}:\n{text}");
+        Assert.Contains("no changes were expected", text);
     }
 
     [Fact]

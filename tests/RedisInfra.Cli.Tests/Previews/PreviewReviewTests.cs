@@ -26,6 +26,16 @@ public sealed class PreviewReviewTests
     public void Of_FailOn_RefusesTheEffect(string effect, string line) =>
         Assert.Contains($"\n    {line}", Review("--fail-on", effect).Refusal);
 
+    [Theory]
+    [InlineData("+ redisinfra:index:RedisStandalone queue create")]
+    [InlineData("~ redisinfra:index:PodFiles cache-config update [diff: files, name]")]
+    [InlineData("- kubernetes:core/v1:PersistentVolumeClaim jobs-claim delete")]
+    [InlineData("- kubernetes:core/v1:PersistentVolumeClaim archive-claim delete[retain]")]
+    [InlineData("- 35 to delete")]
+    [InlineData("22 unchanged")]
+    public void Summary_PreviewWithChanges_ListsStepsAndCounts(string line) =>
+        Assert.Contains($"\n    {line}\n", new PreviewSummary(_document).Text);
+
     [Fact]
     public void Of_RetainedClaim_IsKept() =>
         Assert.Contains("\n    data: archive: it is removed; its volumes are kept", Review().Text);
