@@ -9,7 +9,6 @@ internal sealed class Calls(Supervisor supervisor)
 {
     private const int MaxRequestBytes = 256 * 1024;
     private static readonly TimeSpan s_kubeletWritesWithin = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(50);
 
     public Task ListenAsync() =>
         new LineServer(MaxRequestBytes, "\n"u8.ToArray(), async (request, _) => Write(await ReplyAsync(request)))
@@ -38,17 +37,8 @@ internal sealed class Calls(Supervisor supervisor)
         }
     }
 
-    private static async Task<bool> IsMountedAsync(string revision)
-    {
-        for (var waited = TimeSpan.Zero; AccessFolder.Now.Revision != revision; waited += s_lookAgain)
-        {
-            if (waited > s_kubeletWritesWithin)
-                return false;
-            await Task.Delay(s_lookAgain);
-        }
-
-        return true;
-    }
+    private static Task<bool> IsMountedAsync(string revision) =>
+        Poll.UntilAsync(() => AccessFolder.Now.Revision == revision, s_kubeletWritesWithin);
 
     private static AgentRequest? Read(ReadOnlySpan<byte> line)
     {

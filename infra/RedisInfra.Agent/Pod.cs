@@ -31,6 +31,9 @@ internal sealed class Pod
 
     public static string Name { get; } = Variable("POD_NAME");
 
+    /// <summary>Whether the pod is about to stop.</summary>
+    public static bool IsLeaving => File.Exists(PathOf(PodLayout.Leaving));
+
     /// <summary>The name by which other pods of a set reach it.</summary>
     public string Host { get; } = Variable(PodLayout.Host);
 

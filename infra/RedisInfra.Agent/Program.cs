@@ -8,6 +8,9 @@ switch (args)
 {
     case [PodLayout.FolderCommand, var mount, var folder, var place]:
         return NfsFolder.Create(mount, folder, place);
+    case [PodLayout.GateCommand]:
+        Linux.CreatePipe(Pod.PathOf(PodLayout.Gate));
+        return 0;
     case [PodLayout.LeaveCommand]:
         await File.WriteAllBytesAsync(Pod.PathOf(PodLayout.Leaving), []);
         return 0;

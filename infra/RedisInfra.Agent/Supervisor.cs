@@ -50,7 +50,7 @@ internal abstract class Supervisor
     }
 
     /// <summary>Takes the next step without a pause.</summary>
-    public void Wake() => _pause.End();
+    public virtual void Wake() => _pause.End();
 
     /// <summary>Runs something that changes the server or its files. Only one such thing runs at a time.</summary>
     public async Task<T> ChangeAsync<T>(Func<Task<T>> change)
@@ -72,6 +72,14 @@ internal abstract class Supervisor
 
     /// <summary>The response to an HTTP request that isn't from the kubelet; null for an unknown path.</summary>
     public virtual Task<byte[]>? RespondAsync(string path, CancellationToken token) => null;
+
+    /// <summary>The pause in a wait: short at first, because what has just begun is usually over soon.</summary>
+    /// <param name="start">The timestamp at which the wait began.</param>
+    protected static TimeSpan BackOff(long start)
+    {
+        var pause = TimeProvider.System.GetElapsedTime(start) / 8;
+        return TimeSpan.FromTicks(Math.Clamp(pause.Ticks, WhileWaiting.Ticks, WhileServing.Ticks));
+    }
 
     /// <returns>The time until the next step.</returns>
     protected abstract Task<TimeSpan> StepAsync();

@@ -28,8 +28,6 @@ internal sealed class NodeHandover(Pod pod, LocalServer server, NodePeers peers,
     private long _opened;
     private bool? _isMarked;
 
-    public static bool IsLeaving => File.Exists(Pod.PathOf(PodLayout.Leaving));
-
     public Task MayStop => _mayStop.Task;
 
     private static TimeProvider Time => TimeProvider.System;
@@ -38,7 +36,7 @@ internal sealed class NodeHandover(Pod pod, LocalServer server, NodePeers peers,
     public void Skip()
     {
         (_since, _isMarked) = (null, null);
-        if (IsLeaving)
+        if (Pod.IsLeaving)
             _mayStop.TrySetResult();
     }
 
@@ -47,7 +45,7 @@ internal sealed class NodeHandover(Pod pod, LocalServer server, NodePeers peers,
     /// <returns>Whether something is under way.</returns>
     public async Task<bool> StepAsync(InfoText replication, bool hasDiskError)
     {
-        var isLeaving = IsLeaving;
+        var isLeaving = Pod.IsLeaving;
         if (_isMarked != isLeaving)
             await MarkAsync(isLeaving);
         if (MayStop.IsCompleted || !(isLeaving || (hasDiskError && replication.Text("role") == "master")))

@@ -85,9 +85,7 @@ internal sealed class NodeSupervisor : ServerSupervisor
                 _handover.Skip();
         }
 
-        // What has just begun is usually over soon.
-        return _ended is not { } ended || !_hasAsked ? pause
-            : TimeSpan.FromMilliseconds(Math.Clamp(Time.GetElapsedTime(ended).TotalMilliseconds / 8, 100, 1000));
+        return _hasAsked && _ended is { } ended ? BackOff(ended) : pause;
     }
 
     protected override async Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerObservation server)
@@ -106,7 +104,7 @@ internal sealed class NodeSupervisor : ServerSupervisor
         {
             if (server is ServerObservation.Silent { For: var time } && time > s_readyWithoutLink)
                 await FindCopyAsync();
-            return server is ServerObservation.Waiting or ServerObservation.Absent && !NodeHandover.IsLeaving
+            return server is ServerObservation.Waiting or ServerObservation.Absent && !Pod.IsLeaving
                 ? await BeforeStartAsync(decision)
                 : decision.Step == ServerStep.Prepare ? new(ServerStep.Wait, "the pod is about to stop") : decision;
         }
@@ -233,7 +231,7 @@ internal sealed class NodeSupervisor : ServerSupervisor
         try
         {
             var report = await NodeMessage.OfServerAsync(Server.SendManyAsync).WaitAsync(s_answerWithin * 0.8);
-            return report with { Declines = report.Declines || NodeHandover.IsLeaving };
+            return report with { Declines = report.Declines || Pod.IsLeaving };
         }
         catch (Exception exception) when (IsExpected(exception) || exception is TimeoutException)
         {

@@ -52,6 +52,9 @@ internal sealed class FolderSupervisor : Supervisor
             await ReleaseAsync().WaitAsync(s_releaseTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
+    /// <summary>Never wakes the own loop: each of its steps counts towards the expiry of another pod's lease.</summary>
+    public override void Wake() => _server?.Wake();
+
     public override Task<AgentReply> AnswerAsync(AgentCall call)
     {
         if (call is AgentCall.DescribeFolders)

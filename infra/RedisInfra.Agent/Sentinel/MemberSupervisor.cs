@@ -29,7 +29,7 @@ internal sealed class MemberSupervisor : ServerSupervisor
     public MemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, planner)
     {
         // A failed liveness probe runs the same hook, but only restarts the agent. Joining again raises the priority.
-        if (File.Exists(Pod.PathOf(PodLayout.Leaving)))
+        if (Pod.IsLeaving)
             pod.Save(pod.State with { HasJoined = false, Applied = null });
         File.Delete(Pod.PathOf(PodLayout.Leaving));
         _terms = new TermFile();
@@ -228,7 +228,7 @@ internal sealed class MemberSupervisor : ServerSupervisor
             PastTerms = _terms.History.Numbers(),
             IsFromLog = state.IsFromLog,
             HasJoined = state.HasJoined,
-            IsLeaving = File.Exists(Pod.PathOf(PodLayout.Leaving)),
+            IsLeaving = Pod.IsLeaving,
             IsCandidate = _decision.Step is MemberStep.Stand or MemberStep.Promote,
         };
     }

@@ -15,6 +15,7 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
     private CertificateRotation? _certificates = StateFile.Read(StateFile.Default.CertificateRotation);
     private AgentStatus _status = new(false, "the agent has just started");
     private long? _silentSince;
+    private long _startedAt = Time.GetTimestamp();
 
     /// <summary>The files when the wait began. Somebody who copies those of another server mustn't start it.</summary>
     private SavedState? _waiting;
@@ -59,7 +60,7 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
         }
 
         KeepCertificates();
-        return mode is null ? WhileServing : 2 * WhileServing;
+        return mode is null ? BackOff(_startedAt) : 2 * WhileServing;
     }
 
     private static Task<string> AskAsync(string host, string word, CancellationToken token) =>
@@ -84,6 +85,7 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
         ZookeeperFiles.Prepare(turn.Own.Id, decision);
         _waiting = null;
         Gate.Send("start");
+        _startedAt = Time.GetTimestamp();
         // The files are the server's from now on, so no further step may begin while the script reads the line.
         for (var tries = 0; tries < 100 && Gate.IsWatched; tries++)
             await Task.Delay(WhileWaiting);

@@ -29,7 +29,7 @@ public sealed record PodAgent(string Pod, string Container, string Secret)
         one => one["name"].Text() == PodLayout.Agent && one["command"] is JsonArray words
             && words.Any(word => word.Text().EndsWith(PodLayout.AgentProgram, StringComparison.Ordinal)));
 
-    /// <summary>Whether the kubelet reports that the agent of a pod has ended, or hasn't finished its start.</summary>
+    /// <summary>Whether the kubelet reports that the agent of a pod has ended, or hasn't been started yet.</summary>
     public static bool IsDown(JsonObject pod) => pod.At("status", "initContainerStatuses").Items()
         .Any(status => status["name"].Text() == PodLayout.Agent && !status["ready"].Flag());
 

@@ -120,6 +120,12 @@ public static class PodLayout
     /// <summary>The path of the probe that succeeds while the server is ready.</summary>
     public const string ReadyPath = "/ready";
 
+    /// <summary>Like <see cref="ReadyPath"/>, but the answer waits for a server that is still starting.</summary>
+    public const string AwaitReadyPath = $"{ReadyPath}?wait";
+
+    /// <summary>The time between two readiness probes.</summary>
+    public const int ReadinessPeriodSeconds = 2;
+
     /// <summary>The path of the probe that succeeds while the agent runs.</summary>
     public const string LivePath = "/live";
 
@@ -149,6 +155,9 @@ public static class PodLayout
 
     /// <summary>The user with which the agent of a proxy asks shards and Sentinels.</summary>
     public const string ProxyUser = "redisinfra-proxy";
+
+    /// <summary>The agent's command that creates <see cref="Gate"/>, and ends.</summary>
+    public const string GateCommand = "gate";
 
     /// <summary>The agent's command that creates <see cref="Leaving"/>, and ends.</summary>
     public const string LeaveCommand = "leave";

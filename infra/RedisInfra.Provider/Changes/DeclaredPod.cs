@@ -119,15 +119,30 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         server["terminationMessagePolicy"] = "FallbackToLogsOnError";
         if (agent is null)
             return pod;
-        Remove(agent.AsObject(), "lifecycle");
+        Remove(agent["lifecycle"] as JsonObject ?? [], "preStop");
         spec["initContainers"] = new JsonArray([.. before.Select(container => container.DeepClone()), agent]);
         // ZooKeeper needs the other servers, so only its images are tried. A pod that has ended well counts as ready.
         if (IsRedis)
+        {
             agent["args"] = new JsonArray(ServerKind.Trial.Command());
+        }
         else
+        {
+            agent["startupProbe"] = AgentStartupProbe();
             server["command"] = new JsonArray("sh", "-c", "java -version");
+        }
+
         return pod;
     }
+
+    /// <summary>For a pod without a server whose readiness would show that the agent has started.</summary>
+    public static JsonObject AgentStartupProbe() => new()
+    {
+        ["httpGet"] = new JsonObject { ["path"] = PodLayout.LivePath, ["port"] = PodLayout.ProbePort },
+        ["periodSeconds"] = 1,
+        ["timeoutSeconds"] = 5,
+        ["failureThreshold"] = 120,
+    };
 
     /// <param name="namespace">Its namespace.</param>
     /// <param name="name">Its name.</param>

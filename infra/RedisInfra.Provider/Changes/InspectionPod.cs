@@ -53,6 +53,7 @@ internal static class InspectionPod
     {
         var agent = sidecar.DeepClone().AsObject();
         agent["args"] = new JsonArray(PodLayout.InspectCommand);
+        agent["startupProbe"] = DeclaredPod.AgentStartupProbe();
         agent.Remove("restartPolicy");
         agent.Remove("lifecycle");
         return agent;

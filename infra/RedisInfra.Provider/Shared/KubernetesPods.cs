@@ -44,10 +44,14 @@ internal sealed class KubernetesPods : IKubernetesPods
         {
             return await agent.CallAsync(_client, _namespace, call, cancellationToken);
         }
-        catch (IOException) when (call is AgentCall.Describe && agent.Container == ServerContainers.Redis)
+        catch (IOException failure) when (call is AgentCall.Describe && agent.Container == ServerContainers.Redis)
         {
             var pod = await _client.GetAsync("v1", "Pod", _namespace, agent.Pod, cancellationToken);
-            if (pod is null || !PodAgent.IsDown(pod))
+            if (pod is null)
+                throw;
+            // An agent that keeps crashing runs for a moment each time, but doesn't listen.
+            var isDown = PodAgent.IsDown(pod) || ServerWithoutAgent.IsRefused(failure);
+            if (!isDown)
                 throw;
             var files = await PodAgent.FilesAsync(_client, pod, cancellationToken);
             var server = new ServerWithoutAgent(agent.Pod, files, (port, token) => TunnelAsync(agent.Pod, port, token));

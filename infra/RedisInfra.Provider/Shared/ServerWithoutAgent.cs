@@ -58,7 +58,7 @@ internal sealed class ServerWithoutAgent(
     }
 
     /// <summary>A tunnel only has the message of the container runtime, and no error code.</summary>
-    private static bool IsRefused(Exception exception) =>
+    public static bool IsRefused(Exception exception) =>
         exception.GetBaseException().Message.Contains("connection refused", StringComparison.OrdinalIgnoreCase);
 
     private RespConnectionOptions Options(bool useTls) => new()

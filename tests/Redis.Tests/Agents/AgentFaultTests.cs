@@ -44,6 +44,35 @@ public sealed class AgentFaultTests : AgentTest
     }
 
     [Fact]
+    public async Task Server_StartsAfterTheHookButBeforeTheAgent_WaitsForTheAgent()
+    {
+        await StartAsync();
+        await AskAsync("SET", "key", "1");
+        await Pod.StopAsync(Deadline);
+        Array.ForEach(Directory.GetFiles(Pod.PathOf(PodLayout.RunFolder)), File.Delete);
+
+        using var hook = Pod.LaunchAgent(PodLayout.GateCommand);
+        await hook.WaitForExitAsync(Deadline);
+        Pod.StartServer();
+        await Pod.StartAgentAsync(Deadline);
+
+        await Pod.UntilAsync(
+            async () => await Pod.GetAsync(PodLayout.AwaitReadyPath, Deadline) is (200, _), Deadline);
+        Assert.Equal("1", await AskAsync("GET", "key"));
+    }
+
+    [Fact]
+    public async Task ReadinessProbe_NoServerStarts_EndsItsWaitAndGivesTheReason()
+    {
+        await StartAsync();
+        await Pod.KillAsync(Deadline);
+        await Pod.StartAgentAsync(Deadline);
+        await Pod.UntilAsync(async () => (await StatusAsync()).Reason == "no server runs", Deadline);
+
+        Assert.Equal((503, "no server runs"), await Pod.GetAsync(PodLayout.AwaitReadyPath, Deadline));
+    }
+
+    [Fact]
     public async Task Describe_AgentIsDown_TheServerSaysWhatItHolds()
     {
         await StartAsync();

@@ -100,6 +100,19 @@ public sealed class PodRulesTests
     }
 
     [Fact]
+    public void AsTrial_AgentWithHooks_KeepsOnlyTheHookThatTheServerNeedsToStart()
+    {
+        var declared = Declared("4Gi", """
+            "initContainers": [ { "name": "agent", "command": [ "redisinfra-agent.dll" ],
+              "lifecycle": { "postStart": {}, "preStop": {} } } ],
+            """);
+
+        var agent = declared.AsTrial("prod", "q-trial")["spec"]!["initContainers"]![0]!;
+
+        Assert.Equal("""{"postStart":{}}""", agent["lifecycle"]!.ToJsonString());
+    }
+
+    [Fact]
     public void Total_OfSidecars_CountsTheDeclaredOnes()
     {
         var declared = Declared("1Mi", """

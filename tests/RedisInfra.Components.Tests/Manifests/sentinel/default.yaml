@@ -45,7 +45,7 @@ template:
       imagePullPolicy: IfNotPresent
       lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
       ports: [{name: redis, containerPort: 6379, protocol: TCP}]
-      readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
+      readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
       resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       terminationMessagePolicy: FallbackToLogsOnError
@@ -75,12 +75,13 @@ template:
       - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
       image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
       imagePullPolicy: IfNotPresent
-      lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
+      lifecycle:
+        postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}
+        preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}
       livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
       resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
       restartPolicy: Always
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-      startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
       terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
       - {name: config, mountPath: /etc/redisinfra, readOnly: true}
@@ -769,7 +770,7 @@ spec:
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
-        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 512Mi}, requests: {cpu: 250m, memory: 512Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError
@@ -799,12 +800,13 @@ spec:
         - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
-        lifecycle: {preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}}
+        lifecycle:
+          postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}
+          preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
         restartPolicy: Always
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
@@ -880,7 +882,7 @@ spec:
         image: docker.io/library/redis:8.8.2
         imagePullPolicy: IfNotPresent
         ports: [{name: sentinel, containerPort: 26379, protocol: TCP}]
-        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError
@@ -906,11 +908,11 @@ spec:
         - {name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
+        lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
         restartPolicy: Always
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}

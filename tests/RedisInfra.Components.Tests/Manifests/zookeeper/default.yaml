@@ -51,7 +51,7 @@ template:
       image: docker.io/library/zookeeper:3.9.5
       imagePullPolicy: IfNotPresent
       ports: [{name: client, containerPort: 2181, protocol: TCP}, {name: peer, containerPort: 2888, protocol: TCP}, {name: election, containerPort: 3888, protocol: TCP}]
-      readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
+      readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
       resources: {limits: {memory: 1Gi}, requests: {cpu: 250m, memory: 1Gi}}
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       terminationMessagePolicy: FallbackToLogsOnError
@@ -80,11 +80,11 @@ template:
       - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
       image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
       imagePullPolicy: IfNotPresent
+      lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
       livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
       resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
       restartPolicy: Always
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-      startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
       terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
       - {name: config, mountPath: /etc/redisinfra, readOnly: true}
@@ -337,7 +337,7 @@ spec:
         image: docker.io/library/zookeeper:3.9.5
         imagePullPolicy: IfNotPresent
         ports: [{name: client, containerPort: 2181, protocol: TCP}, {name: peer, containerPort: 2888, protocol: TCP}, {name: election, containerPort: 3888, protocol: TCP}]
-        readinessProbe: {failureThreshold: 2, httpGet: {path: /ready, port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
+        readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 1Gi}, requests: {cpu: 250m, memory: 1Gi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError
@@ -366,11 +366,11 @@ spec:
         - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
         imagePullPolicy: IfNotPresent
+        lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
         resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
         restartPolicy: Always
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-        startupProbe: {failureThreshold: 120, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - {name: config, mountPath: /etc/redisinfra, readOnly: true}
