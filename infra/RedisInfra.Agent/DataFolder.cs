@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.IO.Enumeration;
 using RedisInfra.Model.Servers;
 
@@ -80,7 +79,7 @@ internal sealed class DataFolder(string path)
         File.WriteAllBytes(LogEnded, []);
     }
 
-    public void SetLogAside() => Directory.Move(Log, CreateFolder("outdated") + Log[path.Length..]);
+    public void SetLogAside() => AsideFolder.Move(path, "outdated", Log);
 
     /// <summary>Only while no server runs. Files that stay do no harm, and the volume may be read-only.</summary>
     public void DeleteTemporaryFiles()
@@ -128,7 +127,7 @@ internal sealed class DataFolder(string path)
     /// <exception cref="IOException">Nothing was changed.</exception>
     public string Cut(string part, long length)
     {
-        var copy = CreateFolder("damaged");
+        var copy = AsideFolder.Create(path, "damaged");
         try
         {
             Directory.CreateDirectory(copy + Log[path.Length..]);
@@ -154,13 +153,7 @@ internal sealed class DataFolder(string path)
 
     /// <summary>Moves all files away. The snapshot is first: without the append-only file it would be loaded.</summary>
     /// <returns>The folder with the files.</returns>
-    public string SetAside()
-    {
-        var folder = CreateFolder("damaged");
-        foreach (var one in new[] { Snapshot, Log }.Where(Path.Exists))
-            Directory.Move(one, folder + one[path.Length..]);
-        return folder;
-    }
+    public string SetAside() => AsideFolder.Move(path, "damaged", Snapshot, Log);
 
     private static bool IsTemporary(string name) =>
         (name is ['t', 'e', 'm', 'p', '-', >= '0' and <= '9', ..] && name.EndsWith(".rdb", StringComparison.Ordinal))
@@ -177,11 +170,5 @@ internal sealed class DataFolder(string path)
             .. entries.OfType<FileInfo>(),
             .. entries.OfType<DirectoryInfo>().Where(one => one.FullName == Log).SelectMany(log => log.GetFiles()),
         ];
-    }
-
-    private string CreateFolder(string purpose)
-    {
-        var time = TimeProvider.System.GetUtcNow().ToString("yyyyMMdd-HHmmss-fff", CultureInfo.InvariantCulture);
-        return Directory.CreateDirectory($"{path}/{purpose}-{time}").FullName;
     }
 }

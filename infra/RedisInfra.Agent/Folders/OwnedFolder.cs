@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Folders;
@@ -107,11 +106,8 @@ internal sealed class OwnedFolder
     /// <returns>The subfolder.</returns>
     public string SetDataAside()
     {
-        var time = TimeProvider.System.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
-        var target = Directory.CreateDirectory($"{_path}/discarded-{time}").FullName;
-        foreach (var entry in Entries([.. s_data, .. s_metadata]))
-            Directory.Move(entry.FullName, $"{target}/{entry.Name}");
-        return target;
+        var paths = Entries([.. s_data, .. s_metadata]).ConvertAll(entry => entry.FullName);
+        return AsideFolder.Move(_path, "discarded", paths);
     }
 
     private List<FileSystemInfo> Entries(string[] patterns) =>
