@@ -1,6 +1,5 @@
-using System.Globalization;
+using RedisInfra.Admin.Agents;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Servers;
 
@@ -72,18 +71,7 @@ internal abstract class RedisSupervisor : Supervisor
 
     private async Task<AgentReply> DescribeAsync()
     {
-        var (info, settings) = (await Server.SendAsync("INFO"), await Server.SettingsAsync("save", "databases"));
-        var nodes = Pod.Kind == ServerKind.Cluster // It may refuse while it loads its data.
-            && await Server.SendManyAsync([RespCommand.Of("CLUSTER", "NODES")]) is [{ IsError: false } all]
-            ? all.Text : "";
-        return AgentReply.Done with
-        {
-            Server = new(
-                info.Text, nodes, settings.GetValueOrDefault("save", "") != "",
-                int.Parse(settings.GetValueOrDefault("databases", "0"), CultureInfo.InvariantCulture))
-            {
-                Restore = ServerNote.TextOf((await Server.SendManyAsync([ServerNote.Restore.Read]))[0]),
-            },
-        };
+        var report = await ServerReportReader.ReadAsync(Pod.Kind, Server.SendAsync, Server.SendManyAsync);
+        return AgentReply.Done with { Server = report };
     }
 }

@@ -1,7 +1,7 @@
-using System.Globalization;
+using RedisInfra.Admin.Agents;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -27,7 +27,12 @@ internal sealed class ServerWithoutAgent(
             try
             {
                 await using var connection = await RespConnection.ConnectAsync(Options(useTls), cancellationToken);
-                return AgentReply.Done with { Server = await ReadAsync(connection, cancellationToken) };
+                // The kind isn't known here. A server outside of a cluster refuses CLUSTER NODES, which does no harm.
+                var report = await ServerReportReader.ReadAsync(
+                    ServerKind.Cluster,
+                    words => connection.ExecuteAsync(RespCommand.Of(words), cancellationToken),
+                    commands => connection.ExecuteManyAsync(commands, cancellationToken));
+                return AgentReply.Done with { Server = report };
             }
             catch (Exception exception) when (exception is RedisConnectionException or RedisErrorException)
             {
@@ -39,22 +44,6 @@ internal sealed class ServerWithoutAgent(
         return failure is null
             ? new(AgentOutcome.NoServer, "its agent is down, and its server accepts no connections")
             : new(AgentOutcome.Unavailable, $"its agent is down, and asking its server failed: {failure}");
-    }
-
-    private static async Task<ServerReport> ReadAsync(RespConnection server, CancellationToken cancellationToken)
-    {
-        var info = await server.ExecuteAsync(cancellationToken, "INFO");
-        var save = await server.ExecuteAsync(cancellationToken, "CONFIG", "GET", "save");
-        var databases = await server.ExecuteAsync(cancellationToken, "CONFIG", "GET", "databases");
-        // These two fail outside of a Redis Cluster, or while the server loads its data.
-        var optional = await server.ExecuteManyAsync(
-            [RespCommand.Of("CLUSTER", "NODES"), ServerNote.Restore.Read], cancellationToken);
-        return new(
-            info.Text, optional[0].IsError ? "" : optional[0].Text, SavesSnapshots: save.Items[1].Text != "",
-            int.Parse(databases.Items[1].Text, CultureInfo.InvariantCulture))
-        {
-            Restore = ServerNote.TextOf(optional[1]),
-        };
     }
 
     /// <summary>A tunnel only has the message of the container runtime, and no error code.</summary>
