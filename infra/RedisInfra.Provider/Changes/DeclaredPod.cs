@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Changes;
 internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonObject Spec)
 {
     private const decimal TrialMemory = 128 << 20;
-    private const int TrialSeconds = 900;
+    private const int MaxLifetimeSeconds = 900;
 
     /// <summary>The volumes with files that a server reads when it starts. All others have data, or places in it.
     /// </summary>
@@ -93,15 +93,12 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
             @namespace, name,
             Items(Spec["volumes"]).Where(volume => s_files.Contains(NameOf(volume))).Concat(AddedVolumes),
             volume => new() { ["name"] = volume, ["emptyDir"] = new JsonObject() });
-        var (labels, spec) = (pod["metadata"]!["labels"]!, pod["spec"]!.AsObject());
-        (labels["app.kubernetes.io/instance"], labels["app.kubernetes.io/component"]) = (name, "trial");
-        (spec["restartPolicy"], spec["terminationGracePeriodSeconds"]) = ("Never", 0);
-        spec["activeDeadlineSeconds"] = TrialSeconds;
+        MakeShortLived(pod, instance: name, component: "trial");
+        var spec = pod["spec"]!.AsObject();
         var (server, agent) = (ServerOf(spec), PodAgent.ContainerIn(spec)?.DeepClone());
         var before = AddedInitContainers(spec).Where(container => container["restartPolicy"] is null).ToList();
         (spec["containers"] as JsonArray)?.RemoveAll(container => container != server);
-        Remove(spec, "initContainers", "topologySpreadConstraints");
-        Remove(spec["affinity"] as JsonObject ?? [], "podAffinity", "podAntiAffinity");
+        spec.Remove("initContainers");
         Remove(server, "lifecycle", "ports", "startupProbe", "livenessProbe");
         foreach (var mount in Mounts([server, agent, .. before]).Where(mount => NameOf(mount) is "data" or "log"))
             Remove(mount, "subPath", "subPathExpr");
@@ -133,6 +130,24 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         }
 
         return pod;
+    }
+
+    /// <summary>
+    /// Changes a copy of the declared pod so that it runs once and not for long, no Service or workload selects it, and
+    /// the places of the servers' pods don't matter to it.
+    /// </summary>
+    public static void MakeShortLived(JsonObject pod, string instance, string component)
+    {
+        var labels = pod["metadata"]!["labels"]!;
+        labels["app.kubernetes.io/instance"] = instance;
+        labels["app.kubernetes.io/component"] = component;
+
+        var spec = pod["spec"]!.AsObject();
+        spec["restartPolicy"] = "Never";
+        spec["terminationGracePeriodSeconds"] = 0;
+        spec["activeDeadlineSeconds"] = MaxLifetimeSeconds;
+        spec.Remove("topologySpreadConstraints");
+        Remove(spec["affinity"] as JsonObject ?? [], "podAffinity", "podAntiAffinity");
     }
 
     /// <summary>For a pod without a server whose readiness would show that the agent has started.</summary>

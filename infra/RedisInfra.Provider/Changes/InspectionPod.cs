@@ -11,8 +11,6 @@ namespace RedisInfra.Provider.Changes;
 /// </summary>
 internal static class InspectionPod
 {
-    private const int MaxLifetimeSeconds = 900;
-
     /// <summary>Volumes of Secrets that may not exist yet, and that an inspection doesn't read.</summary>
     private static readonly string[] s_unneeded = ["set", "ips", PodLayout.Founded, PodLayout.Assignment];
 
@@ -24,9 +22,8 @@ internal static class InspectionPod
         DeclaredPod declared, string @namespace, string member, IReadOnlyDictionary<string, string> claims)
     {
         var pod = declared.AsPod(@namespace, $"{member}-inspect");
-        var labels = pod["metadata"]!["labels"]!;
-        labels["app.kubernetes.io/instance"] = $"{labels["app.kubernetes.io/instance"]}-inspect";
-        labels["app.kubernetes.io/component"] = "inspect";
+        var instance = $"{declared.Labels["app.kubernetes.io/instance"]}-inspect";
+        DeclaredPod.MakeShortLived(pod, instance, component: "inspect");
 
         var spec = pod["spec"]!.AsObject();
         var agent = Inspector(PodAgent.ContainerIn(spec)!);
@@ -40,12 +37,6 @@ internal static class InspectionPod
         spec["volumes"] = new JsonArray([.. mounted.Select(name => Volume(declared, name, claims))]);
         spec["initContainers"] = new JsonArray([.. before]);
         spec["containers"] = new JsonArray(agent);
-        spec["restartPolicy"] = "Never";
-        spec["terminationGracePeriodSeconds"] = 0;
-        spec["activeDeadlineSeconds"] = MaxLifetimeSeconds;
-        spec.Remove("topologySpreadConstraints");
-        (spec["affinity"] as JsonObject)?.Remove("podAffinity");
-        (spec["affinity"] as JsonObject)?.Remove("podAntiAffinity");
         return pod;
     }
 
