@@ -177,7 +177,7 @@ build() {
   work=$(mktemp -d "$L/images/work.XXXXXX")
   root=$work/root
   trap 'rm -rf --one-file-system "$work"' EXIT
-  chmod 755 "$work" # apt downloads as another user
+  chmod 755 "$work" # mmdebstrap downloads as another user
   mkdir -m 755 "$root"
   "build_$1" "${@:2}"
   tar -C "$root" -cf "$work/rootfs.tar" .

@@ -59,9 +59,9 @@ class Ruleset:
 
     def __init__(self, policies, pods, namespaces, hub):
         self._hub = hub
-        self._policies = list(policies.values())
-        self._pods = find_pods(pods.values())
-        self._namespaces = {name: o["metadata"].get("labels") or {} for (_, name), o in namespaces.items()}
+        self._policies = policies
+        self._pods = pods
+        self._namespaces = namespaces
         # The lab's DNS server isn't a pod, but policies allow it by the labels that its pods have elsewhere.
         dns = Peer(ip_network(hub), "kube-system", {"k8s-app": "kube-dns"}, only="th dport 53 ")
         self._peers = [*self._pods, dns]
@@ -165,13 +165,19 @@ def conditions(ports, destination):
 class Enforcer:
     def __init__(self, hub):
         self._hub = hub
+        self._inputs = None
         self._applied = None
 
     def apply(self, policies, pods, namespaces):
-        rules = str(Ruleset(policies, pods, namespaces, self._hub))
+        labels = {name: o["metadata"].get("labels") or {} for (_, name), o in namespaces.items()}
+        inputs = (list(policies.values()), find_pods(pods.values()), labels)
+        if inputs == self._inputs:  # most events only change the status of a pod
+            return
+        rules = str(Ruleset(*inputs, self._hub))
         if rules != self._applied:
             subprocess.run(["nft", "-f", "-"], input=rules, text=True, check=True)
             self._applied = rules
+        self._inputs = inputs
 
 
 if __name__ == "__main__":

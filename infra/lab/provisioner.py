@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """provisioner.py KUBECONFIG FOLDER: creates a local volume for each claim of the lab's classes that a pod waits for.
 
-A volume is FOLDER/<node>/<namespace>-<claim>-<uid>; those of the class lab-movable have "movable" in place of the node.
+A volume is FOLDER/<node>/<namespace>-<claim>-<uid>. The class lab-movable uses "movable" in place of a node.
 When its claim is deleted, a volume is deleted too (reclaimPolicy Delete) or kept (Retain).
 If a claim requests a larger size, only the reported size changes, because sizes aren't enforced.
 Only volumes of the class lab-disk are file systems of their own, which tests can fill and freeze.

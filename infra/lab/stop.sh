@@ -27,7 +27,7 @@ stop_lab() {
 }
 
 rm -f "$L/run/started"
-# Namespaces have the same names in every lab, so those of a lab in another LAB_HOME must be left alone.
+# Namespaces have the same names in every lab, so a lab that runs in another LAB_HOME must be left alone.
 [ "$(cat $OWNER_FILE 2> /dev/null)" != "$L" ] || stop_lab
 unmount_below "$VOLUMES"
 [ "${1:-}" != --wipe ] || rm -rf --one-file-system "$CLUSTER"

@@ -25,7 +25,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:
 subjects:
 - {kind: User, name: "system:kube-proxy", apiGroup: rbac.authorization.k8s.io}
 ---
-# provisioner.py creates the volumes of these classes. All but those of lab-movable are bound to their first node.
+# provisioner.py creates the volumes of these classes. A volume is bound to its node, except in lab-movable.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
