@@ -34,11 +34,14 @@ public sealed class IssuedCertificateTests
     [Fact]
     public async Task Create_SecretComesLater_ReturnsItsAuthority()
     {
+        // Both are made first, because making keys can take longer than the resource waits on the fast clock.
+        var authority = Issue(Host);
+        var usable = _cluster.Standing[Secret];
         Issue("other.prod.svc");
         var creating = CreateAsync();
         Assert.False(creating.IsCompleted);
 
-        var authority = Issue(Host);
+        _cluster.Standing[Secret] = usable;
 
         Assert.True((await creating).Outputs!["caCertificate"].TryGetString(out var output));
         Assert.Equal(authority, output);
