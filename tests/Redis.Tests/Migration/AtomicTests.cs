@@ -128,20 +128,20 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await cluster.Keys.AssertAllAsync();
     }
 
-    /// <summary>Hazard 20. The servers' own pause is 0.2 s here. A pause that stays so is like a longer hang.</summary>
+    /// <summary>Hazard 20. The servers' own pause is 1 s here. A pause that stays so is like a longer hang.</summary>
     [NewerServersTheory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task RunAsync_TheDestinationTakesOverLate_WritersWait_OrTheLossIsReported(bool isLengthened)
     {
         const string Pause = "cluster-manual-failover-timeout";
-        await using var cluster = await MoveCluster.StartAsync(version: "valkey", extra: [$"--{Pause}", "100"]);
+        await using var cluster = await MoveCluster.StartAsync(version: "valkey", extra: [$"--{Pause}", "500"]);
         await cluster.Keys.FillAsync(400);
         var nodes = cluster.Watch();
         await HoldTakeOverAsync(cluster, true);
         Task? hanging = null;
         nodes.Before = batch => isLengthened || !batch.Any(IsStart) ? Task.CompletedTask
-            : cluster.SendAsync(batch[0].Member, "CONFIG", "SET", Pause, "100");
+            : cluster.SendAsync(batch[0].Member, "CONFIG", "SET", Pause, "500");
         nodes.After = (batch, replies) =>
         {
             if (replies.Any(reply => States(reply).Contains("failover-granted")))
@@ -153,12 +153,12 @@ public sealed class AtomicTests(ITestOutputHelper output)
 
         await hanging!;
         Assert.True(isLengthened ? failure is null : $"{failure}".Contains("RI3258"), $"{failure}");
-        Assert.Equal("100", (await cluster.SendAsync(cluster.Master(0), "CONFIG", "GET", Pause)).Items[1].Text);
+        Assert.Equal("500", (await cluster.SendAsync(cluster.Master(0), "CONFIG", "GET", Pause)).Items[1].Text);
 
-        Task HangAsync() => cluster.Nodes.ExecuteAsync(
+        Task HangAsync() => cluster.Nodes.SendAsync(
             cluster.Master(3),
             [RespCommand.Of("DEBUG", "SLEEP", "2"), RespCommand.Of("DEBUG", "SLOTMIGRATION", "PREVENT-FAILOVER", "0")],
-            cluster.Token);
+            new() { Timeout = TimeSpan.FromSeconds(30) }, cluster.Token);
     }
 
     /// <summary>Before that nothing is lost by giving up, and the server does it.</summary>
