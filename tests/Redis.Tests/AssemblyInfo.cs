@@ -1,2 +1,2 @@
-// They wait for servers more than they compute: two classes side by side take half the time on two cores.
-[assembly: CollectionBehavior(MaxParallelThreads = 2)]
+// They wait for servers about half of the time, so four classes side by side keep two cores busy.
+[assembly: CollectionBehavior(MaxParallelThreads = 4)]

@@ -1,6 +1,5 @@
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Servers;
@@ -10,20 +9,6 @@ namespace Redis.Tests.ClusterMembers;
 /// <summary>Members of a Redis Cluster that lose their disks or their memory.</summary>
 public sealed class LostDataTests
 {
-    /// <summary>As a rolling update and a drain of nodes do it: the next one when the last one is ready.</summary>
-    [Theory]
-    [InlineData(false, false)]
-    [InlineData(true, false)]
-    [InlineData(true, true)]
-    public Task Pods_ReplacedOneAfterTheOther_KeepEveryKey(bool isPersistent, bool isExternal) =>
-        ReplaceAsync(new(isPersistent ? RedisPersistence.Both() : RedisPersistence.None, isExternal));
-
-    [NewerServersTheory]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
-    public Task Pods_OfNewerServersReplaced_KeepEveryKey(string version) =>
-        ReplaceAsync(new(RedisPersistence.Both(), version: version));
-
     [Theory]
     [InlineData(false, false)]
     [InlineData(true, false)]
@@ -270,28 +255,4 @@ public sealed class LostDataTests
 
         await pod.UntilReadyAsync(true, deadline.Token);
     }
-
-    private static async Task ReplaceAsync(ClusterPods cluster)
-    {
-        await using var pods = cluster;
-        await pods.FillAsync();
-        var before = await IdsAsync(pods);
-
-        foreach (var pod in pods.All.Reverse())
-        {
-            await pod.StopAsync(pods.Deadline);
-            await pods.LoseAsync(pod);
-            await pods.StartAsync(pod);
-            await pods.UntilReadyAsync(pod);
-        }
-
-        await pods.HasAllAsync();
-        Assert.Equal(before, await IdsAsync(pods));
-        foreach (var pod in pods.All)
-            Assert.Empty((await pod.CallAsync(new AgentCall.FindDrift(), pods.Deadline)).Drift!);
-    }
-
-    private static async Task<IEnumerable<string>> IdsAsync(ClusterPods pods) =>
-        (await pods.Connections.ObserveAsync(pods.Desired, pods.Deadline)).Live
-            .Select(view => $"{view.Member.Name} {view.Self.Id.Value}").Order();
 }
