@@ -36,6 +36,16 @@ public class FeatureOrderTests
         Assert.Equal(["sentinel", "zookeeper"], orders.Select(order => Name(order[1])));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void Choose_AFeatureThatWasHardlyChanged_ComesAfterThoseWithManyChanges(int rotation)
+    {
+        var order = FeatureOrder.Choose(new([[Backups], [Sentinel], [Backups, Sentinel, Zookeeper]], rotation));
+
+        Assert.Equal(["backups", "sentinel", "zookeeper"], order.Take(3).Select(Name));
+    }
+
     [Fact]
     public void Choose_NothingChanged_EachFeatureComesFirstForSomeCommit()
     {

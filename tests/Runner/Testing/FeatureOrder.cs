@@ -3,9 +3,12 @@ namespace RedisInfra.Runner.Testing;
 /// <summary>Decides in which order continuous integration runs the features. It only has time for a few.</summary>
 internal static class FeatureOrder
 {
+    /// <summary>A feature with this part of the highest weight counts as much changed.</summary>
+    private const double MuchChanged = 0.25;
+
     /// <summary>
-    /// The most changed feature comes first, then the other changed features, and then the rest. The last two groups
-    /// start at a place that depends on the commit, so that successive commits don't always run the same features.
+    /// The most changed feature comes first, then those with many changes, those with few, and the rest. Each group
+    /// starts at a place that depends on the commit, so that successive commits don't always run the same features.
     /// </summary>
     public static IReadOnlyList<RankedFeature> Choose(RecentChanges changes)
     {
@@ -15,10 +18,12 @@ internal static class FeatureOrder
             .ToList();
         var changed = ranked.Where(candidate => candidate.IsChanged).ToList();
         var unchanged = ranked.Where(candidate => !candidate.IsChanged).ToList();
+        var threshold = ranked[0].Weight * MuchChanged;
         return
         [
             .. changed.Take(1),
-            .. Rotate([.. changed.Skip(1)], changes.Rotation),
+            .. Rotate([.. changed.Skip(1).Where(candidate => candidate.Weight >= threshold)], changes.Rotation),
+            .. Rotate([.. changed.Where(candidate => candidate.Weight < threshold)], changes.Rotation),
             .. Rotate(unchanged, changes.Rotation),
         ];
     }
