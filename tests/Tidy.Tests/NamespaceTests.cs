@@ -8,6 +8,7 @@ namespace Tidy.Tests;
 /// The folders of a project don't use each other in circles. They are its namespaces, but in components/, where one
 /// namespace spares users the others.
 /// </summary>
+[Trait("Category", "Default")]
 public class NamespaceTests
 {
     // As the SDK does with ImplicitUsings.

@@ -31,6 +31,7 @@ public sealed class BrokenRuleTests(ITestOutputHelper output)
         AssertFails(process => new OverlooksOpenSlots(process), first: 13);
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Simulation_MigrateThatNeverReplaces_Fails() =>
         AssertFails(process => new NeverReplaces(process), first: 132);
 

@@ -44,6 +44,7 @@ public sealed class RebalancerSimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "Default")]
     public void Simulation_SameSeed_GivesTheSameTrace()
     {
         for (ulong seed = 1; seed <= 5; seed++)

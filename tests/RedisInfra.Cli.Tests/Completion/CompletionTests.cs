@@ -2,6 +2,7 @@ using RedisInfra.Cli.Common;
 
 namespace RedisInfra.Cli.Tests.Completion;
 
+[Trait("Category", "Default")]
 public class CompletionTests
 {
     /// <summary>It sets the variables as bash does when Tab is pressed.</summary>

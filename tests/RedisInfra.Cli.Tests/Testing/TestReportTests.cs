@@ -21,7 +21,8 @@ public class TestReportTests
     [InlineData(true, false)]
     public void HasPassed_ASkippedLabTest_IsFalseOnlyInCi(bool isCi, bool hasPassed)
     {
-        var report = new TestReport([new(Suite.Lab, [s_passed, s_passed with { Outcome = TestOutcome.Skipped }])], isCi);
+        var skipped = s_passed with { Outcome = TestOutcome.Skipped };
+        var report = new TestReport([new(Suite.Lab, [s_passed, skipped])], isCi);
 
         Assert.Equal(hasPassed, report.HasPassed);
         Assert.Equal("1 passed, 0 failed, 1 skipped", report.Conclusion().Last());

@@ -7,6 +7,7 @@ namespace RedisInfra.Components.Tests.Changes;
 /// Changes every argument of every topology, and compares the preview with what the argument declares. The tests of
 /// each topology make sure that its list has every argument.
 /// </summary>
+[Trait("Category", "Default")]
 public sealed class OnChangeTests
 {
     private static readonly RedisStorage.Nfs s_nfs = new() { Server = "nfs.example", Path = "/a" };

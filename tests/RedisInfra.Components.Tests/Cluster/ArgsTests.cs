@@ -7,6 +7,8 @@ namespace RedisInfra.Components.Tests.Cluster;
 /// </summary>
 public sealed class ArgsTests
 {
+    private static readonly Lazy<Task<ClusterRun>> s_unchanged = new(() => ClusterRun.OfAsync(new RedisClusterArgs()));
+
     internal static Dictionary<string, Action<RedisClusterArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfServers<RedisClusterArgs>(),
@@ -45,8 +47,9 @@ public sealed class ArgsTests
         var changed = new RedisClusterArgs();
         Changes[name](changed);
 
-        var (before, after) = (await ClusterRun.OfAsync(new RedisClusterArgs()), await ClusterRun.OfAsync(changed));
-        Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));
+        var before = await s_unchanged.Value;
+        var after = await ClusterRun.OfAsync(changed);
+        ArgsChanges.AssertDiffer(before, after);
         ArgsChanges.CheckDigests(before, after);
     }
 }

@@ -159,6 +159,19 @@ internal static class ArgsChanges
         .OrderBy(request => request.Name, StringComparer.Ordinal)
         .Select(request => $"{request.Type} {request.Name}\n{ManifestYaml.Write(request.Inputs)}"));
 
+    /// <summary>Fails unless the two programs declare different things.</summary>
+    public static void AssertDiffer(ClusterRun before, ClusterRun after)
+    {
+        Assert.NotEqual(Resources(before), Resources(after));
+
+        static List<string> Resources(ClusterRun run) =>
+        [
+            .. run.Mocks.Requests
+                .Select(request => $"{request.Type} {request.Name} {ManifestYaml.WriteJson(request.Inputs)}")
+                .Order(StringComparer.Ordinal),
+        ];
+    }
+
     /// <summary>
     /// Each StatefulSet has a digest at one topology resource, and that is another one just when its pods roll.
     /// </summary>
@@ -183,7 +196,7 @@ internal static class ArgsChanges
         .Where(request => request.Type == "kubernetes:apps/v1:StatefulSet")
         .ToDictionary(
             request => (string)((IDictionary)request.Inputs["metadata"])["name"]!,
-            request => ManifestYaml.Write(((IDictionary)request.Inputs["spec"])["template"]!));
+            request => ManifestYaml.WriteJson(((IDictionary)request.Inputs["spec"])["template"]!));
 
     private static Dictionary<string, string> Digests(ClusterRun run) => run.Mocks.Requests
         .Where(request => request.Type!.EndsWith("Topology", StringComparison.Ordinal)

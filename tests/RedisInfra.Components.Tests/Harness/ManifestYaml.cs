@@ -25,6 +25,9 @@ internal static class ManifestYaml
 
     public static string Write(object value) => Write(s_serializer, Plain(value));
 
+    /// <summary>For comparisons that nobody reads: it is many times faster than YAML.</summary>
+    public static string WriteJson(object value) => JsonSerializer.Serialize(Plain(value));
+
     /// <summary>
     /// For people: what is short takes one line, and JSON in texts is YAML, too. <paramref name="refer"/> gets each
     /// script of several lines, and gives what is written in its place.

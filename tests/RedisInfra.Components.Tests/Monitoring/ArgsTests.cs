@@ -9,6 +9,8 @@ namespace RedisInfra.Components.Tests.Monitoring;
 /// </summary>
 public sealed class ArgsTests
 {
+    private static readonly Lazy<Task<ClusterRun>> s_unchanged = new(() => RunAsync(new MonitoringArgs()));
+
     internal static Dictionary<string, Action<MonitoringArgs>> Changes { get; } = new()
     {
         ["Image"] = args => args.Image = "registry.example/redis_exporter:v1.92.1",
@@ -38,8 +40,9 @@ public sealed class ArgsTests
         var changed = new MonitoringArgs();
         Changes[name](changed);
 
-        var (before, after) = (await RunAsync(new MonitoringArgs()), await RunAsync(changed));
-        Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));
+        var before = await s_unchanged.Value;
+        var after = await RunAsync(changed);
+        ArgsChanges.AssertDiffer(before, after);
     }
 
     private static Task<ClusterRun> RunAsync(MonitoringArgs args) =>

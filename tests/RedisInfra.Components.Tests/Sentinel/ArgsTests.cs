@@ -7,6 +7,8 @@ namespace RedisInfra.Components.Tests.Sentinel;
 /// </summary>
 public sealed class ArgsTests
 {
+    private static readonly Lazy<Task<ClusterRun>> s_unchanged = new(() => RunAsync(new RedisSentinelArgs()));
+
     internal static Dictionary<string, Action<RedisSentinelArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfServers<RedisSentinelArgs>(),
@@ -56,8 +58,9 @@ public sealed class ArgsTests
         var changed = new RedisSentinelArgs();
         Changes[name](changed);
 
-        var (before, after) = (await RunAsync(new RedisSentinelArgs()), await RunAsync(changed));
-        Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));
+        var before = await s_unchanged.Value;
+        var after = await RunAsync(changed);
+        ArgsChanges.AssertDiffer(before, after);
         ArgsChanges.CheckDigests(before, after);
     }
 

@@ -7,6 +7,9 @@ namespace RedisInfra.Components.Tests.Standalone;
 /// </summary>
 public sealed class ArgsTests
 {
+    private static readonly Lazy<Task<ClusterRun>> s_unchanged =
+        new(() => ServerRun.OfAsync(new RedisStandaloneArgs()));
+
     internal static Dictionary<string, Action<RedisStandaloneArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfServers<RedisStandaloneArgs>(),
@@ -36,7 +39,8 @@ public sealed class ArgsTests
         var changed = new RedisStandaloneArgs();
         Changes[name](changed);
 
-        var (before, after) = (await ServerRun.OfAsync(new RedisStandaloneArgs()), await ServerRun.OfAsync(changed));
-        Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));
+        var before = await s_unchanged.Value;
+        var after = await ServerRun.OfAsync(changed);
+        ArgsChanges.AssertDiffer(before, after);
     }
 }

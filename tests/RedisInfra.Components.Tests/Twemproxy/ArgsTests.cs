@@ -8,6 +8,8 @@ namespace RedisInfra.Components.Tests.Twemproxy;
 /// </summary>
 public sealed class ArgsTests
 {
+    private static readonly Lazy<Task<ClusterRun>> s_unchanged = new(() => ProxyRun.OfAsync(Variants.Default()));
+
     internal static Dictionary<string, Action<TwemproxyPoolArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfComponents<TwemproxyPoolArgs>(),
@@ -83,8 +85,9 @@ public sealed class ArgsTests
         var changed = Variants.Default();
         Changes[name](changed);
 
-        var (before, after) = (await ProxyRun.OfAsync(Variants.Default()), await ProxyRun.OfAsync(changed));
-        Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));
+        var before = await s_unchanged.Value;
+        var after = await ProxyRun.OfAsync(changed);
+        ArgsChanges.AssertDiffer(before, after);
         ArgsChanges.CheckDigests(before, after);
     }
 }

@@ -8,6 +8,9 @@ namespace RedisInfra.Components.Tests.Zookeeper;
 /// </summary>
 public sealed class ArgsTests
 {
+    private static readonly Lazy<Task<ClusterRun>> s_unchanged =
+        new(() => Variants.RunAsync(new ZookeeperEnsembleArgs()));
+
     internal static Dictionary<string, Action<ZookeeperEnsembleArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfComponents<ZookeeperEnsembleArgs>(),
@@ -55,8 +58,9 @@ public sealed class ArgsTests
         var changed = new ZookeeperEnsembleArgs();
         Changes[name](changed);
 
-        var (before, after) = (await Variants.RunAsync(new ZookeeperEnsembleArgs()), await Variants.RunAsync(changed));
-        Assert.NotEqual(ArgsChanges.Declared(before), ArgsChanges.Declared(after));
+        var before = await s_unchanged.Value;
+        var after = await Variants.RunAsync(changed);
+        ArgsChanges.AssertDiffer(before, after);
         ArgsChanges.CheckDigests(before, after);
     }
 }

@@ -4,7 +4,7 @@ using RedisInfra.Cli.Common;
 namespace RedisInfra.Runner.Testing;
 
 /// <summary>Runs tests of a suite that is built, with one <c>dotnet test</c>, and reads its .trx file.</summary>
-internal static partial class DotNetTest
+internal sealed partial class DotNetTest(string root, TestPlan plan)
 {
     /// <summary>If no test starts or ends for this long, a test hangs: the run is ended, and names it.</summary>
     private const string HangLimit = "17m", SoakHangLimit = "45m";
@@ -12,17 +12,22 @@ internal static partial class DotNetTest
     /// <summary>The end of the output says why a run was aborted.</summary>
     private const int LastLines = 25;
 
+    /// <summary>
+    /// The output is read, so it must be English. Tests start hundreds of .NET processes, and these compile their code
+    /// faster if the runtime doesn't map each page of it twice.
+    /// </summary>
+    private static readonly string[] s_variables = ["DOTNET_CLI_UI_LANGUAGE=en", "DOTNET_EnableWriteXorExecute=0"];
+
     /// <summary>A filter for just these tests.</summary>
     public static string FilterFor(IEnumerable<TestResult> tests) =>
         string.Join('|', tests.Select(test => $"DisplayName={Special().Replace(test.Name, @"\$0")}"));
 
-    /// <param name="root">The repository.</param>
     /// <param name="suite">Its projects run side by side.</param>
     /// <param name="filter">Which of its tests, as in dotnet test.</param>
     /// <param name="output">Gets each line that the tool prints.</param>
     /// <param name="cancellationToken">Ends the tests.</param>
-    public static async Task<SuiteResult> RunAsync(
-        string root, Suite suite, string filter, Action<string> output, CancellationToken cancellationToken)
+    public async Task<SuiteResult> RunAsync(
+        Suite suite, string filter, Action<string> output, CancellationToken cancellationToken)
     {
         var folder = Directory.CreateTempSubdirectory("redisinfra-test-");
         try
@@ -34,12 +39,10 @@ internal static partial class DotNetTest
             var exit = await Child.RunAsync(
                 "nice",
                 [
-                    "-n", niceness, "env", "DOTNET_CLI_UI_LANGUAGE=en", DotNet.Program,
+                    "-n", niceness, "env", .. s_variables, DotNet.Program,
                     "test", .. suite.FindProjects(root).Select(AssemblyIn), "--filter", filter,
                     "--logger", "console;verbosity=normal", "--logger", $"trx;LogFileName={trx}",
-                    "--results-directory", folder.FullName, "--blame-hang-dump-type", "none",
-                    "--blame-hang-timeout", filter.Contains(TestPlan.SoakFilter) ? SoakHangLimit : HangLimit,
-                    "--", "RunConfiguration.MaxCpuCount=0",
+                    "--results-directory", folder.FullName, .. HangOptions(), "--", "RunConfiguration.MaxCpuCount=0",
                 ],
                 line =>
                 {
@@ -59,6 +62,16 @@ internal static partial class DotNetTest
         {
             folder.Delete(recursive: true);
         }
+    }
+
+    private string[] HangOptions()
+    {
+        // Watching for hangs takes another process for each project, with seconds of processor time.
+        if (plan.IsQuick)
+            return [];
+
+        var limit = plan.HasSoakTests ? SoakHangLimit : HangLimit;
+        return ["--blame-hang-timeout", limit, "--blame-hang-dump-type", "none"];
     }
 
     private static string AssemblyIn(string project) =>

@@ -4,7 +4,7 @@ namespace RedisInfra.Runner.Testing;
 /// <param name="Filters">The filter for <c>dotnet test</c> of each suite that runs.</param>
 internal sealed record TestPlan(IReadOnlyDictionary<Suite, string> Filters)
 {
-    public const string SoakFilter = "Category=Soak";
+    private const string SoakFilter = "Category=Soak";
     private const string NotSoak = "Category!=Soak";
     private const string MainUnitTests = $"Category!=Slow&{NotSoak}";
     private const string MainServerTests = $"Category=Default&{NotSoak}";
@@ -22,6 +22,8 @@ internal sealed record TestPlan(IReadOnlyDictionary<Suite, string> Filters)
 
     /// <summary>Whether it only has the quick unit tests, which need no analyzers and no other program.</summary>
     public bool IsQuick { get; private init; }
+
+    public bool HasSoakTests => Filters.Values.Any(filter => filter.Contains(SoakFilter));
 
     /// <summary>
     /// The tests in the folders of a feature, and all quick unit tests, because many of them, such as the snapshots

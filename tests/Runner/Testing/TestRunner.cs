@@ -64,15 +64,15 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
         {
             var results = new List<SuiteResult>();
             foreach (var suite in suites.Where(plan.Filters.ContainsKey))
-                results.Add(await RunSuiteAsync(suite, plan.Filters[suite], cancellationToken));
+                results.Add(await RunSuiteAsync(plan, suite, cancellationToken));
             return results;
         }
     }
 
-    private async Task<SuiteResult> RunSuiteAsync(Suite suite, string filter, CancellationToken cancellationToken)
+    private async Task<SuiteResult> RunSuiteAsync(TestPlan plan, Suite suite, CancellationToken cancellationToken)
     {
         var startedAt = time.GetTimestamp();
-        var result = await RunOnceAsync(filter);
+        var result = await RunOnceAsync(plan.Filters[suite]);
         if (result.ToRunAgain is [_, ..] again)
         {
             foreach (var test in again)
@@ -84,10 +84,10 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
             console.WriteLine($"{suite.Name}: {TestCounts.Count(result.Tests)} in {Since(startedAt)}");
         return result;
 
-        Task<SuiteResult> RunOnceAsync(string tests)
+        Task<SuiteResult> RunOnceAsync(string filter)
         {
             var progress = new TestProgress(suite, console.WriteLine, time);
-            return DotNetTest.RunAsync(root, suite, tests, progress.Read, cancellationToken);
+            return new DotNetTest(root, plan).RunAsync(suite, filter, progress.Read, cancellationToken);
         }
     }
 

@@ -10,7 +10,12 @@ namespace RedisInfra.Model.Tests.Cluster.Members;
 public sealed class ShardSimulationTests
 {
     [Fact]
-    public void Planners_AnyFaults_KeepTheKeys_AndRecover() => Assert.Empty(Failures(0, 1_000, seed => new(seed)));
+    public void Planners_AnyFaults_KeepTheKeys_AndRecover() => Assert.Empty(Failures(0, 300, seed => new(seed)));
+
+    [Fact]
+    [Trait("Category", "Default")]
+    public void Planners_AnyFaultsInMoreRuns_KeepTheKeys_AndRecover() =>
+        Assert.Empty(Failures(300, 700, seed => new(seed)));
 
     [Fact]
     [Trait("Category", "Slow")]

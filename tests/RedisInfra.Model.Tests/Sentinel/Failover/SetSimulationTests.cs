@@ -10,7 +10,11 @@ namespace RedisInfra.Model.Tests.Sentinel.Failover;
 public sealed class SetSimulationTests
 {
     [Fact]
-    public void Planners_AnyFaults_KeepTheKeys_AndRecover() => RunAll(0, 1_000);
+    public void Planners_AnyFaults_KeepTheKeys_AndRecover() => RunAll(0, 300);
+
+    [Fact]
+    [Trait("Category", "Default")]
+    public void Planners_AnyFaultsInMoreRuns_KeepTheKeys_AndRecover() => RunAll(300, 700);
 
     [Fact]
     [Trait("Category", "Slow")]
