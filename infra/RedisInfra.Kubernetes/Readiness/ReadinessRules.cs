@@ -42,10 +42,19 @@ public static class ReadinessRules
     private static string Group(JsonObject o) =>
         o.ApiVersion() is var v && v.Contains('/') ? v[..v.IndexOf('/')] : "";
 
-    private static ReadinessState Pod(JsonObject pod, RelatedObjects related) => PodDiagnosis.IsReady(pod)
-        ? ReadinessState.Ready
-        : ReadinessState.Waiting(
-            $"{pod.Name()}: {PodDiagnosis.Describe(pod)}", PodDiagnosis.Diagnose(pod, related.Events));
+    private static ReadinessState Pod(JsonObject pod, RelatedObjects related)
+    {
+        if (PodDiagnosis.IsReady(pod))
+            return ReadinessState.Ready;
+        var reasons = PodDiagnosis.Diagnose(pod, related.Events);
+        // Kubernetes restarts a sidecar even in a pod that should run only once, so such a pod never fails by itself.
+        if (pod.At("spec", "restartPolicy").Text() == "Never")
+            reasons = [.. reasons.Select(CrashAsFailure)];
+        return ReadinessState.Waiting($"{pod.Name()}: {PodDiagnosis.Describe(pod)}", reasons);
+    }
+
+    private static NotReadyReason CrashAsFailure(NotReadyReason reason) =>
+        reason.Kind == ReasonKind.CrashLoop ? reason with { Kind = ReasonKind.Failed } : reason;
 
     private static ReadinessState Claim(JsonObject claim, RelatedObjects related)
     {

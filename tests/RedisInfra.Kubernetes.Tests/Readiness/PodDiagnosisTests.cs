@@ -6,6 +6,22 @@ namespace RedisInfra.Kubernetes.Tests.Readiness;
 public sealed class PodDiagnosisTests
 {
     [Theory]
+    [InlineData("Never", ReasonKind.Failed)]
+    [InlineData("Always", ReasonKind.CrashLoop)]
+    public void Check_SidecarKeepsCrashing_EndsTheWaitOnlyForAPodThatRunsOnce(string policy, ReasonKind kind)
+    {
+        var pod = JsonNode.Parse($$"""
+            { "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "q" }, "spec": { "restartPolicy": "{{policy}}" },
+              "status": { "phase": "Pending", "initContainerStatuses": [
+                { "name": "agent", "restartCount": 1, "state": { "waiting": { "reason": "CrashLoopBackOff" } } } ] } }
+            """)!.AsObject();
+
+        var state = ReadinessRules.Check(pod, new RelatedObjects());
+
+        Assert.Equal(kind, Assert.Single(state.Reasons).Kind);
+    }
+
+    [Theory]
     [InlineData("image", ReasonKind.ImagePull, "image \"localhost:1/none:1\" can't be pulled: Failed to pull image "
         + "\"localhost:1/none:1\": rpc error: code = Unknown desc = "
         + "failed to pull and unpack image \"localhost:1/none:1\": "
