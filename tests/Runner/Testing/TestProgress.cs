@@ -38,7 +38,7 @@ internal sealed partial class TestProgress(Suite suite, Action<string> print, Ti
 
         _nextReport = elapsed + s_interval;
         var counts = TestCounts.Count(_outcomes);
-        print($"  {suite.Name} after {TestReport.Format(elapsed)}: {counts}; now past {TestResult.ClassOf(name)}");
+        print($"  {suite.Name} after {TestReport.Format(elapsed)}: {counts}; latest: {TestResult.ClassOf(name)}");
     }
 
     [GeneratedRegex(@"^  (?<outcome>Passed|Failed|Skipped) (?<name>\w+\.[\w.]+)")]
