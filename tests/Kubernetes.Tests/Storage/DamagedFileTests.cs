@@ -21,14 +21,13 @@ public sealed class DamagedFileTests
             Pod, $"for i in $(seq {Keys}); do echo SET $i $i; done | sh /etc/redisinfra/cli.sh > /dev/null");
         await PodFaults.DamageAsync(project, Pod);
 
-        await Poll.UntilAsync(
-            async () => (await project.RunAsync("status")).Output.Contains($"RI6060 {Pod}: "), Poll.Healing,
-            () => "status doesn't report the damage");
+        await project.WaitForLogAsync(Pod, "Run: redisinfra repair data");
+        (await project.RunAsync("status")).Says($"RI6060 {Pod}: ");
         (await project.RunAsync("repair", "data", "--yes")).Succeeded().Says(
             "repaired. The damaged files are in /data/");
 
-        await Poll.UntilAsync(
-            async () => (await project.RunAsync("status")).Exit == 0, Poll.Healing, () => "the server doesn't serve");
+        await project.WaitUntilReadyAsync(Pod);
+        await project.WaitUntilHealthyAsync();
         Assert.InRange(int.Parse(await project.RedisAsync(Pod, "DBSIZE")), 100, Keys - 1);
         (await project.RunAsync("repair", "data")).Succeeded().Says("No server has damaged files.");
     }

@@ -25,12 +25,12 @@ public sealed class DataFolderTests
         {
             first.WriteDeployment(name, Declaration);
             twin.WriteDeployment(name, Declaration);
-            (await first.RunAsync("up", "--yes")).Succeeded();
+            (await first.UpAsync()).Succeeded();
             await using (var client = await first.ConnectAsync(name, Port))
                 await client.WriteAsync("key", Keys, Poll.Healing);
 
             await RefusalAsync(twin, "RI4834");
-            (await first.RunAsync("destroy", "--yes")).Succeeded();
+            (await first.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
             var code = Regex.Match(await RefusalAsync(twin, "RI4830"), "adopt-[0-9a-f]{8}").Value;
             twin.WriteDeployment(name, $"{Declaration}\nallowDataLoss: {code}");
             (await twin.RunAsync("up", "--yes")).Succeeded();
@@ -42,7 +42,7 @@ public sealed class DataFolderTests
         finally
         {
             var volumes = new[] { first, twin }.Select(project => $"{project.Namespace}-{name}-data");
-            await twin.RunAsync("destroy", "--yes");
+            await twin.RunAsync("destroy", "--yes", "--skip-preview");
             await Lab.TryKubectlAsync(["delete", "pv", .. volumes, "--wait=false", "--ignore-not-found"]);
             var folder = Path.Combine(LabScripts.Home, "nfs", "export", $"{name}-0");
             if (Directory.Exists(folder))
@@ -55,23 +55,20 @@ public sealed class DataFolderTests
     {
         await using var project = await CliProject.CreateAsync();
         Declare(project, memory: 128);
-        (await project.RunAsync("up", "--yes")).Succeeded();
-        await CliAsync(project, "EVAL \"for i = 1, 500 do redis.call('SETRANGE', i, 40000, 'x') end\" 0");
+        (await project.UpAsync()).Succeeded();
+        await project.RedisAsync("cache-0", "EVAL \"for i = 1, 500 do redis.call('SETRANGE', i, 40000, 'x') end\" 0");
 
         await project.KubectlAsync("scale", "statefulset", "cache", "--replicas=2");
-        await Poll.UntilAsync(
-            async () => (await Lab.TryKubectlAsync("logs", "-n", project.Namespace, "cache-1", "-c", "agent"))
-                .Output.Contains("the folder belongs to cache-0"),
-            Poll.Healing, () => "the second pod refuses the folder");
+        await project.WaitForLogAsync("cache-1", "the folder belongs to cache-0");
         Assert.DoesNotContain("cache-1", await project.KubectlAsync("get", "endpoints", "cache", "-o", "json"));
 
-        (await project.RunAsync("destroy", "--yes")).Succeeded();
+        (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
         Declare(project, memory: 64);
         Assert.Contains("500 keys", await RefusalAsync(project, "RI4833"));
         Declare(project, memory: 128);
         (await project.RunAsync("up", "--yes", "--fail-on", "data-loss")).Succeeded();
 
-        Assert.Equal("500", await CliAsync(project, "DBSIZE"));
+        Assert.Equal("500", await project.RedisAsync("cache-0", "DBSIZE"));
     }
 
     private static void Declare(CliProject project, int memory) => project.WriteDeployment("cache", $$"""
@@ -80,9 +77,6 @@ public sealed class DataFolderTests
         storage: { claims: { size: 1Gi } }
         resources: { cpu: 20m, memory: {{memory}}Mi }
         """);
-
-    private static async Task<string> CliAsync(CliProject project, string command) =>
-        (await project.ShellAsync("cache-0", $"sh /etc/redisinfra/cli.sh {command}")).Trim();
 
     private static async Task<string> RefusalAsync(CliProject project, string code)
     {

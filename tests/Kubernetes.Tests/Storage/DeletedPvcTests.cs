@@ -1,49 +1,72 @@
 namespace Kubernetes.Tests.Storage;
 
 /// <summary>Somebody deletes PVCs by mistake, and then follows docs/how-to/deleted-pvc.md.</summary>
-public sealed class DeletedPvcTests
+public sealed class DeletedPvcTests : ProjectFixture
 {
     private const string Retain = """{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}""";
     private const string Reserve = """[{"op":"remove","path":"/spec/claimRef/uid"}]""";
-    private const string Sentinel =
-        "topology: sentinel\nreplicasPerShard: 1\nproxy: none\nsentinelResources: { cpu: 10m, memory: 48Mi }";
+    private const string OldMemory = "64Mi", NewMemory = "80Mi";
 
-    [LabTheory]
-    [InlineData("topology: standalone", 1)]
-    [InlineData(Sentinel, 2)]
-    public async Task Up_AllPvcsAreTerminating_IsRefusedAndTheKeysCanBeSaved(string topology, int pods)
+    private static readonly string[] s_servers = ["alone-0", "set-0", "set-1"];
+
+    [LabFact]
+    public async Task Up_AllPvcsAreTerminating_IsRefusedAndTheKeysCanBeSaved()
     {
-        await using var project = await CliProject.CreateAsync();
-        Declare("64Mi");
-        (await project.UpAsync()).Succeeded();
-        for (var number = 0; number < pods; number++)
-            await project.RedisAsync($"q-{number}", "SET key value");
-        var starts = await project.PodStartsAsync();
-        var volumes = (await project.KubectlAsync("get", "pvc", "-o", "jsonpath={..volumeName}")).Split(' ');
-        await project.KubectlAsync("delete", "pvc", "--all", "--wait=false");
+        Declare(OldMemory, OldMemory);
+        (await Project.UpAsync()).Succeeded();
+        foreach (var pod in s_servers)
+            await Project.RedisAsync(pod, "SET key value");
+        var starts = await Project.PodStartsAsync();
+        var volumes = (await Project.ListAsync("PersistentVolumeClaim")).ToDictionary(
+            pvc => (string)pvc["metadata"]!["name"]!, pvc => (string)pvc["spec"]!["volumeName"]!);
+        await Project.KubectlAsync("delete", "pvc", "--all", "--wait=false");
 
-        Declare("80Mi");
-        (await project.UpAsync()).Failed("RI4625 q-0", "is being deleted", $"kubectl patch pv {volumes[0]}");
-        Assert.Equal(starts, await project.PodStartsAsync());
+        // Pulumi stops at the first refusal, so each deployment needs its own up.
+        Declare(NewMemory, OldMemory);
+        await IsRefusedAsync("alone-0", volumes["alone-data"]);
+        Declare(OldMemory, NewMemory);
+        await IsRefusedAsync("set-0", volumes["data-set-0"]);
+        Assert.Equal(starts, await Project.PodStartsAsync());
 
-        await PatchVolumesAsync("merge", Retain);
-        await project.KubectlAsync("scale", "statefulset", "q", "--replicas=0");
-        await Poll.UntilAsync(
-            async () => await project.KubectlAsync("get", "pvc", "-o", "name") == "", Poll.Healing, () => "no PVCs");
-        await PatchVolumesAsync("json", Reserve);
-        await project.KubectlAsync("scale", "statefulset", "q", $"--replicas={pods}");
-        (await project.RunAsync("up", "--yes", "--refresh")).Succeeded();
+        await ReleaseAndReserveAsync(volumes.Values);
+        Declare(NewMemory, NewMemory);
+        (await Project.RunAsync("up", "--yes", "--refresh")).Succeeded();
 
-        Assert.Equal("value", await project.RedisAsync("q-0", "GET key"));
-        await PatchVolumesAsync("merge", Retain.Replace("Retain", "Delete"));
-
-        void Declare(string memory) => project.WriteDeployment("q", $$"""
-            {{topology}}
-            storage: { claims: { size: 100Mi } }
-            resources: { cpu: 10m, memory: {{memory}} }
-            """);
-
-        Task PatchVolumesAsync(string type, string patch) =>
-            project.KubectlAsync(["patch", "pv", .. volumes, "--type", type, "-p", patch]);
+        foreach (var pod in s_servers)
+            Assert.Equal("value", await Project.RedisAsync(pod, "GET key"));
+        await PatchAsync(volumes.Values, "merge", Retain.Replace("Retain", "Delete"));
     }
+
+    private async Task IsRefusedAsync(string pod, string volume) =>
+        (await Project.UpAsync()).Failed($"RI4625 {pod}", "is being deleted", $"kubectl patch pv {volume}");
+
+    /// <summary>Lets the PVCs go without their volumes, and reserves each volume for a new PVC with the same name.
+    /// </summary>
+    private async Task ReleaseAndReserveAsync(IEnumerable<string> volumes)
+    {
+        await PatchAsync(volumes, "merge", Retain);
+        await Project.KubectlAsync("scale", "statefulset", "alone", "set", "--replicas=0");
+        await Poll.UntilAsync(
+            async () => (await Project.ListAsync("PersistentVolumeClaim")).Count == 0, Poll.Healing, () => "no PVCs");
+        await PatchAsync(volumes, "json", Reserve);
+        await Project.KubectlAsync("scale", "statefulset", "alone", "--replicas=1");
+        await Project.KubectlAsync("scale", "statefulset", "set", "--replicas=2");
+    }
+
+    private Task PatchAsync(IEnumerable<string> volumes, string type, string patch) =>
+        Project.KubectlAsync(["patch", "pv", .. volumes, "--type", type, "-p", patch]);
+
+    private void Declare(string standaloneMemory, string sentinelMemory) => Project.WriteDeployments($$"""
+        alone:
+          topology: standalone
+          storage: { claims: { size: 100Mi } }
+          resources: { cpu: 10m, memory: {{standaloneMemory}} }
+        set:
+          topology: sentinel
+          replicasPerShard: 1
+          proxy: none
+          storage: { claims: { size: 100Mi } }
+          resources: { cpu: 10m, memory: {{sentinelMemory}} }
+          sentinelResources: { cpu: 10m, memory: 48Mi }
+        """);
 }

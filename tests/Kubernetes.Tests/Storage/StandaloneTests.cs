@@ -1,121 +1,106 @@
-using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Storage;
 
-/// <summary>The example standalone-on-nfs: one Redis on an NFS export, behind a node port with affinity.</summary>
-public sealed class StandaloneTests : IAsyncLifetime
+/// <summary>
+/// The example standalone-on-nfs: one Redis on an NFS export, behind a node port with affinity. One stack has it as a
+/// Deployment and as a StatefulSet.
+/// </summary>
+public sealed class StandaloneTests : ProjectFixture
 {
     private const int Keys = 400;
     private const int Port = 6379;
 
-    // The export outlives the test, so nobody else may find its folder.
-    private readonly string _name = $"s5-{Guid.NewGuid().ToString("N")[..8]}";
-    private string _workload = "";
-    private CliProject _project = null!;
+    private readonly Server[] _servers = [new("deployment"), new("statefulSet")];
 
-    private string Volume => $"{_project.Namespace}-{_name}-data";
-
-    private string Folder => Path.Combine(
-        LabScripts.Home, "nfs", "export", _workload == "deployment" ? _name : $"{_name}-0");
-
-    public async Task InitializeAsync()
+    [LabFact]
+    public async Task Up_Scenario_KeepsItsDataWhenThePodIsDeletedOrChanged()
     {
-        if (LabObstacle.Reason is not null)
-            return;
-        _project = await CliProject.CreateAsync();
-    }
+        Declare("64Mi");
+        var firstUp = (await Project.RunAsync("up", "--yes")).Succeeded();
+        await Task.WhenAll(_servers.Select(server => IsAsDeclaredAsync(server, firstUp)));
+        await Task.WhenAll(_servers.Select(KeepsKeysWhenItsPodIsDeletedAsync));
 
-    public async Task DisposeAsync()
-    {
-        if (LabObstacle.Reason is not null)
-            return;
-        var volume = Volume;
-        await _project.DisposeAsync();
-        await Lab.TryKubectlAsync("delete", "pv", volume, "--wait=false", "--ignore-not-found");
-        if (Directory.Exists(Folder))
-            Directory.Delete(Folder, recursive: true);
-    }
+        var oldPods = await Project.PodsAsync();
+        Declare("80Mi");
+        (await Project.RunAsync("up", "--yes")).Succeeded();
+        await Task.WhenAll(_servers.Select(server => NewPodServesAsync(server, oldPods, "key", "after")));
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
-    [LabTheory]
-    [InlineData("deployment")]
-    [InlineData("statefulSet")]
-    public async Task Up_Scenario_KeepsItsDataWhenThePodIsDeletedOrChanged(string workload)
-    {
-        Write(workload);
-        (await _project.RunAsync("up", "--yes")).Succeeded().Says(
-            $"{_name}: \"{_name}.{_project.Namespace}.svc:{Port}\"", "[secret]",
-            $"RedisStandalone \"{_name}\": a crash loses the writes of about 1 s");
-        await IsAsTheScenarioSaysAsync();
-        await using (var client = await ConnectAsync())
+        (await Project.RunAsync("destroy", "--yes")).Succeeded();
+        Assert.Empty(await Project.ObjectsAsync());
+        foreach (var server in _servers)
         {
-            await client.WriteAsync("key", Keys, Poll.Healing);
-            await DeleteThePodAsync(client);
-            await client.WriteAsync("after", Keys, Poll.Healing);
-
-            var old = await PodAsync();
-            Write(workload, memory: 80);
-            (await _project.RunAsync("up", "--yes")).Succeeded();
-            await Poll.UntilAsync(
-                async () => (await PodAsync()).Uid != old.Uid
-                    && await client.CountAsync("key", Keys) == Keys && await client.CountAsync("after", Keys) == Keys,
-                Poll.Healing, () => "every key, from a pod with more memory");
+            Assert.NotEqual(0, (await Lab.TryKubectlAsync("get", "pv", VolumeName(server))).Exit);
+            Assert.True(Directory.Exists(Path.Combine(server.Folder, "appendonlydir")), "the files stay on the server");
         }
-
-        (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
-
-        (await _project.RunAsync("destroy", "--yes")).Succeeded();
-        Assert.Empty(await _project.ObjectsAsync());
-        Assert.NotEqual(0, (await Lab.TryKubectlAsync("get", "pv", Volume)).Exit);
-        Assert.True(Directory.Exists(Path.Combine(Folder, "appendonlydir")), "the files stay on the server");
     }
 
-    private void Write(string workload, int memory = 64)
+    protected override async Task CleanUpAsync()
     {
-        _workload = workload;
-        _project.WriteDeployment(_name, $$"""
-            topology: standalone
-            workload: {{workload}}
-            storage: { nfs: { server: 10.250.0.2, path: /export, size: 100Mi } }
-            persistence: { appendOnly: everysec, snapshots: true }
-            config: { hz: "20" }
-            service: { type: NodePort, clientAffinity: 3h }
-            resources: { cpu: 20m, memory: {{memory}}Mi }
-            """);
+        await Lab.TryKubectlAsync(
+            ["delete", "pv", .. _servers.Select(VolumeName), "--wait=false", "--ignore-not-found"]);
+        foreach (var folder in _servers.Select(server => server.Folder).Where(Directory.Exists))
+            Directory.Delete(folder, recursive: true);
     }
 
-    private async Task IsAsTheScenarioSaysAsync()
+    private void Declare(string memory) => Project.WriteDeployments(_servers.Select(server => (server.Name, $$"""
+        topology: standalone
+        workload: {{server.Workload}}
+        storage: { nfs: { server: 10.250.0.2, path: /export, size: 100Mi } }
+        persistence: { appendOnly: everysec, snapshots: true }
+        config: { hz: "20" }
+        service: { type: NodePort, clientAffinity: 3h }
+        resources: { cpu: 20m, memory: {{memory}} }
+        """)));
+
+    private async Task IsAsDeclaredAsync(Server server, CliResult firstUp)
     {
-        var service = JsonNode.Parse(await _project.KubectlAsync("get", "service", _name, "-o", "json"))!["spec"]!;
-        Assert.Equal(("NodePort", "ClientIP"), ((string)service["type"]!, (string)service["sessionAffinity"]!));
+        firstUp.Says(
+            $"\"{server.Name}.{Project.Namespace}.svc:{Port}\"", "[secret]",
+            $"RedisStandalone \"{server.Name}\": a crash loses the writes of about 1 s");
+        var service = (await Project.GetAsync("Service", server.Name))!["spec"]!;
+        Assert.Equal("NodePort", (string?)service["type"]);
+        Assert.Equal("ClientIP", (string?)service["sessionAffinity"]);
         Assert.Equal(10800, (int)service["sessionAffinityConfig"]!["clientIP"]!["timeoutSeconds"]!);
-        var claim = JsonNode.Parse(await _project.KubectlAsync("get", "pvc", $"{_name}-data", "-o", "json"))!;
-        Assert.Equal(("Bound", Volume), ((string)claim["status"]!["phase"]!, (string)claim["spec"]!["volumeName"]!));
+        var pvc = (await Project.GetAsync("PersistentVolumeClaim", $"{server.Name}-data"))!;
+        Assert.Equal("Bound", (string?)pvc["status"]!["phase"]);
+        Assert.Equal(VolumeName(server), (string?)pvc["spec"]!["volumeName"]);
     }
 
-    private async Task DeleteThePodAsync(ProxyClient client)
+    private async Task KeepsKeysWhenItsPodIsDeletedAsync(Server server)
     {
-        var before = await PodAsync();
+        await using var client = await Project.ConnectAsync(server.Name, Port);
+        await client.WriteAsync("key", Keys, Poll.Healing);
+        var pod = Assert.Single(await Project.PodsAsync(server.Labels));
 
-        await _project.KubectlAsync("delete", "pod", before.Name, "--wait=false");
+        await Project.KubectlAsync("delete", "pod", pod.Name, "--wait=false");
 
+        await NewPodServesAsync(server, [pod], "key");
+        await client.WriteAsync("after", Keys, Poll.Healing);
+    }
+
+    private async Task NewPodServesAsync(Server server, IReadOnlyList<LivePod> oldPods, params string[] prefixes)
+    {
+        var oldUids = oldPods.Select(pod => pod.Uid).ToList();
         await Poll.UntilAsync(
-            async () => await PodAsync() is { Ready: true } now && now.Uid != before.Uid
-                && await client.CountAsync("key", Keys) == Keys,
-            Poll.Healing, () => "every key, from another pod");
+            async () => (await Project.PodsAsync(server.Labels)).Any(pod => pod.Ready && !oldUids.Contains(pod.Uid)),
+            Poll.Healing, () => $"a new pod of the {server.Workload}");
+        await using var client = await Project.ConnectAsync(server.Name, Port);
+        foreach (var prefix in prefixes)
+            await client.HasAllAsync(prefix, Keys);
     }
 
-    private Task<ProxyClient> ConnectAsync() => _project.ConnectAsync(_name, Port);
+    private string VolumeName(Server server) => $"{Project.Namespace}-{server.Name}-data";
 
-    /// <summary>The pod that isn't going.</summary>
-    private async Task<(string Name, string Uid, bool Ready)> PodAsync()
+    private sealed record Server(string Workload)
     {
-        var list = JsonNode.Parse(await _project.KubectlAsync("get", "pods", "-o", "json"))!;
-        var pod = list["items"]!.AsArray().FirstOrDefault(p => p!["metadata"]!["deletionTimestamp"] is null);
-        return pod is null
-            ? ("", "", false)
-            : ((string)pod["metadata"]!["name"]!, (string)pod["metadata"]!["uid"]!,
-                pod["status"]!["conditions"]?.AsArray().Any(
-                    c => (string?)c!["type"] == "Ready" && (string?)c["status"] == "True") == true);
+        /// <summary>The export outlives the test, so no other test may find this server's folder.</summary>
+        public string Name { get; } = $"nfs-{Guid.NewGuid().ToString("N")[..8]}";
+
+        public string Labels => $"app.kubernetes.io/instance={Name}";
+
+        public string Folder =>
+            Path.Combine(LabScripts.Home, "nfs", "export", Workload == "deployment" ? Name : $"{Name}-0");
     }
 }
