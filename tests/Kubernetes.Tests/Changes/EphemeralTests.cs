@@ -1,119 +1,92 @@
 namespace Kubernetes.Tests.Changes;
 
-/// <summary>Data that is only in pods outlives each of them: another setting rolls them, a drain evicts them.</summary>
-public sealed class EphemeralTests : IAsyncLifetime
+/// <summary>
+/// Data that is only in pods outlives each of them: another setting restarts them, and a drain evicts them.
+/// </summary>
+public sealed class EphemeralTests : ProjectFixture
 {
     private const int Keys = 300;
+    private const int PoolPort = 22121;
     private const string Members = "app.kubernetes.io/component=node";
-    private CliProject _project = null!;
-
-    public async Task InitializeAsync()
-    {
-        if (LabObstacle.Reason is null)
-            _project = await CliProject.CreateAsync();
-    }
-
-    public async Task DisposeAsync()
-    {
-        if (LabObstacle.Reason is null)
-            await _project.DisposeAsync();
-    }
 
     [LabFact]
-    public async Task Cluster_OtherMemoryAndADrain_KeepEveryKey()
+    public async Task TopologiesWithReplicas_OtherMemoryAndADrain_KeepEveryKey()
     {
-        var cluster = new LiveCluster(_project);
-        await KeepsAsync(
-            CliProject.Deployment, "topology: cluster\nnodeTimeout: 5s", "",
-            async () =>
-            {
-                await using var client = new KeyClient(cluster);
-                for (var key = 0; key < Keys; key++)
-                    await client.SetAsync($"key:{key}", $"{key}");
-            },
-            async () =>
-            {
-                await cluster.IsWholeAsync(Poll.Healing);
-                await using var client = new KeyClient(cluster);
-                var found = 0;
-                for (var key = 0; key < Keys; key++)
-                    found += await client.GetAsync($"key:{key}") == $"{key}" ? 1 : 0;
-                return found;
-            });
+        Declare("64Mi");
+        (await Project.RunAsync("up", "--yes")).Succeeded();
+        await WriteKeysAsync();
+
+        // Kubernetes would evict all pods of the set, because their files don't fit.
+        Declare("64Mi", sizeLimit: "16Mi");
+        (await Project.RunAsync("preview")).Refused("RI4815 ", "sizeLimit is 16.0 MiB");
+
+        Declare("80Mi");
+        (await Project.RunAsync("up", "--yes")).Succeeded();
+        await HasKeysAsync();
+
+        await DrainAsync();
+        await HasKeysAsync();
     }
 
-    [LabFact]
-    public Task Set_OtherMemoryAndADrain_KeepEveryKey() => KeepsThroughProxiesAsync(
-        LiveCluster.RedisPort, """
-        topology: sentinel
-        sentinelResources: { cpu: 10m, memory: 48Mi }
-        proxy: { resources: { cpu: 20m, memory: 64Mi } }
-        """, "");
+    private void Declare(string memory, string sizeLimit = "500Mi") => Project.WriteDeployments($$"""
+        {{CliProject.Deployment}}:
+          topology: cluster
+          nodeTimeout: 5s
+          storage: { ephemeral: {} }
+          resources: { cpu: 20m, memory: {{memory}} }
+        set:
+          topology: sentinel
+          storage: { ephemeral: { sizeLimit: {{sizeLimit}} } }
+          resources: { cpu: 20m, memory: {{memory}} }
+          sentinelResources: { cpu: 10m, memory: 48Mi }
+          proxy: { resources: { cpu: 20m, memory: 64Mi } }
+        pool:
+          topology: twemproxy
+          proxy: { resources: { cpu: 20m, memory: 64Mi } }
+          pools:
+            alpha:
+              shards: 1
+              replicasPerShard: 1
+              storage: { ephemeral: {} }
+              resources: { cpu: 20m, memory: {{memory}} }
+        """);
 
-    [LabFact]
-    public Task PoolWithReplicas_OtherMemoryAndADrain_KeepEveryKey() => KeepsThroughProxiesAsync(
-        22121, """
-        topology: twemproxy
-        proxy: { replicas: 2, resources: { cpu: 20m, memory: 64Mi } }
-        pools:
-          alpha:
-            shards: 1
-            replicasPerShard: 1
-        """, "    ");
-
-    private async Task KeepsThroughProxiesAsync(int port, string lines, string indent)
+    private async Task WriteKeysAsync()
     {
-        const string Name = "cache";
-        await KeepsAsync(
-            Name, lines, indent,
-            async () =>
-            {
-                await using var client = await _project.ConnectAsync(Name, port);
-                await client.WriteAsync("key", Keys, Poll.Healing);
-            },
-            async () =>
-            {
-                await using var client = await _project.ConnectAsync(Name, port);
-                var found = 0;
-                await Poll.UntilAsync(
-                    async () => (found = await client.CountAsync("key", Keys)) == Keys, Poll.Healing,
-                    () => $"{Keys} keys, and not {found}");
-                return found;
-            });
+        await using var cluster = new KeyClient(new LiveCluster(Project));
+        for (var key = 0; key < Keys; key++)
+            await cluster.SetAsync($"key:{key}", $"{key}");
+        await using var set = await Project.ConnectAsync("set", LiveCluster.RedisPort);
+        await set.WriteAsync("key", Keys, Poll.Healing);
+        await using var pool = await Project.ConnectAsync("pool", PoolPort);
+        await pool.WriteAsync("key", Keys, Poll.Healing);
     }
 
-    private async Task KeepsAsync(
-        string name, string lines, string indent, Func<Task> writeAsync, Func<Task<int>> countAsync)
+    private async Task HasKeysAsync()
     {
-        foreach (var memory in new[] { "64Mi", "80Mi" })
-        {
-            var more = $"storage: {{ ephemeral: {{}} }}\nresources: {{ cpu: 20m, memory: {memory} }}";
-            _project.WriteDeployment(name, $"{lines}\n{indent}{more.Replace("\n", "\n" + indent)}");
-            (await _project.RunAsync("up", "--yes")).Succeeded();
-            if (memory == "64Mi")
-                await writeAsync();
-            Assert.Equal(Keys, await countAsync());
-        }
-
-        foreach (var pod in await _project.PodsAsync(Members))
-            await EvictAsync(pod);
-        Assert.Equal(Keys, await countAsync());
+        var live = new LiveCluster(Project);
+        await live.IsWholeAsync(Poll.Healing);
+        await using var cluster = new KeyClient(live);
+        for (var key = 0; key < Keys; key++)
+            Assert.Equal($"{key}", await cluster.GetAsync($"key:{key}"));
+        await using var set = await Project.ConnectAsync("set", LiveCluster.RedisPort);
+        await set.HasAllAsync("key", Keys);
+        await using var pool = await Project.ConnectAsync("pool", PoolPort);
+        await pool.HasAllAsync("key", Keys);
     }
 
-    /// <summary>As a drain does: again and again, until the budget allows it.</summary>
-    private async Task EvictAsync(LivePod pod)
+    /// <summary>Like <c>kubectl drain</c>, it asks for all evictions at once, and only the budgets order them.
+    /// </summary>
+    private async Task DrainAsync()
     {
-        var file = Path.GetTempFileName();
-        await File.WriteAllTextAsync(file, $$"""
-            {
-              "apiVersion": "policy/v1", "kind": "Eviction",
-              "metadata": { "name": "{{pod.Name}}", "namespace": "{{_project.Namespace}}" }
-            }
-            """);
-        var path = $"/api/v1/namespaces/{_project.Namespace}/pods/{pod.Name}/eviction";
+        var oldPods = await Project.PodsAsync(Members);
+        await Task.WhenAll(oldPods.Select(Project.EvictAsync));
+
+        var oldUids = oldPods.Select(pod => pod.Uid).ToList();
         await Poll.UntilAsync(
-            async () => (await Lab.TryKubectlAsync("create", "--raw", path, "-f", file)).Exit == 0, Poll.Healing,
-            () => $"{pod.Name} may go");
-        File.Delete(file);
+            async () => (await Project.PodsAsync(Members)).Count(IsReadySuccessor) == oldPods.Count, Poll.Healing,
+            () => $"{oldPods.Count} new pods that are ready");
+
+        bool IsReadySuccessor(LivePod pod) => pod.Ready && !oldUids.Contains(pod.Uid);
     }
 }

@@ -1,10 +1,10 @@
+using static Kubernetes.Tests.Changes.Servers;
+
 namespace Kubernetes.Tests.Changes;
 
 /// <summary><c>up</c> deletes no pod that has the last copy of some data.</summary>
 public sealed class LastCopyTests
 {
-    private const string NoPersistence = "persistence: { appendOnly: off, snapshots: false }";
-
     [LabFact]
     public async Task Up_UnreadyReplicaWithTheLastCopyInMemory_KeepsItsPod()
     {

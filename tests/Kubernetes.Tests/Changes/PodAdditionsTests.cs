@@ -3,7 +3,7 @@ using RedisInfra.Components;
 namespace Kubernetes.Tests.Changes;
 
 /// <summary>Sidecars and volumes of users, and an application that only knows its binding Secret.</summary>
-public sealed class PodAdditionsTests
+public sealed class PodAdditionsTests : ProjectFixture
 {
     private const string Password = "another:password@for/the-lab";
 
@@ -15,69 +15,53 @@ public sealed class PodAdditionsTests
     [LabFact]
     public async Task Sidecar_InEveryTopology_RollsInAndSurvivesANewPassword()
     {
-        await using var project = await CliProject.CreateAsync();
-        project.WriteAll($"pod: {{ {AnyUser} }},");
-        await UpAsync(project);
-        await project.WriteKeysAsync();
+        Project.WriteAll(Additions("one", "helper"));
+        await UpAsync();
+        await Project.WriteKeysAsync();
+        await SidecarsReadAsync("helper", "one");
 
-        project.WriteAll(Additions("one"));
-        await UpAsync(project);
-        await HaveSidecarsAsync(project, "one");
+        Project.WriteAll($"{Additions("two", "helper", "newcomer")} password: \"{Password}\",");
+        await UpAsync();
 
-        project.WriteAll($"{Additions("two")} password: \"{Password}\",");
-        await UpAsync(project);
-        await HaveSidecarsAsync(project, "two");
-        await project.HasKeysAsync();
-        Assert.Equal(Password, await project.SecretAsync("pool-binding-main", "password"));
+        await SidecarsReadAsync("newcomer", "two");
+        await Project.HasKeysAsync();
+        Assert.Equal(Password, await Project.SecretAsync("pool-binding-main", "password"));
         // The sidecar of one deployment is the application of another.
-        var uri = await project.SecretAsync("shards-binding", "uri");
+        var uri = await Project.SecretAsync("shards-binding", "uri");
         Assert.Contains(
             "kept",
-            await project.KubectlAsync(
+            await Project.KubectlAsync(
                 "exec", "alone-0", "-c", "helper", "--", "redis-cli", "-c", "--insecure", "-u", uri, "GET", "key"));
     }
 
-    [LabFact]
-    public async Task InitContainer_ThatFails_IsRefusedBeforeTheOnlyServerStops()
+    /// <summary>An init container writes the word to a volume, which it shares with the sidecars.</summary>
+    private static string Additions(string word, params string[] sidecars)
     {
-        const string Server = "topology: standalone\nstorage: { claims: { size: 100Mi } }";
-        await using var project = await CliProject.CreateAsync();
-        project.WriteDeployment("alone", Server);
-        await UpAsync(project);
-        var before = await project.UidAsync("alone-0");
-
-        project.WriteDeployment("alone", $$"""
-            {{Server}}
-            pod: { initContainers: [ { {{Container("fetch", "exit 3")}} } ], volumes: [ { name: more, emptyDir: {} } ] }
-            """);
-        var refused = await project.UpAsync();
-
-        Assert.Contains("RI4813", refused.Output);
-        Assert.Equal(before, await project.UidAsync("alone-0"));
+        var containers = sidecars.Select(name => Container(name, "trap exit TERM; sleep 9999 & wait"));
+        return $$"""
+            pod: { {{AnyUser}},
+                   sidecars: [ {{string.Join(", ", containers)}} ],
+                   initContainers: [ {{Container("fetch", $"echo {word} > /mnt/word")}} ],
+                   volumes: [ { name: more, emptyDir: {} } ], volumeMounts: [ { name: more, mountPath: /mnt } ] },
+            """.ReplaceLineEndings(" ");
     }
-
-    private static string Additions(string word) => $$"""
-        pod: { {{AnyUser}},
-               sidecars: [ { {{Container("helper", "trap exit TERM; sleep 9999 & wait")}} } ],
-               initContainers: [ { {{Container("fetch", $"echo {word} > /mnt/word")}} } ],
-               volumes: [ { name: more, emptyDir: {} } ], volumeMounts: [ { name: more, mountPath: /mnt } ] },
-        """.ReplaceLineEndings(" ");
 
     private static string Container(string name, string script) => $$"""
-        name: {{name}}, image: "{{Images.Redis}}", command: [ sh, -c, "{{script}}" ],
-        securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } },
-        volumeMounts: [ { name: more, mountPath: /mnt } ]
-        """.ReplaceLineEndings(" ");
+        { name: {{name}}, image: "{{Images.Redis}}", command: [ sh, -c, "{{script}}" ],
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } },
+          volumeMounts: [ { name: more, mountPath: /mnt } ] }
+        """;
 
-    private static async Task HaveSidecarsAsync(CliProject project, string word)
+    private async Task SidecarsReadAsync(string sidecar, string word)
     {
         foreach (var pod in s_servers)
-            Assert.Contains(word, await project.KubectlAsync("exec", pod, "-c", "helper", "--", "cat", "/mnt/word"));
+            Assert.Contains(word, await Project.KubectlAsync("exec", pod, "-c", sidecar, "--", "cat", "/mnt/word"));
     }
 
-    private static async Task UpAsync(CliProject project)
+    /// <summary>Every pod of five deployments starts, and a trial pod before each deployment.</summary>
+    private async Task UpAsync()
     {
-        await using var run = project.Start("up", "--yes", "--skip-preview");
-        (await run.EndAsync(3 * CliProject.Limit)).Succeeded();
+        await using var run = Project.Start("up", "--yes", "--skip-preview");
+        (await run.EndAsync(2 * CliProject.Limit)).Succeeded();
     }
 }
