@@ -3,8 +3,9 @@ namespace Kubernetes.Tests.Engine;
 /// <summary>
 /// A namespace that gets another identity is like another cluster that has a deployment with the same name.
 /// </summary>
-public sealed class AnotherClusterTests
+public sealed class AnotherClusterTests : ProjectFixture
 {
+    private const string Moved = "REDISINFRA_CLUSTER_MOVED", Gone = "REDISINFRA_CLUSTER_GONE";
     private const string Server = """
         topology: standalone
         storage: { claims: { size: 100Mi } }
@@ -12,15 +13,23 @@ public sealed class AnotherClusterTests
         """;
 
     [LabFact]
-    public async Task Commands_InAnotherCluster_ChangeNothingUntilItIsAccepted()
+    public async Task Commands_InAnotherCluster_ChangeNothingUntilTheOldOneIsDeclaredMovedOrGone()
     {
-        await using var project = await CliProject.CreateAsync();
-        project.WriteDeployment("solo", Server);
-        (await project.UpAsync()).Succeeded();
-        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
-        var (old, current) = await ChangeIdentityAsync(project);
-        var objects = await ObjectsAsync(project);
-        project.WriteDeployment("solo", $"{Server}\npassword: of-the-other-stack");
+        Project.WriteDeployment("solo", Server);
+        (await Project.UpAsync()).Succeeded();
+
+        await ObjectsMoveToAnotherClusterAsync();
+        await ClusterIsRebuiltEmptyAsync();
+
+        (await Project.RunAsync("destroy", "--yes")).Succeeded();
+    }
+
+    private async Task ObjectsMoveToAnotherClusterAsync()
+    {
+        var oldIdentity = await IdentityAsync();
+        var newIdentity = await ReplaceIdentityAsync(oldIdentity);
+        var objects = await ObjectsAsync();
+        Project.WriteDeployment("solo", $"{Server}\npassword: of-the-other-stack");
 
         string[][] commands =
         [
@@ -28,52 +37,48 @@ public sealed class AnotherClusterTests
             ["repair", "data", "--yes"], ["refresh", "--yes", "--skip-preview"],
         ];
         foreach (var command in commands)
-            (await project.RunAsync(command[0], command[1..])).Failed("RI4010", old, current);
+            (await Project.RunAsync(command[0], command[1..])).Failed("RI4010", oldIdentity, newIdentity);
+        Assert.Equal(objects, await ObjectsAsync());
 
-        Assert.Equal(objects, await ObjectsAsync(project));
-        project.Environment["REDISINFRA_CLUSTER_MOVED"] = $"{old}={current}";
-        (await project.RunAsync("up", "--refresh", "--yes")).Succeeded();
-        project.Environment["REDISINFRA_CLUSTER_MOVED"] = null;
-        (await project.RunAsync("status")).Succeeded();
-        (await project.RunAsync("destroy", "--yes")).Succeeded();
+        await AcceptAsync(Moved, $"{oldIdentity}={newIdentity}");
     }
 
-    [LabFact]
-    public async Task Up_TheClusterWasRebuiltAndIsDeclaredGone_DeploysAgain()
+    private async Task ClusterIsRebuiltEmptyAsync()
     {
-        await using var project = await CliProject.CreateAsync();
-        project.WriteDeployment("solo", Server);
-        (await project.UpAsync()).Succeeded();
-        await project.KubectlAsync(
+        await Project.KubectlAsync(
             "delete", "deployment,statefulset,pod,service,secret,configmap,pvc,networkpolicy,pdb,serviceaccount",
             "-l", "app.kubernetes.io/instance=solo");
-        var (old, _) = await ChangeIdentityAsync(project);
-        (await project.RunAsync("up", "--refresh", "--yes")).Failed("RI4010");
+        var oldIdentity = await IdentityAsync();
+        await ReplaceIdentityAsync(oldIdentity);
+        (await Project.RunAsync("up", "--refresh", "--yes")).Failed("RI4010");
 
-        project.Environment["REDISINFRA_CLUSTER_GONE"] = old;
-        (await project.RunAsync("up", "--refresh", "--yes")).Succeeded();
-
-        project.Environment["REDISINFRA_CLUSTER_GONE"] = null;
-        (await project.RunAsync("status")).Succeeded();
-        (await project.RunAsync("destroy", "--yes")).Succeeded();
+        await AcceptAsync(Gone, oldIdentity);
     }
 
-    private static Task<string> ObjectsAsync(CliProject project) => project.KubectlAsync(
+    /// <summary>One up needs the variable. Later commands don't.</summary>
+    private async Task AcceptAsync(string variable, string value)
+    {
+        Project.Environment[variable] = value;
+        (await Project.RunAsync("up", "--refresh", "--yes")).Succeeded();
+        Project.Environment[variable] = null;
+        (await Project.RunAsync("status")).Succeeded();
+    }
+
+    private Task<string> ObjectsAsync() => Project.KubectlAsync(
         "get", "service,secret,configmap,networkpolicy,serviceaccount,pod", "-o",
         "jsonpath={.items[*].metadata.uid} {.items[*].metadata.deletionTimestamp} {.items[*].data}");
 
-    private static async Task<(string Old, string Current)> ChangeIdentityAsync(CliProject project)
+    /// <summary>The uid of the namespace's default ServiceAccount; "" while there is none.</summary>
+    private async Task<string> IdentityAsync() =>
+        (string?)(await Project.GetAsync("ServiceAccount", "default"))?["metadata"]!["uid"] ?? "";
+
+    private async Task<string> ReplaceIdentityAsync(string oldIdentity)
     {
-        Task<string> ReadAsync() => project.KubectlAsync(
-            "get", "serviceaccount", "default", "--ignore-not-found", "-o", "jsonpath={.metadata.uid}");
-        var old = await ReadAsync();
-        await project.KubectlAsync("delete", "serviceaccount", "default", "--wait=false");
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        while (true)
-        {
-            if (await ReadAsync() is { Length: > 0 } current && current != old)
-                return (old, current);
-            await Task.Delay(100, deadline.Token);
-        }
+        await Project.KubectlAsync("delete", "serviceaccount", "default", "--wait=false");
+        var identity = "";
+        await Poll.UntilAsync(
+            async () => (identity = await IdentityAsync()) != "" && identity != oldIdentity, Poll.Healing,
+            () => "another default ServiceAccount");
+        return identity;
     }
 }

@@ -4,19 +4,18 @@ namespace Kubernetes.Tests.Engine;
 public sealed class DestroyTests
 {
     private const string Unchanged = $"{CliProject.Resources} unchanged";
-    private static readonly TimeSpan s_removal = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan s_deadline = TimeSpan.FromSeconds(180);
 
     [LabFact]
-    public async Task Destroy_KeptClaims_LeavesThemAloneAndNamesThem()
+    public async Task Destroy_IsRefusedDuringAnUp_AndLaterKeepsThePvcsAndNamesThem()
     {
         await using var project = await CliProject.CreateAsync();
-        (await project.UpAsync()).Succeeded();
+        await UpLocksOutOtherCommandsAsync(project);
 
         var output = (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded().Says(
             $"- {CliProject.Resources} deleted", "declared to outlive it", "kubectl get pvc");
 
-        await LeavesAsync(project, [.. LiveCluster.Pods.Select(p => $"PersistentVolumeClaim/data-{p}")]);
+        await project.WaitUntilOnlyAsync([.. LiveCluster.Pods.Select(p => $"PersistentVolumeClaim/data-{p}")]);
         output.Says([.. LiveCluster.Pods.Select(p => $"data-{p}")]);
         (await project.RunAsync("destroy", "--yes")).Succeeded();
     }
@@ -49,25 +48,7 @@ public sealed class DestroyTests
         await KillAsync(project, "destroy", Says("StatefulSet orders-shard-0 deleting"), null);
         await KillAsync(project, "destroy", Wait(3), null);
         (await project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
-        await LeavesAsync(project, []);
-    }
-
-    [LabFact]
-    public async Task Up_WhileAnotherRuns_IsToldWhoHoldsTheLock()
-    {
-        await using var project = await CliProject.CreateAsync();
-        await using var first = project.Start("up", "--yes", "--skip-preview");
-        await first.WaitForAsync("creating", s_deadline);
-        // However slow the others are, it doesn't end before.
-        var resume = await first.SuspendAsync("--config-file");
-        var second = await project.RunAsync("up", "--yes", "--skip-preview");
-        var destroy = await project.RunAsync("destroy", "--yes", "--skip-preview");
-        Assert.False(first.HasExited, first.Text);
-        await resume();
-        string[] holder = ["RI5002", $" of {Environment.UserName} on {Environment.MachineName} since "];
-        second.Failed(holder);
-        destroy.Failed(holder);
-        (await first.EndAsync(s_deadline)).Succeeded();
+        await project.WaitUntilOnlyAsync();
     }
 
     private static readonly IComparer<KeyValuePair<string, int>> s_byKind =
@@ -88,6 +69,22 @@ public sealed class DestroyTests
 
     private static IEnumerable<KeyValuePair<string, int>> ExpectedObjects => s_expected.Order(s_byKind);
 
+    private static async Task UpLocksOutOtherCommandsAsync(CliProject project)
+    {
+        await using var first = project.Start("up", "--yes", "--skip-preview");
+        await first.WaitForAsync("creating", s_deadline);
+        // However slow the others are, it doesn't end before.
+        var resume = await first.SuspendAsync("--config-file");
+        var second = await project.RunAsync("up", "--yes", "--skip-preview");
+        var destroy = await project.RunAsync("destroy", "--yes", "--skip-preview");
+        Assert.False(first.HasExited, first.Text);
+        await resume();
+        string[] holder = ["RI5002", $" of {Environment.UserName} on {Environment.MachineName} since "];
+        second.Failed(holder);
+        destroy.Failed(holder);
+        (await first.EndAsync(s_deadline)).Succeeded();
+    }
+
     private static Func<CliRun, Task> Wait(double seconds) => _ => Task.Delay(TimeSpan.FromSeconds(seconds));
 
     private static Func<CliRun, Task> Says(string text) => run => run.WaitForAsync(text, s_deadline);
@@ -104,14 +101,5 @@ public sealed class DestroyTests
 
         foreach (var (name, (uid, _)) in await project.ObjectsAsync())
             Assert.True(seen.TryAdd(name, uid) || seen[name] == uid, $"{name} was made twice:\n{run.Text}");
-    }
-
-    private static async Task LeavesAsync(CliProject project, string[] expected)
-    {
-        string[] left = [];
-        await Poll.UntilAsync(
-            async () => (left = [.. (await project.ObjectsAsync()).Keys.Order(StringComparer.Ordinal)])
-                .SequenceEqual(expected.Order(StringComparer.Ordinal)),
-            s_removal, () => $"only {string.Join(' ', expected)} left, but there is {string.Join(' ', left)}");
     }
 }

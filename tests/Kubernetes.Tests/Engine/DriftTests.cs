@@ -6,7 +6,7 @@ public sealed class DriftTests
     private const string Pod = "orders-1-0";
 
     [LabFact]
-    public async Task Up_ChangesByHand_SetsBackWhatIsSafeAndNamesTheRest()
+    public async Task Up_ChangesByHand_RevertsWhatIsSafeAndNamesTheRest()
     {
         await using var project = await CliProject.CreateAsync();
         (await project.UpAsync()).Succeeded();

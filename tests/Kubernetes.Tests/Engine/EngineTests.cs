@@ -95,6 +95,8 @@ public sealed class EngineTests
             pulumi destroy --yes --skip-preview
             """;
 
+        // MSBuild reads this as a property. The analyzers have run in the build.
+        project.Environment["RunAnalyzers"] = "false";
         var example = Path.Combine(Repository.Root, "examples", "standalone");
         await using var run = new CliRun(
             "sh", ["-ec", Script, CliRun.Launcher, example, project.Namespace], project.Environment);

@@ -116,11 +116,9 @@ internal sealed partial class CliProject : IAsyncDisposable
             StringComparison.Ordinal));
     }
 
-    public CliRun Start(string verb, params string[] more) => StartOn(Stack, verb, more);
-
-    public CliRun StartOn(string stack, string verb, params string[] more)
+    public CliRun Start(string verb, params string[] more)
     {
-        string[] words = [verb, "--cwd", _folder, "--stack", stack, .. more];
+        string[] words = [verb, "--cwd", _folder, "--stack", Stack, .. more];
         return _isPlain
             ? new(
                 "sh", ["-c", "eval \"$(\"$0\" setup)\" && exec pulumi \"$@\"", CliRun.Launcher, .. words], Environment)

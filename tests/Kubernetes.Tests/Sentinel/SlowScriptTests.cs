@@ -1,7 +1,7 @@
-namespace Kubernetes.Tests.Engine;
+namespace Kubernetes.Tests.Sentinel;
 
 /// <summary>The proxies of a Sentinel set are no stricter than its Sentinels.</summary>
-public sealed class SlowCommandTests
+public sealed class SlowScriptTests
 {
     [LabFact]
     public async Task SlowScript_ClosesNoSubscriber_AndRunsOnce()
