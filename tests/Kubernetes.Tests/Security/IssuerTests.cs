@@ -4,78 +4,80 @@ using RedisInfra.Provider.Tls;
 namespace Kubernetes.Tests.Security;
 
 /// <summary>Certificates from cert-manager. The test issues them, because the lab has no cert-manager.</summary>
-public sealed class IssuerTests : IAsyncLifetime
+public sealed class IssuerTests : ProjectFixture
 {
-    private const string Name = CliProject.Deployment;
-    private const string Certificate = $"{Name}-certificate";
+    /// <summary>Each deployment has the name of its topology.</summary>
+    private static readonly string[] s_deployments = ["standalone", "sentinel"];
     private static readonly TimeSpan s_validity = TimeSpan.FromDays(90);
     private readonly LabKinds _kinds = new("cert-manager.io", "Certificate");
+    private readonly KeyPair _ca = CertificateMaker.Authority("Company", TimeProvider.System.GetUtcNow(), s_validity);
 
-    public Task InitializeAsync() => LabObstacle.Reason is null ? _kinds.ForgetAsync() : Task.CompletedTask;
-
-    public Task DisposeAsync() => InitializeAsync();
-
-    [LabTheory]
-    [InlineData("standalone")]
-    [InlineData("sentinel")]
-    public async Task Up_Issuer_ServersUseItsCertificate_AndDestroyDeletesIt(string topology)
+    [LabFact]
+    public async Task Up_Issuer_ServersUseItsCertificate_AndDestroyDeletesIt()
     {
-        await using var project = await CliProject.CreateAsync();
-        Write(project, topology, "");
-        (await project.RunAsync("preview")).Refused($"RI4660 Certificate \"{project.Namespace}/{Certificate}\"");
+        Declare(clientCertificates: false);
+        (await Project.RunAsync("preview")).Refused($"RI4660 Certificate \"{Project.Namespace}/");
 
         await _kinds.MakeAsync();
-        var updating = project.UpAsync();
-        var authority = await IssueAsync(project);
+        var updating = Project.UpAsync();
+        await Task.WhenAll(s_deployments.Select(name => IssueAsync($"{name}-certificate")));
         (await updating).Succeeded();
-        var pods = await project.PodStartsAsync();
+        var pods = await Project.PodStartsAsync();
 
-        await using (var application = await ClientApp.InsideAsync(project, Name))
-        {
-            Write(project, topology, ", clientCertificates: true");
-            (await project.UpAsync()).Succeeded();
-            await application.IsRefusedAsync((await project.OutputAsync("connectionStrings", Name))!);
-            var now = TimeProvider.System.GetUtcNow();
-            var own = CertificateMaker.Server(authority, ["application"], now, s_validity);
-            await application.ConnectAsync(Name, $"{own.Certificate}\n{own.PrivateKey}");
-            Assert.Equal(0, (await application.StopAsync()).Failed);
-        }
+        await RequireClientCertificatesAsync();
 
-        Assert.Equal(pods, await project.PodStartsAsync());
-        (await project.RunAsync("status")).Succeeded();
-        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
-        (await project.RunAsync("destroy", "--yes")).Succeeded();
-        Assert.Equal("", await project.KubectlAsync("get", "certificates", "-o", "name"));
-        Assert.DoesNotContain(Certificate, await project.KubectlAsync("get", "secrets", "-o", "name"));
+        Assert.Equal(pods, await Project.PodStartsAsync());
+        (await Project.RunAsync("status")).Succeeded();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
+        Assert.Equal("", await Project.KubectlAsync("get", "certificates", "-o", "name"));
+        Assert.DoesNotContain("-certificate", await Project.KubectlAsync("get", "secrets", "-o", "name"));
     }
 
-    private static void Write(CliProject project, string topology, string more) => project.WriteDeployment(Name, $$"""
-        topology: {{topology}}
+    /// <summary>A run that was killed may have left the kind behind.</summary>
+    protected override Task SetUpAsync() => _kinds.ForgetAsync();
+
+    protected override Task CleanUpAsync() => _kinds.ForgetAsync();
+
+    private async Task RequireClientCertificatesAsync()
+    {
+        await using var applications = await Applications.InsideAsync(Project, s_deployments);
+        Declare(clientCertificates: true);
+        (await Project.UpAsync()).Succeeded();
+
+        var own = CertificateMaker.Server(_ca, ["application"], TimeProvider.System.GetUtcNow(), s_validity);
+        await Task.WhenAll(s_deployments.Select(async name =>
+        {
+            await applications[name].IsRefusedAsync((await Project.OutputAsync("connectionStrings", name))!);
+            await applications[name].ConnectAsync(name, $"{own.Certificate}\n{own.PrivateKey}");
+            Assert.Equal(0, (await applications[name].StopAsync()).Failed);
+        }));
+    }
+
+    /// <summary>RedisInfra's own users get new passwords in the same change.</summary>
+    private void Declare(bool clientCertificates) => Project.WriteDeployments(s_deployments.Select(name => (name, $$"""
+        topology: {{name}}
         storage: { ephemeral: {} }
         resources: { cpu: 20m, memory: 128Mi }
-        systemUsersRevision: "{{more.Length}}"
-        tls: { issuer: { name: company, kind: ClusterIssuer }{{more}} }
-        """);
+        systemUsersRevision: {{(clientCertificates ? "second" : "first")}}
+        tls:
+          issuer: { name: company, kind: ClusterIssuer }
+          clientCertificates: {{(clientCertificates ? "true" : "false")}}
+        """)));
 
-    private static async Task<KeyPair> IssueAsync(CliProject project)
+    /// <summary>Waits for a Certificate, and does what cert-manager would do.</summary>
+    private async Task IssueAsync(string name)
     {
-        var asked = "";
+        JsonObject? certificate = null;
         await Poll.UntilAsync(
-            async () => (asked = await project.KubectlAsync(
-                "get", "certificates", "--ignore-not-found", "-o", "jsonpath={.items[*].spec}")) != "",
-            Poll.Healing, () => "no Certificate was created");
-        var spec = JsonNode.Parse(asked)!;
+            async () => (certificate = await Project.GetAsync("Certificate", name, "cert-manager.io/v1")) is not null,
+            Poll.Healing, () => $"the Certificate {name}");
+        var spec = certificate!["spec"]!;
         Assert.Equal("ClusterIssuer company", $"{spec["issuerRef"]!["kind"]} {spec["issuerRef"]!["name"]}");
-        string[] names =
-        [
-            .. new[] { "dnsNames", "ipAddresses" }.SelectMany(key => spec[key]!.AsArray()).Select(name => $"{name}"),
-        ];
-        var now = TimeProvider.System.GetUtcNow();
-        var authority = CertificateMaker.Authority("Company", now, s_validity);
-        var server = CertificateMaker.Server(authority, names, now, s_validity);
-        await project.KubectlAsync(
+        var hosts = spec["dnsNames"]!.AsArray().Concat(spec["ipAddresses"]!.AsArray()).Select(host => $"{host}");
+        var server = CertificateMaker.Server(_ca, [.. hosts], TimeProvider.System.GetUtcNow(), s_validity);
+        await Project.KubectlAsync(
             "create", "secret", "generic", (string)spec["secretName"]!, $"--from-literal=tls.crt={server.Certificate}",
-            $"--from-literal=tls.key={server.PrivateKey}", $"--from-literal=ca.crt={authority.Certificate}");
-        return authority;
+            $"--from-literal=tls.key={server.PrivateKey}", $"--from-literal=ca.crt={_ca.Certificate}");
     }
 }

@@ -90,9 +90,10 @@ public sealed class SecretTests
     /// <summary>All objects but Secrets, the logs of containers and of Kubernetes itself, and all processes.</summary>
     private async Task CheckClusterAsync()
     {
-        var kinds = await _project.KubectlAsync("api-resources", "--verbs=list", "--namespaced", "-o", "name");
-        var answer = await _project.KubectlAsync(
-            "get", string.Join(',', kinds.Split('\n').Except(["secrets"])), "-o", "json");
+        var served = await _project.KubectlAsync("api-resources", "--verbs=list", "--namespaced", "-o", "name");
+        // IssuerTests adds and removes cert-manager's kind at any time.
+        var kinds = served.Split('\n').Except(["secrets", "certificates.cert-manager.io"]);
+        var answer = await _project.KubectlAsync("get", string.Join(',', kinds), "-o", "json");
         // Before the objects, there may be warnings about old kinds.
         var objects = JsonNode.Parse(answer[answer.IndexOf('{')..])!;
         foreach (var one in objects["items"]!.AsArray())

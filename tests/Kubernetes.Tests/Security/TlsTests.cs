@@ -62,8 +62,8 @@ public sealed class TlsTests
         await ChangeAsync("tls: {}");
         await application.IsRefusedAsync(plain);
         await project.DeletePodsAsync("--all");
-        await Poll.UntilAsync(
-            async () => (await project.RunAsync("status")).Exit == 0, Poll.Healing, () => "a healthy status");
+        await project.WaitUntilReadyAsync([.. LiveCluster.Pods]);
+        await project.WaitUntilHealthyAsync();
         await ChangeAsync(BothPorts);
         await application.ReturnToAsync(plain);
         await ChangeAsync("");
@@ -79,29 +79,31 @@ public sealed class TlsTests
         }
     }
 
-    [LabTheory]
-    [InlineData($"topology: sentinel\n{Servers}", Name)]
-    [InlineData($"topology: standalone\n{Servers}", Name)]
-    [InlineData("topology: twemproxy\npools: { a: { shards: 1, storage: { ephemeral: {} } } }", $"{Name}/a")]
-    public async Task Up_TlsOnAndOffForOtherTopologies_LosesNothing(string lines, string connection)
+    [LabFact]
+    public async Task Up_TlsOnAndOffForOtherTopologies_LosesNothing()
     {
+        // ClientApp looks for the CA of a pool under the default name of deployments.
+        string[] connections = ["set", "alone", $"{Name}/a"];
         await using var project = await CliProject.CreateAsync();
         await ChangeAsync("");
-        var plain = (await project.OutputAsync("connectionStrings", connection))!;
-        await using var application = await ClientApp.InsideAsync(project, connection, TimeSpan.FromMilliseconds(5));
+        var withoutTls = await project.ConnectionStringsAsync(connections);
+        await using var applications = await Applications.InsideAsync(project, connections);
 
         await ChangeAsync(BothPorts);
-        await application.ConnectAsync(connection);
-        await application.GoesOnAsync();
-        await application.ReturnToAsync(plain);
+        await applications.ReconnectAsync();
+        await applications.GoOnAsync();
+        foreach (var connection in connections)
+            await applications[connection].ReturnToAsync(withoutTls[connection]);
         await ChangeAsync("");
 
-        await application.GoesOnAsync();
-        Assert.Empty((await application.StopAsync()).Lost!);
+        await applications.GoOnAsync();
+        await applications.HaveLostNothingAsync();
 
         async Task ChangeAsync(string tls)
         {
-            project.WriteDeployment(Name, $"{lines}\n{tls}");
+            project.WriteDeployments(
+                ("set", $"topology: sentinel\n{Servers}\n{tls}"), ("alone", $"topology: standalone\n{Servers}\n{tls}"),
+                (Name, $"topology: twemproxy\npools: {{ a: {{ shards: 1, storage: {{ ephemeral: {{}} }} }} }}\n{tls}"));
             Assert.DoesNotContain("RI4641", (await project.UpAsync()).Succeeded().Output);
         }
     }

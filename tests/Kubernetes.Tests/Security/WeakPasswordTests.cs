@@ -1,83 +1,80 @@
-using static Kubernetes.Tests.Harness.TopologyTrial;
-
 namespace Kubernetes.Tests.Security;
 
 /// <summary>The steps of docs/how-to/existing-passwords.md.</summary>
-public sealed class WeakPasswordTests
+public sealed class WeakPasswordTests : ProjectFixture
 {
-    private const string None = "allowWeakPasswords: true\npassword: \"\"";
-    private const string Short = "allowWeakPasswords: true\npassword: short";
-
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(5);
+    private const string Name = CliProject.Deployment;
+    private const string NoPassword = "allowWeakPasswords: true\npassword: \"\"";
+    private const string ShortPassword = "allowWeakPasswords: true\npassword: short";
+    private const string Resources = "resources: { cpu: 20m, memory: 128Mi }";
+    private const string Storage = "storage: { claims: { size: 100Mi } }";
 
     [LabFact]
     public async Task Sentinels_WithoutAPassword_NameTheMasterToAClientThatNeverLogsIn()
     {
         const string Connection = $"{Name}/sentinel";
-        await using var project = await CliProject.CreateAsync();
-        Write("mymaster", None);
-        (await project.UpAsync()).Succeeded().Says("RI2396");
-        var open = (await project.OutputAsync("connectionStrings", Connection))!;
-        Assert.EndsWith(",serviceName=mymaster", open);
-        await using var application = await ClientApp.InsideAsync(project, Connection, s_pause);
-        await application.GoesOnAsync();
+        const string ToSentinel = $"-h {Name}-sentinel -p 26379";
+        Declare("mymaster", NoPassword);
+        (await Project.UpAsync()).Succeeded().Says("RI2396");
+        Assert.EndsWith(",serviceName=mymaster", await Project.OutputAsync("connectionStrings", Connection));
+        await using var applications = await Applications.InsideAsync(Project, Connection);
+        await applications.GoOnAsync();
 
-        await ReplaceAsync(project, $"{Name}-0");
-        await application.GoesOnAsync();
+        await Project.ReplacePodsAsync($"{Name}-0");
+        await Project.WaitUntilHealthyAsync();
+        await applications.GoOnAsync();
         Assert.Contains("NOPERM", await AskAsync("CONFIG GET masterauth"));
-        Assert.Contains("NOPERM", await AskAsync($"{Sentinel} SENTINEL CONFIG GET sentinel-pass"));
+        Assert.Contains("NOPERM", await AskAsync($"{ToSentinel} SENTINEL CONFIG GET sentinel-pass"));
         Assert.Contains("WRONGPASS", await AskAsync("AUTH redisinfra-admin guess"));
 
-        var starts = await project.PodStartsAsync();
-        Write("other", None);
-        (await project.RunAsync("up", "--yes")).Refused("RI4607 ", "mymaster");
-        Write("mymaster", $"{Short}\nsentinelPassword: \"\"");
-        (await project.UpAsync()).Succeeded().Says("RI2395", "RI2396");
+        var starts = await Project.PodStartsAsync();
+        Declare("other", NoPassword);
+        (await Project.RunAsync("up", "--yes")).Refused("RI4607 ", "mymaster");
+        Declare("mymaster", $"{ShortPassword}\nsentinelPassword: \"\"");
+        (await Project.UpAsync()).Succeeded().Says("RI2395", "RI2396");
         Assert.Contains("NOAUTH", await AskAsync("GET key"));
-        Assert.Contains("6379", await AskAsync($"{Sentinel} SENTINEL GET-MASTER-ADDR-BY-NAME mymaster"));
-        await application.ConnectAsync(Connection);
-        await application.GoesOnAsync();
-        Assert.Empty((await application.StopAsync()).Lost!);
-        Assert.Equal(starts, await project.PodStartsAsync());
+        Assert.Contains("6379", await AskAsync($"{ToSentinel} SENTINEL GET-MASTER-ADDR-BY-NAME mymaster"));
+        await applications.ReconnectAsync();
+        await applications.GoOnAsync();
+        await applications.HaveLostNothingAsync();
+        Assert.Equal(starts, await Project.PodStartsAsync());
 
-        void Write(string master, string password) => project.WriteDeployment(
-            Name, $"{LinesOf("sentinel")}\nproxy: none\nmasterName: {master}\n{password}");
+        void Declare(string master, string password) => Project.WriteDeployment(
+            Name, $"topology: sentinel\n{Resources}\n{Storage}\nproxy: none\nmasterName: {master}\n{password}");
 
-        Task<string> AskAsync(string command) => project.ShellAsync($"{Name}-1", $"redis-cli {command}");
+        Task<string> AskAsync(string command) => Project.ShellAsync($"{Name}-1", $"redis-cli {command}");
     }
 
-    [LabTheory]
-    [InlineData("twemproxy", "")]
-    [InlineData("twemproxy", "tls: {}")]
-    [InlineData("cluster", "replicasPerShard: 0")]
-    public async Task Up_ToNoPasswordAndBack_RestartsNoPod(string topology, string more)
+    /// <summary>With TLS, clients of a pool connect to HAProxy instead of twemproxy itself.</summary>
+    [LabFact]
+    public async Task Up_ToNoPasswordAndBack_RestartsNoPod()
     {
-        await using var project = await CliProject.CreateAsync();
-        var connection = ConnectionOf(topology);
+        const string Pool = $"topology: twemproxy\npools: {{ a: {{ shards: 2, {Resources}, {Storage} }} }}";
+        string[] connections = ["pool/a", $"{Name}/a", "shards"];
         await UpAsync("");
-        var starts = await project.PodStartsAsync();
-        await using var application = await ClientApp.InsideAsync(project, connection, s_pause);
+        var starts = await Project.PodStartsAsync();
+        await using var applications = await Applications.InsideAsync(Project, connections);
 
-        await UpAsync(None);
-        var open = (await project.OutputAsync("connectionStrings", connection))!;
-        Assert.DoesNotContain("password", open);
-        await application.ConnectAsync(connection);
-        await application.GoesOnAsync();
-        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        await UpAsync(NoPassword);
+        var withoutPassword = await Project.ConnectionStringsAsync(connections);
+        Assert.All(withoutPassword.Values, connectionString => Assert.DoesNotContain("password", connectionString));
+        await applications.ReconnectAsync();
+        await applications.GoOnAsync();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
-        await UpAsync(Short);
-        await application.ConnectAsync(connection);
-        await application.GoesOnAsync();
-        Assert.Empty((await application.StopAsync()).Lost!);
-        await application.IsRefusedAsync(open);
-        Assert.Equal(starts, await project.PodStartsAsync());
+        await UpAsync(ShortPassword);
+        await applications.ReconnectAsync();
+        await applications.GoOnAsync();
+        await applications.HaveLostNothingAsync();
+        await Task.WhenAll(connections.Select(key => applications[key].IsRefusedAsync(withoutPassword[key])));
+        Assert.Equal(starts, await Project.PodStartsAsync());
 
         async Task UpAsync(string password)
         {
-            project.WriteDeployment(Name, $"{LinesOf(topology)}\n{more}\n{password}");
-            (await project.UpAsync()).Succeeded();
+            Project.WriteDeployments(
+                ("pool", $"{Pool}\n{password}"), (Name, $"{Pool}\ntls: {{}}\n{password}"),
+                ("shards", $"topology: cluster\nreplicasPerShard: 0\n{Resources}\n{Storage}\n{password}"));
+            (await Project.UpAsync()).Succeeded();
         }
     }
-
-    private static string Sentinel => $"-h {Name}-sentinel -p 26379";
 }
