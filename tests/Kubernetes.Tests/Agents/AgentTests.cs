@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
 
 namespace Kubernetes.Tests.Agents;
 
@@ -11,7 +10,6 @@ public sealed class AgentTests
     private const int Keys = 200;
 
     [LabFact]
-    [Trait("Category", "Default")]
     public async Task Server_WithoutAShell_ServesWhileItsAgentIsKilled_AndChangesWithItsKeys()
     {
         await using var project = await CliProject.CreateAsync();
@@ -33,31 +31,46 @@ public sealed class AgentTests
         Write(project, "persistence: { appendOnly: everysec, snapshots: false }\nconfig: { hz: \"20\" }");
         (await project.UpAsync()).Succeeded();
 
-        await Poll.UntilAsync(
-            async () => await client.CountAsync("key", Keys) == Keys, Poll.Healing, () => "every key");
+        await client.HasAllAsync("key", Keys);
         Assert.Contains("\"decision\":\"enable-log\"", await project.KubectlAsync("logs", Pod, "-c", "agent"));
     }
 
-    [LabTheory]
-    [InlineData("topology: sentinel\nreplicasPerShard: 1\nSMALL", 6379)]
-    [InlineData("topology: twemproxy\npools:\n  main:\n    shards: 2\n    storage: { ephemeral: {} }", 22121)]
-    public async Task Deployment_WithOnlyBusyBox_KeepsItsKeysWithNewOwnPasswords(string lines, int port)
+    [LabFact]
+    public async Task Deployments_WithOnlyBusyBox_KeepTheirKeysWithNewOwnPasswords()
     {
         const string Image = "docker.io/lab/servers:busybox";
         await using var project = await CliProject.CreateAsync();
-        lines = lines.Replace("SMALL", "storage: { ephemeral: {} }\nresources: { cpu: 20m, memory: 64Mi }")
-            + $"\nimage: {Image}\nproxy: {{ image: \"{Image}\" }}";
-        project.WriteDeployment(Name, lines);
+        Declare(revision: "first");
         (await project.UpAsync()).Succeeded();
-        await using var client = await project.ConnectAsync(Name, port);
-        await client.WriteAsync("key", Keys, Poll.Healing);
+        await using var set = await project.ConnectAsync("set", 6379);
+        await set.WriteAsync("key", Keys, Poll.Healing);
+        await using var pool = await project.ConnectAsync("pool", 22121);
+        await pool.WriteAsync("key", Keys, Poll.Healing);
         var starts = await project.PodStartsAsync();
 
-        project.WriteDeployment(Name, $"{lines}\nsystemUsersRevision: a");
+        Declare(revision: "second");
         (await project.UpAsync()).Succeeded();
 
-        Assert.Equal(Keys, await client.CountAsync("key", Keys));
+        Assert.Equal(Keys, await set.CountAsync("key", Keys));
+        Assert.Equal(Keys, await pool.CountAsync("key", Keys));
         Assert.Equal(starts, await project.PodStartsAsync());
+
+        void Declare(string revision) => project.WriteDeployments($$"""
+            set:
+              topology: sentinel
+              image: {{Image}}
+              proxy: { image: "{{Image}}" }
+              systemUsersRevision: {{revision}}
+              replicasPerShard: 1
+              storage: { ephemeral: {} }
+              resources: { cpu: 20m, memory: 64Mi }
+            pool:
+              topology: twemproxy
+              image: {{Image}}
+              proxy: { image: "{{Image}}" }
+              systemUsersRevision: {{revision}}
+              pools: { main: { shards: 2, storage: { ephemeral: {} } } }
+            """);
     }
 
     private static void Write(CliProject project, string more) => project.WriteDeployment(Name, $$"""
@@ -70,7 +83,7 @@ public sealed class AgentTests
 
     private static async Task<(int Agent, int Server, bool IsReady)> RestartsAsync(CliProject project)
     {
-        var status = JsonNode.Parse(await project.KubectlAsync("get", "pod", Pod, "-o", "json"))!["status"]!;
+        var status = (await project.GetAsync("Pod", Pod))!["status"]!;
         var (agent, server) = (status["initContainerStatuses"]![0]!, status["containerStatuses"]![0]!);
         return ((int)agent["restartCount"]!, (int)server["restartCount"]!,
             (bool)agent["ready"]! && (bool)server["ready"]!);

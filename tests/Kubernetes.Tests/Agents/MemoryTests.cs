@@ -55,10 +55,7 @@ public sealed class MemoryTests
             await IsAliveAsync(project, $"{name}-0");
             await IsAliveAsync(project, $"{Replica}-0");
 
-            await project.DeletePodsAsync($"{name}-0");
-            await Poll.UntilAsync(
-                async () => (await project.PodsAsync()).Any(pod => pod.Name == $"{name}-0" && pod.Ready), Poll.Healing,
-                () => $"{name}-0 loads its files");
+            await project.ReplacePodsAsync($"{name}-0");
             await IsAliveAsync(project, $"{name}-0");
             if (name != "none")
                 Assert.Equal($"{keys}", await project.RedisAsync($"{name}-0", "DBSIZE"));
