@@ -1,37 +1,28 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Common.Tools;
 
 namespace Kubernetes.Tests.Languages;
 
 /// <summary>examples/typescript with its packages and a stack, in the folder of a project.</summary>
 internal sealed class NodeProject(CliProject project)
 {
-    private static readonly Tool s_node = new("node", new(22, 22, 3))
-    {
-        Programs = ["node"],
-        Packages = ["nodejs"],
-        VersionArgument = "--version",
-    };
-
     private string Folder => Path.Combine(Path.GetDirectoryName(project.StackFile)!, "typescript");
 
-    public static async Task<NodeProject> CreateAsync(CliProject project)
+    public static async Task<NodeProject> CreateAsync(CliProject project, NodePackages packages)
     {
         var created = new NodeProject(project);
         Directory.CreateDirectory(created.Folder);
         string[] files =
         [
-            .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "examples", "typescript")),
+            .. Directory.EnumerateFiles(NodePackages.Example),
             .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "tests/Kubernetes.Tests/Languages"), "*.js"),
         ];
         foreach (var file in files)
             File.Copy(file, Path.Combine(created.Folder, Path.GetFileName(file)));
-        var node = (await ToolInstaller.Create(Console.WriteLine).FindAsync(s_node, CancellationToken.None))[0];
-        project.Environment["PATH"] = $"{Path.GetDirectoryName(node)}:{Environment.GetEnvironmentVariable("PATH")}";
+        Directory.CreateSymbolicLink(Path.Combine(created.Folder, "node_modules"), packages.Modules);
+        project.Environment["PATH"] = packages.SearchPath;
         project.Environment["CONTEXT"] = Lab.Context;
         (await created.RunAsync($"""
-            npm install --prefer-offline --no-package-lock --ignore-scripts --no-audit --no-fund
             pulumi stack init trial
             pulumi config set-all --plaintext kubernetes:namespace={project.Namespace} \
               --plaintext kubernetes:context={Lab.Context}

@@ -20,7 +20,8 @@ public sealed partial class TutorialTests
         var folder = Directory.CreateTempSubdirectory("redisinfra-tutorial-");
         try
         {
-            await RunAsync($"PLATFORMS= '{Repository.Root}/.ci/release' '{folder}/release'", []);
+            // The analyzers have run in the build.
+            await RunAsync($"PLATFORMS= '{Repository.Root}/.ci/release' '{folder}/release' -p:RunAnalyzers=false", []);
             var outputs = (await RunAsync(Script(blocks, folder.FullName), Newcomer(folder.FullName))).Split(Mark);
 
             var lines =

@@ -1,13 +1,13 @@
 namespace Kubernetes.Tests.Languages;
 
 /// <summary>Components in a program for Node.js, through the provider's Construct.</summary>
-public sealed class TypeScriptTests
+public sealed class TypeScriptTests(NodePackages packages) : IClassFixture<NodePackages>
 {
     [LabFact]
     public async Task Example_WithASecretInputAndADependentResource_DeploysACluster()
     {
         await using var project = await CliProject.CreateAsync();
-        var node = await NodeProject.CreateAsync(project);
+        var node = await NodeProject.CreateAsync(project, packages);
 
         (await node.RunAsync("npx tsc && node automation.js ./bin/index.js preview")).Succeeded().Says(" to create");
         var up = (await node.RunAsync("node automation.js ./bin/index.js up")).Succeeded().Says("\"ok\"", "[secret]");
@@ -26,7 +26,7 @@ public sealed class TypeScriptTests
     public async Task Options_OfAComponent_ReachItsResources()
     {
         await using var project = await CliProject.CreateAsync();
-        var node = await NodeProject.CreateAsync(project);
+        var node = await NodeProject.CreateAsync(project, packages);
 
         (await node.RunAsync("node automation.js ./options.js up")).Succeeded();
 
