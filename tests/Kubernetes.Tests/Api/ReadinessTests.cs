@@ -37,21 +37,7 @@ public sealed class ReadinessTests(LabNamespace ns, ITestOutputHelper output)
             {"apiVersion":"v1","kind":"Service","metadata":{"name":"good"},"spec":{"selector":{"app":"good"},
              "ports":[{"name":"redis","port":6379,"protocol":"TCP"}]}}
             """);
-        var apply = Stopwatch.StartNew();
-        await _client.ApplyAsync(service, null, default);
-        output.WriteLine($"first apply {apply.Elapsed.TotalMilliseconds:0.0} ms");
-        apply.Restart();
         service = await _client.ApplyAsync(service, null, default);
-        output.WriteLine($"second apply {apply.Elapsed.TotalMilliseconds:0.0} ms");
-        for (var i = 0; i < 5; i++)
-        {
-            apply.Restart();
-            await _client.GetAsync("v1", "Service", null, "good", default);
-            output.WriteLine($"get {apply.Elapsed.TotalMilliseconds:0.0} ms");
-            apply.Restart();
-            service = await _client.ApplyAsync(service, null, default);
-            output.WriteLine($"apply {apply.Elapsed.TotalMilliseconds:0.0} ms");
-        }
 
         var late = await LateAsync(service, "good");
         Assert.Contains(_output, s => s.StartsWith("0 of 3 pods ready; good-0: ", StringComparison.Ordinal));
@@ -196,8 +182,9 @@ public sealed class ReadinessTests(LabNamespace ns, ITestOutputHelper output)
         const string port = """
             "ports":[{"containerPort":6379,"hostPort":36379,"protocol":"TCP"}]
             """;
-        await WaitAsync(
-            await _client.ApplyAsync(Manifests.StatefulSet("port-a", more: port), null, default), s_patient);
+        var nodes = await _client.ListAsync("v1", "Node", "", null, default);
+        var onEveryNode = Manifests.StatefulSet("port-a", nodes.Items.Count, more: port);
+        await WaitAsync(await _client.ApplyAsync(onEveryNode, null, default), s_patient);
         var failed = await FailAsync(Manifests.StatefulSet("port-b", more: port));
         AssertReason(failed, ReasonKind.PortClash, "a host port is taken");
     }

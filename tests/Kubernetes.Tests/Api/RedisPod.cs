@@ -4,11 +4,11 @@ using RedisInfra.Kubernetes;
 namespace Kubernetes.Tests.Api;
 
 /// <summary>One running redis pod in a namespace of its own, and a client.</summary>
-public sealed class RedisPod(LabNamespace ns) : IAsyncLifetime
+public sealed class RedisPod : IAsyncLifetime
 {
     public const string Name = "redis";
 
-    public LabNamespace Namespace { get; } = ns;
+    public LabNamespace Namespace { get; } = new();
 
     public KubeClient Client { get; private set; } = null!;
 

@@ -6,32 +6,27 @@ using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.Api;
 
-public sealed class StreamTests(ITestOutputHelper output) : IAsyncLifetime
+public sealed class StreamTests(RedisPod pod, ITestOutputHelper output) : IClassFixture<RedisPod>
 {
     private const int Pings = 1000;
     private const int Bytes = 10_000_000;
-    private readonly RedisPod _pod = new(new LabNamespace());
-
-    public Task InitializeAsync() => _pod.InitializeAsync();
-
-    public Task DisposeAsync() => _pod.DisposeAsync();
 
     [LabFact]
     public async Task LogsAsync_Tail_GivesTheLastLines()
     {
-        var log = await _pod.Client.LogsAsync(RedisPod.Name, "redis", tailLines: 1);
+        var log = await pod.Client.LogsAsync(RedisPod.Name, "redis", tailLines: 1);
         Assert.Contains("Ready to accept connections", log);
         Assert.Single(log.Trim().Split('\n'));
     }
 
     [LabFact]
     public async Task CanIAsync_Administrator_May() => Assert.True(
-        (await _pod.Client.CanIAsync(new AccessQuestion("create", "pods", Subresource: "log"), default)).IsAllowed);
+        (await pod.Client.CanIAsync(new AccessQuestion("create", "pods", Subresource: "log"), default)).IsAllowed);
 
     [LabFact]
     public async Task PortForwardAsync_PipelinedPingsAndBulk_ComeBackWhole()
     {
-        await using var tunnel = await _pod.Client.PortForwardAsync(RedisPod.Name, 6379);
+        await using var tunnel = await pod.Client.PortForwardAsync(RedisPod.Name, 6379);
         var first = Stopwatch.StartNew();
         await PingAsync(tunnel);
         output.WriteLine($"first round trip {first.Elapsed.TotalMilliseconds:0.0} ms");
@@ -40,7 +35,7 @@ public sealed class StreamTests(ITestOutputHelper output) : IAsyncLifetime
         var round = await MeasureAsync(tunnel);
 
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        await socket.ConnectAsync(_pod.Address, 6379);
+        await socket.ConnectAsync(pod.Address, 6379);
         await using var direct = new NetworkStream(socket);
         var directRound = await MeasureAsync(direct);
         output.WriteLine($"round trip through the tunnel {round:0.000} ms, directly {directRound:0.000} ms");
@@ -51,7 +46,7 @@ public sealed class StreamTests(ITestOutputHelper output) : IAsyncLifetime
     {
         await Task.WhenAll(Enumerable.Range(0, 50).Select(async i =>
         {
-            await using var tunnel = await _pod.Client.PortForwardAsync(RedisPod.Name, 6379);
+            await using var tunnel = await pod.Client.PortForwardAsync(RedisPod.Name, 6379);
             for (var j = 0; j < 20; j++)
             {
                 await tunnel.WriteAsync(Encoding.ASCII.GetBytes($"ECHO {i}-{j}\r\n"));
@@ -64,10 +59,10 @@ public sealed class StreamTests(ITestOutputHelper output) : IAsyncLifetime
     [LabFact]
     public async Task PortForwardAsync_NothingListens_ReadsSayWhy()
     {
-        await using var tunnel = await _pod.Client.PortForwardAsync(RedisPod.Name, 6399);
+        await using var tunnel = await pod.Client.PortForwardAsync(RedisPod.Name, 6399);
         var error = await Assert.ThrowsAsync<IOException>(() => tunnel.ReadAsync(new byte[10]).AsTask());
         Assert.Contains("refused", error.Message);
-        var refused = await Assert.ThrowsAsync<KubeException>(() => _pod.Client.PortForwardAsync("nobody", 6379));
+        var refused = await Assert.ThrowsAsync<KubeException>(() => pod.Client.PortForwardAsync("nobody", 6379));
         Assert.True(refused.IsNotFound);
     }
 

@@ -3,10 +3,17 @@ using System.Text.RegularExpressions;
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>Who gets the rights that a refusal lists, and no more, can deploy.</summary>
-public sealed partial class AskedRightsTests(LabNamespace place) : IClassFixture<LabNamespace>
+public sealed partial class AskedRightsTests : IAsyncLifetime
 {
     private const string Redis = """image: "lab/redis:7.0-debian12", """ + Small;
     private const string Small = "resources: { cpu: 20m, memory: 64Mi }";
+
+    // A namespace for each test, so that the pods of one topology don't run during the tests of the others.
+    private readonly LabNamespace _place = new();
+
+    public Task InitializeAsync() => _place.InitializeAsync();
+
+    public Task DisposeAsync() => _place.DisposeAsync();
 
     [LabTheory]
     [InlineData("alone", $"topology: standalone, {Redis}")]
@@ -25,10 +32,10 @@ public sealed partial class AskedRightsTests(LabNamespace place) : IClassFixture
         """)]
     public async Task Up_UserWithTheRightsThatTheRefusalLists_Deploys(string name, string settings)
     {
-        using var user = await RestrictedUser.WithAsync(place, "[]");
+        using var user = await RestrictedUser.WithAsync(_place, "[]");
         using var stack = new StackFolder(
-            user.Kubeconfig, RestrictedUser.Context, place.Name, (name, settings.ReplaceLineEndings(" ")));
-        var (_, refusal) = await stack.RunAsync("up", "--yes");
+            user.Kubeconfig, RestrictedUser.Context, _place.Name, (name, settings.ReplaceLineEndings(" ")));
+        var (_, refusal) = await stack.RunAsync("preview");
         var missing = MissingRights().Match(refusal);
         Assert.True(missing.Success, refusal);
         await user.MayAsync($"[{string.Join(", ", missing.Groups[1].Value.Split("; ").Select(Rules))}]");

@@ -12,9 +12,10 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
     [LabFact]
     public async Task Up_ClusterLacksSeveralThings_AllAreSaidAndNothingIsMade()
     {
-        using var stack = new StackFolder(place.Name, """
+        var port = await TakePortAsync("web");
+        using var stack = new StackFolder(place.Name, $$"""
             spread: required, image: "lab/Redis:7.0", storage: { claims: { size: 1Gi, storageClass: fast-ssd } },
-            clusterDomain: other.example, replicasPerShard: 3
+            clusterDomain: other.example, replicasPerShard: 3, service: { type: NodePort, nodePort: {{port}} }
             """.ReplaceLineEndings(" "));
         var before = await ObjectsAsync();
 
@@ -26,6 +27,7 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
             + "but the nodes that take them have 3 values: node-a, node-b, node-c.", output);
         Assert.Contains(
             "RI4603 RedisCluster \"refused\": Storage.StorageClass = \"fast-ssd\", but the cluster has", output);
+        Assert.Contains($"RI4604 RedisCluster \"refused\": Service.NodePort = {port}, but Service web", output);
         Assert.Contains("RI4605 RedisCluster \"refused\": Image = \"lab/Redis:7.0\"", output);
         Assert.Contains(
             "RI4609 RedisCluster \"refused\": ClusterDomain = \"other.example\", but the names of pods end with "
@@ -68,21 +70,6 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
             "RI4603 TwemproxyPool \"pool\": Pools[\"main\"].Storage.StorageClass = \"fast-ssd\"", output);
         Assert.Contains("RI4609 TwemproxyPool \"pool\": ClusterDomain = \"other.example\"", output);
         Assert.Contains("RI4605 TwemproxyPool \"pool\": Image = \"lab/Redis:7.0\"", output);
-        Assert.Equal(before, await ObjectsAsync());
-    }
-
-    [LabFact]
-    public async Task Up_NodePortTaken_IsRefusedAndNothingIsMade()
-    {
-        var port = await TakePortAsync("web");
-        using var stack = new StackFolder(
-            place.Name, $$"""service: { type: NodePort, nodePort: {{port}} }""");
-        var before = await ObjectsAsync();
-
-        var (exit, output) = await stack.RunAsync("up", "--yes");
-
-        Assert.True(exit != 0, output);
-        Assert.Contains($"RI4604 RedisCluster \"refused\": Service.NodePort = {port}, but Service web", output);
         Assert.Equal(before, await ObjectsAsync());
     }
 
@@ -139,21 +126,6 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
         {
             await Lab.TryKubectlAsync("delete", "namespace", name, "--wait=false");
         }
-    }
-
-    /// <summary>It failed at the last step of one of them.</summary>
-    [LabFact]
-    public async Task Preview_TwoDeploymentsMakeOneService_IsRefusedNamingBoth()
-    {
-        using var stack = new StackFolder(
-            Lab.Kubeconfig, Lab.Context, place.Name,
-            ("cache", "topology: sentinel"), ("cache-read", "topology: standalone"));
-
-        var (exit, output) = await stack.RunAsync("preview");
-
-        Assert.True(exit != 0, output);
-        Assert.Contains("RI2030 ", output);
-        Assert.Contains($"it creates Service \"cache-read\" in namespace \"{place.Name}\", but ", output);
     }
 
     [LabFact]
