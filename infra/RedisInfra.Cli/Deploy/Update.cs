@@ -23,8 +23,6 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     private static readonly string[] s_details =
         ["--diff", "--show-sames", "--show-config", "--show-reads", "--show-replacement-steps"];
 
-    private static readonly string[] s_confirmed = ["--yes", "--skip-preview"];
-
     /// <summary>The effects of a preview as text; and why the command is refused, if it is.</summary>
     public required Func<JsonNode, (string Text, string? Refusal)> Review { get; init; }
 
@@ -59,6 +57,9 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
         var stack = await Stack.FindAsync(folder, name, cancellationToken);
         Console.Error.WriteLine(PulumiEnvironment.Describe(stack.Cli.Path));
+        // An option may limit the update, or add to the declaration.
+        var receipt = verb == "up" && options.Length == 0
+            ? UpdateReceipt.Find(stack, Path.Combine(UserCache.Folder, "receipts")) : null;
         var file = ValueOf("--config-file") is { } other ? Path.Combine(folder, other) : null;
         var settings = YamlFile.Read(file ?? stack.Project.FileOf(stack.Name));
         if (ClearPasswords.In(settings) is { } clear)
@@ -71,10 +72,30 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
         if (verb == "refresh" || SkipsPreview)
             return await LeaveToCliAsync(run, yes && !OnlyLooks ? ["--yes"] : [], cancellationToken);
-        return await ReviewAndRunAsync(stack, run, cancellationToken);
+        var isApplied = receipt is not null && receipt.Matches(state);
+        if (await ReviewAsync(stack, run, isApplied, cancellationToken) is { } earlyExit)
+            return earlyExit;
+
+        var exit = await LeaveToCliAsync(run, yes || AsksItself ? ["--yes", "--skip-preview"] : [], cancellationToken);
+        if (exit == ExitCodes.Done && receipt is not null && !cancellationToken.IsCancellationRequested)
+            await SaveReceiptAsync(stack, receipt, cancellationToken);
+        return exit;
     }
 
-    private async Task<int> ReviewAndRunAsync(Stack stack, StackRun run, CancellationToken cancellationToken)
+    /// <summary>The update has succeeded, so a state that can't be read now doesn't fail the command.</summary>
+    private static async Task SaveReceiptAsync(Stack stack, UpdateReceipt receipt, CancellationToken cancellationToken)
+    {
+        var export = await stack.Cli.ReadAsync(["stack", "export", .. stack.Option], cancellationToken);
+        if (export.Succeeded)
+            receipt.Save(JsonNode.Parse(export.Output)!);
+    }
+
+    /// <summary>Runs the preview, shows it, and asks. Returns the exit code if the command ends here.</summary>
+    /// <param name="stack">The stack.</param>
+    /// <param name="run">Runs the CLI.</param>
+    /// <param name="isApplied">Whether the state is known to be the result of the same declaration.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    private async Task<int?> ReviewAsync(Stack stack, StackRun run, bool isApplied, CancellationToken cancellationToken)
     {
         var reviewedState = AsksItself ? await stack.ReadAsync(mayCreate: false, [], cancellationToken) : null;
         string[] preview = verb == "destroy" ? ["destroy", "--preview-only"] : ["preview"];
@@ -84,19 +105,16 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         cancellationToken.ThrowIfCancellationRequested();
         if (ShowEffects(result) is not { } summary)
             return ExitCodes.Refused;
+        if (!summary.HasChanges && (OnlyLooks || isApplied))
+            return ShowPreview(result, summary);
         if (OnlyLooks)
-        {
-            return WantsDetails && summary.HasChanges
-                ? await LeaveToCliAsync(run, [], cancellationToken) : ShowPreview(result, summary);
-        }
+            return WantsDetails ? await LeaveToCliAsync(run, [], cancellationToken) : ShowPreview(result, summary);
 
         // The CLI would find out by its own preview, which is skipped.
         if (summary.HasChanges && Has("--expect-no-changes"))
             throw new RefusedException("RI6051 --expect-no-changes: nothing was changed: the preview has changes.");
-        if (yes)
-            return await LeaveToCliAsync(run, s_confirmed, cancellationToken);
         if (!AsksItself)
-            return await LeaveToCliAsync(run, [], cancellationToken);
+            return null;
 
         Console.WriteLine(summary.Text);
         if (!await Confirm!($"Do you want to perform this {(verb == "up" ? "update" : verb)}?", cancellationToken))
@@ -107,9 +125,9 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
         // The stack isn't locked while the user thinks, so somebody else may have updated it.
         if (JsonNode.DeepEquals(reviewedState, await stack.ReadAsync(mayCreate: false, [], cancellationToken)))
-            return await LeaveToCliAsync(run, s_confirmed, cancellationToken);
+            return null;
         Console.Error.WriteLine("The stack has changed since this preview. Here is a new preview.");
-        return await ReviewAndRunAsync(stack, run, cancellationToken);
+        return await ReviewAsync(stack, run, isApplied: false, cancellationToken);
     }
 
     /// <summary>Shows the effects of a preview. If it has failed, shows the errors and returns null.</summary>

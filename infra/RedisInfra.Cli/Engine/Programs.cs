@@ -11,7 +11,8 @@ namespace RedisInfra.Cli.Engine;
 /// </summary>
 internal static class Programs
 {
-    private const string Provider = "pulumi-resource-redisinfra", Stacks = "redisinfra-stacks";
+    public const string Stacks = "redisinfra-stacks";
+    private const string Provider = "pulumi-resource-redisinfra";
 
     /// <summary>The kind, name and version of each plugin.</summary>
     private static readonly (string Kind, string Name, string Version)[] s_plugins =

@@ -15,6 +15,10 @@ internal sealed record Project(string Folder)
         && File.Text("runtime", "options", "binary") is null
         && Directory.Exists(Main) && !Directory.EnumerateFiles(Main, "*.*proj").Any();
 
+    /// <summary>Whether its program is the program of RedisInfra that reads stack files.</summary>
+    public bool RunsOwnProgram =>
+        HasOnlyStackFiles || Path.GetFileName(File.Text("runtime", "options", "binary")) == Programs.Stacks;
+
     /// <summary>The stacks that have a file.</summary>
     public IEnumerable<string> Stacks => !Directory.Exists(StacksFolder) ? []
         : Directory.EnumerateFiles(StacksFolder, "Pulumi.*.yaml")
@@ -31,5 +35,5 @@ internal sealed record Project(string Folder)
     public void CopyWithProgram(string folder) => File.CopyTo(
         folder, ("main", Main),
         ("runtime", new YamlMappingNode(
-            "name", "dotnet", "options", new YamlMappingNode("binary", "redisinfra-stacks"))));
+            "name", "dotnet", "options", new YamlMappingNode("binary", Programs.Stacks))));
 }

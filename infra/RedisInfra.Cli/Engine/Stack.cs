@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Diagnostics;
 
@@ -7,6 +9,17 @@ namespace RedisInfra.Cli.Engine;
 internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
 {
     public string[] Option => ["--stack", Name];
+
+    /// <summary>A file name that is the same for all runs on this stack, in whichever folder they start.</summary>
+    public string Key
+    {
+        get
+        {
+            var backend = Cli.Variables.GetValueOrDefault(PulumiEnvironment.Backend);
+            var identity = $"{backend}\n{Project.File.Text("name")}\n{Name.Split('/')[^1]}";
+            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity)))[..16];
+        }
+    }
 
     /// <summary>The named stack; else that of the environment, the selected one, or the only one.</summary>
     /// <exception cref="DiagnosticException">RI1001: there is no project. RI6026: no stack is selected.</exception>

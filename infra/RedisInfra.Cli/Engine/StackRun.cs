@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json.Nodes;
 using YamlDotNet.RepresentationModel;
 
@@ -114,16 +112,10 @@ internal sealed class StackRun : IDisposable
     /// </summary>
     private static FileStream? TakeTurn(Stack stack)
     {
-        string?[] parts =
-        [
-            stack.Cli.Variables.GetValueOrDefault(PulumiEnvironment.Backend), stack.Project.File.Text("name"),
-            stack.Name.Split('/')[^1],
-        ];
-        var key = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));
         try
         {
             return new FileStream(
-                Path.Combine(Path.GetTempPath(), $"redisinfra-turn-{key[..16]}"), FileMode.OpenOrCreate,
+                Path.Combine(Path.GetTempPath(), $"redisinfra-turn-{stack.Key}"), FileMode.OpenOrCreate,
                 FileAccess.Write, FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
         }
         catch (Exception taken) when (taken is IOException or UnauthorizedAccessException)
