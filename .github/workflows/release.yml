@@ -19,6 +19,8 @@ jobs:
     env:
       PulumiSdk: official
       NuGetAudit: true
+      # Named, so that the release fails if the compiler can't be restored.
+      READY_TO_RUN: linux-x64 linux-arm64 osx-x64 osx-arm64 win-x64 win-arm64
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Reflection.PortableExecutable;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using RedisInfra.Cli.Common;
@@ -34,6 +35,21 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
         Assert.Equal(
             (true, "redisinfra", about.Descendants().First(element => element.Name.LocalName == "version").Value),
             ((bool)json["resource"]!, (string?)json["name"], (string?)json["version"]));
+    }
+
+    [Theory]
+    [InlineData("linux-x64", true)]
+    [InlineData("any", false)]
+    public void Tool_PackageForAPlatform_IsCompiledAheadOfTime(string platform, bool isCompiled)
+    {
+        using var package = ZipFile.OpenRead(
+            Assert.Single(Directory.EnumerateFiles(release.Packages, $"RedisInfra.Cli.{platform}.*.nupkg")));
+        var file = Path.Combine(release.NewProject(platform), "pulumi-resource-redisinfra.dll");
+        package.Entries.Single(entry => entry.Name == Path.GetFileName(file)).ExtractToFile(file);
+
+        using var assembly = new PEReader(File.OpenRead(file));
+
+        Assert.Equal(isCompiled, assembly.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size > 0);
     }
 
     /// <summary>It prints its port, and ends because no engine is at that address.</summary>
