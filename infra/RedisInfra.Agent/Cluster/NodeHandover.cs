@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Servers;
