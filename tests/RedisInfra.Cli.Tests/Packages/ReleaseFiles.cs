@@ -15,8 +15,9 @@ public sealed class ReleaseFiles : IAsyncLifetime
     {
         // It compiles everything once for each platform, while other tests run. The analyzers have run in the build.
         var (exit, output) = await CommandLine.RunAsync(
-            TimeSpan.FromMinutes(25), Repository.Root, "PLATFORMS=linux-x64 osx-arm64 win-x64", "READY_TO_RUN=linux-x64",
-            Path.Combine(Repository.Root, ".ci", "release"), _folder, "-p:RunAnalyzers=false");
+            TimeSpan.FromMinutes(25), Repository.Root, "PLATFORMS=linux-x64 osx-arm64 win-x64",
+            "READY_TO_RUN=linux-x64", Path.Combine(Repository.Root, ".ci", "release"), _folder,
+            "-p:RunAnalyzers=false");
         Assert.True(exit == 0, output);
         (exit, output) = await DotNetAsync(
             _folder, "tool", "install", "RedisInfra.Cli", "--tool-path", "tool", "--source", Packages);
