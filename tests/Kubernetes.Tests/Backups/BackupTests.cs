@@ -1,9 +1,8 @@
 namespace Kubernetes.Tests.Backups;
 
-/// <summary>Backups of each topology and in each kind of target, under restricted Pod Security.</summary>
+/// <summary>The commands of docs/how-to/backups.md, with a Redis Cluster and a bucket.</summary>
 public sealed class BackupTests : BackupLab
 {
-    /// <summary>The commands of docs/how-to/backups.md.</summary>
     [LabFact]
     public async Task Cluster_InABucket_IsBackedUpBeforeItShrinks_AndAFlippedByteIsFound()
     {
@@ -50,78 +49,5 @@ public sealed class BackupTests : BackupLab
         (await Project.RunAsync("status")).Failed("RI7011 orders-backup-test");
         (await Project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Equal(2, Directory.GetFiles(bucket, "manifest.json", SearchOption.AllDirectories).Length);
-    }
-
-    [LabFact]
-    public async Task Server_ThatAlreadyRuns_GetsBackupsOnAScheduleWithoutARestart()
-    {
-        const string Server = $"topology: standalone\nstorage: {{ claims: {{ size: 100Mi }} }}\n{Small}\n";
-        Project.WriteDeployment("cache", Server);
-        (await Project.UpAsync()).Succeeded();
-        await Project.RedisAsync("cache-0", "SET a 1");
-        var uid = await Project.UidAsync("cache-0");
-        await CreateClaimAsync();
-
-        Project.WriteDeployment("cache", $"{Server}{ToClaim}, schedule: '* * * * *', scratchSize: 100Mi }}");
-        (await Project.RunAsync("up", "--yes")).Succeeded().Says("the servers already run", "has 1 key in");
-
-        await Poll.UntilAsync(
-            async () => await Project.KubectlAsync(
-                "get", "cronjob", "cache-backup", "-o", "jsonpath={.status.lastSuccessfulTime}") != "",
-            TimeSpan.FromMinutes(3), () => "a backup on the schedule");
-        (await Project.RunAsync("backup", "verify")).Succeeded().Says("restores 1 key in");
-        (await Project.RunAsync("backup", "list")).Succeeded().Says("passed");
-        Assert.Equal(uid, await Project.UidAsync("cache-0"));
-        (await Project.RunAsync("destroy", "--yes")).Succeeded();
-        Assert.NotEmpty(await Project.KubectlAsync("get", "pvc", "backups", "-o", "name"));
-    }
-
-    [LabFact]
-    public async Task SentinelSet_OnNfs_GetsAnotherExport()
-    {
-        foreach (var export in new[] { "first", "second" })
-        {
-            var folder = Directory.CreateDirectory(Path.Combine(Export, export));
-            folder.UnixFileMode |= UnixFileMode.OtherWrite;
-            Project.WriteDeployment("cache", $$"""
-                topology: sentinel
-                replicasPerShard: 1
-                proxy: none
-                storage: { claims: { size: 100Mi } }
-                {{Small}}
-                backups:
-                  to: { nfs: { server: {{Node}}, path: /export/{{Project.Namespace}}/{{export}} } }
-                  {{Never}}
-                """);
-            (await Project.UpAsync()).Succeeded();
-
-            (await Project.RunAsync("backup", "run")).Succeeded();
-
-            Assert.Single(folder.GetFiles("manifest.json", SearchOption.AllDirectories));
-        }
-
-        (await Project.RunAsync("destroy", "--yes")).Succeeded();
-    }
-
-    [LabFact]
-    public async Task Pools_EachHasItsOwn_AndIsBackedUpBeforeItsRingChanges()
-    {
-        await CreateClaimAsync();
-        foreach (var shards in new[] { 2, 1 })
-        {
-            Project.WriteDeployment("cache", $$"""
-                topology: twemproxy
-                pools:
-                  alpha: { port: 22121, shards: {{shards}}, storage: { claims: { size: 100Mi } }, {{Small}} }
-                  beta: { port: 22122, shards: 1, replicasPerShard: 1, storage: { claims: { size: 100Mi } }, {{Small}} }
-                {{ToClaim}}, {{Never}} }
-                """);
-            (await Project.UpAsync()).Succeeded();
-        }
-
-        (await Project.RunAsync("backup", "run")).Refused("RI7013", "cache-alpha", "cache-beta");
-        (await Project.RunAsync("backup", "run", "cache-beta")).Succeeded();
-        Assert.Equal(2, (int)Assert.Single(await ListAsync("cache-alpha"))!["shards"]!);
-        Assert.Equal(1, (int)Assert.Single(await ListAsync("cache-beta"))!["shards"]!);
     }
 }

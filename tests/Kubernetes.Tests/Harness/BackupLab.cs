@@ -11,9 +11,10 @@ public abstract class BackupLab : IAsyncLifetime
 
     private readonly string _address = $"{Node}:{Random.Shared.Next(20000, 29000)}";
 
-    /// <summary>A schedule that doesn't come while a test runs.</summary>
-    private protected static string Never { get; } =
-        $"schedule: '0 {(TimeProvider.System.GetUtcNow().Hour + 12) % 24} * * *'";
+    /// <summary>A cron schedule that doesn't come while a test runs.</summary>
+    internal static string InTwelveHours { get; } = $"'0 {(TimeProvider.System.GetUtcNow().Hour + 12) % 24} * * *'";
+
+    private protected static string Never => $"schedule: {InTwelveHours}";
 
     private protected CliProject Project { get; private set; } = null!;
 
@@ -72,16 +73,6 @@ public abstract class BackupLab : IAsyncLifetime
     {
         var output = (await Project.RunAsync("backup", ["list", .. name, "--json"])).Succeeded().Output;
         return JsonNode.Parse(output[output.IndexOf('{')..])!["backups"]!.AsArray();
-    }
-
-    private protected async Task CreateClaimAsync()
-    {
-        var file = Path.Combine(Path.GetDirectoryName(Project.StackFile)!, "claim.json");
-        await File.WriteAllTextAsync(file, """
-            { "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": { "name": "backups" },
-              "spec": { "accessModes": ["ReadWriteOnce"], "resources": { "requests": { "storage": "100Mi" } } } }
-            """);
-        await Project.KubectlAsync("create", "-f", file);
     }
 
     private async Task CreateProjectAsync()

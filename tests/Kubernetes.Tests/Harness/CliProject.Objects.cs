@@ -24,13 +24,13 @@ internal sealed partial class CliProject
 
     /// <summary>An object such as a Pod or a Secret; null if it doesn't exist.</summary>
     public Task<JsonObject?> GetAsync(string kind, string name, string apiVersion = "v1") =>
-        ReadAsync(_api.GetAsync(apiVersion, kind, Namespace, name, CancellationToken.None));
+        SendAsync(_api.GetAsync(apiVersion, kind, Namespace, name, CancellationToken.None));
 
     /// <summary>The objects of a kind that have these labels.</summary>
     public async Task<IReadOnlyList<JsonObject>> ListAsync(string kind, string labels = "", string apiVersion = "v1")
     {
         var selector = labels == "" ? null : new KubeSelector(labels);
-        return (await ReadAsync(_api.ListAsync(apiVersion, kind, Namespace, selector, CancellationToken.None))).Items;
+        return (await SendAsync(_api.ListAsync(apiVersion, kind, Namespace, selector, CancellationToken.None))).Items;
     }
 
     /// <summary>The uid of a pod; "" if it doesn't exist.</summary>
@@ -99,6 +99,17 @@ internal sealed partial class CliProject
             Poll.Healing, () => $"\"{text}\" in the log of {pod}:\n{log}");
     }
 
+    /// <summary>Creates a small PVC, for example as the target of backups.</summary>
+    public Task CreateClaimAsync(string name)
+    {
+        var claim = JsonNode.Parse($$"""
+            { "apiVersion": "v1", "kind": "PersistentVolumeClaim",
+              "metadata": { "name": "{{name}}", "namespace": "{{Namespace}}" },
+              "spec": { "accessModes": ["ReadWriteOnce"], "resources": { "requests": { "storage": "100Mi" } } } }
+            """)!;
+        return SendAsync(_api.ApplyAsync(claim.AsObject(), null, CancellationToken.None));
+    }
+
     /// <summary>The folder of a pod's volume on this machine.</summary>
     public async Task<string> VolumeAsync(string pod)
     {
@@ -164,7 +175,7 @@ internal sealed partial class CliProject
             Poll.Healing, () => $"only {string.Join(' ', objects)}, but there is {string.Join(' ', found)}");
     }
 
-    private static async Task<T> ReadAsync<T>(Task<T> request)
+    private static async Task<T> SendAsync<T>(Task<T> request)
     {
         try
         {

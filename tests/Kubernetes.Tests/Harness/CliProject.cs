@@ -16,13 +16,14 @@ internal sealed partial class CliProject : IAsyncDisposable
 
     /// <summary>The number of resources of the stack that <see cref="Write"/> declares.</summary>
     public const string Resources = "34";
-    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
+
+    /// <summary>Ends a command that hangs. A large stack on a busy machine may also wait for new images.</summary>
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(8);
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-e2e-").FullName;
     private readonly LabNamespace _namespace = new();
     private KubeClient _api = null!;
     private Task<CliResult>? _outputs;
     private DateTime _stateWrittenAt;
-    private bool _isPlain;
 
     public string Namespace => _namespace.Name;
 
@@ -37,6 +38,9 @@ internal sealed partial class CliProject : IAsyncDisposable
         ["PULUMI_CONFIG_PASSPHRASE_FILE"] = null,
         ["PULUMI_STACK"] = null,
     };
+
+    /// <summary>Whether commands go to plain <c>pulumi</c>. <see cref="UsePlainPulumiAsync"/> prepares that.</summary>
+    public bool IsPlain { get; set; }
 
     public static async Task<CliProject> CreateAsync()
     {
@@ -119,7 +123,7 @@ internal sealed partial class CliProject : IAsyncDisposable
     public CliRun Start(string verb, params string[] more)
     {
         string[] words = [verb, "--cwd", _folder, "--stack", Stack, .. more];
-        return _isPlain
+        return IsPlain
             ? new(
                 "sh", ["-c", "eval \"$(\"$0\" setup)\" && exec pulumi \"$@\"", CliRun.Launcher, .. words], Environment)
             : new(CliRun.Launcher, words, Environment);
@@ -131,7 +135,7 @@ internal sealed partial class CliProject : IAsyncDisposable
         var file = Path.Combine(_folder, "Pulumi.yaml");
         await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace(
             "runtime: dotnet", "runtime: { name: dotnet, options: { binary: redisinfra-stacks } }"));
-        _isPlain = true;
+        IsPlain = true;
         (await RunAsync("stack", "init")).Succeeded();
     }
 

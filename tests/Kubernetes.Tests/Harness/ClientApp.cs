@@ -70,7 +70,7 @@ internal sealed class ClientApp : IAsyncDisposable
             return await AskAsync($"connect {name}");
         var command = $"connect {await _project.OutputAsync("connectionStrings", name)}";
         var authority = await _project.OutputAsync("caCertificates", name)
-            ?? await _project.OutputAsync("caCertificates", CliProject.Deployment);
+            ?? await _project.OutputAsync("caCertificates", name.Split('/')[0]);
         if (authority is not null)
         {
             var file = Path.Combine(_folder, "ca.crt");
@@ -135,7 +135,7 @@ internal sealed class ClientApp : IAsyncDisposable
     private async Task<Report> AskAsync(string command)
     {
         var report = await SendAsync(command);
-        Assert.Null(report.Problem);
+        Assert.True(report.Problem is null, $"{_name}: {report.Problem}");
         return report;
     }
 

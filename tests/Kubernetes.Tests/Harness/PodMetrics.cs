@@ -25,6 +25,9 @@ internal static class PodMetrics
         return text;
     }
 
+    public static async Task HasKeysInMetricsAsync(this CliProject project, string deployment, string pod) =>
+        Assert.Matches(@"\nredis_db_keys\{db=""db0""\} [1-9]", await project.MetricsAsync(deployment, pod));
+
     /// <summary>The answer of an exporter, or why there is none.</summary>
     public static Task<string> AskExporterAsync(
         this CliProject project, string exporter, string path) =>

@@ -1,7 +1,7 @@
 namespace Kubernetes.Tests.Harness;
 
 /// <summary>A set that keeps its data, made by <c>up</c>.</summary>
-public sealed class SentinelSet : IAsyncLifetime
+public sealed class SentinelSet : ProjectFixture
 {
     internal const string Name = "faults";
 
@@ -9,23 +9,12 @@ public sealed class SentinelSet : IAsyncLifetime
     internal const string User = "app";
     private const string Rules = "~* +@read +@write -@dangerous";
 
-    internal CliProject Project { get; private set; } = null!;
-
     internal LiveSet Live { get; private set; } = null!;
 
-    public async Task InitializeAsync()
+    protected override Task SetUpAsync()
     {
-        if (LabObstacle.Reason is not null)
-            return;
-        Project = await CliProject.CreateAsync();
         Live = new LiveSet(Project, Name);
-        await UpAsync(3);
-    }
-
-    public async Task DisposeAsync()
-    {
-        if (LabObstacle.Reason is null)
-            await Project.DisposeAsync();
+        return UpAsync(3);
     }
 
     /// <summary>So many members, and as many Sentinels.</summary>

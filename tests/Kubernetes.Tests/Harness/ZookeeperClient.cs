@@ -119,7 +119,7 @@ internal sealed class ZookeeperClient : IAsyncDisposable
     }
 
     private static bool IsBroken(Exception exception) =>
-        exception is IOException or SocketException or OperationCanceledException
+        exception is IOException or SocketException or OperationCanceledException or RedisConnectionException
             or ZookeeperException { Error: ZookeeperError.SessionMoved };
 
     private async Task<ZookeeperConnection> ConnectAsync()

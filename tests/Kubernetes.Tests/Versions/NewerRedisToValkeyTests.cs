@@ -1,0 +1,36 @@
+using static Kubernetes.Tests.Harness.TopologyTrial;
+
+namespace Kubernetes.Tests.Versions;
+
+/// <summary>The steps of docs/how-to/valkey.md for a Redis whose files Valkey can't read.</summary>
+public sealed class NewerRedisToValkeyTests : BackupLab
+{
+    private const string Valkey = "engine: valkey";
+
+    [LabFact]
+    public async Task Up_IsRefused_AndABackupMovesTheKeys()
+    {
+        await Project.CreateClaimAsync("backups");
+        var server = $"topology: standalone, {Small}, {Claims}, {ToClaim}, {Never} }}";
+        Project.WriteDeployments($"orders: {{ {server} }}");
+        (await Project.UpAsync()).Succeeded();
+        await Project.WriteTypedKeysAsync("orders-0");
+        var objects = await Project.UidsAsync();
+
+        Project.WriteDeployments($"orders: {{ {server}, {Valkey} }}");
+        (await Project.RunAsync("up", "--yes")).Refused("RI4807 ", "Keep Redis 8.8", "restore a backup");
+        Assert.Equal(objects, await Project.UidsAsync());
+
+        Project.WriteDeployments($"orders: {{ {server} }}");
+        (await Project.RunAsync("backup", "run")).Succeeded();
+        Project.WriteDeployments($$"""
+            orders: { {{server}} }
+            moved: { {{server}}, {{Valkey}},
+              restore: { from: { claim: { name: backups, folder: orders } }, backup: latest } }
+            """);
+        (await Project.UpAsync()).Succeeded();
+        await Project.HasTypedKeysAsync("moved-0");
+        (await Project.RunAsync("backup", "run", "moved")).Succeeded();
+        (await Project.RunAsync("backup", "verify", "moved")).Succeeded();
+    }
+}
