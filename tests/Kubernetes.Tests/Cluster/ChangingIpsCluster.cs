@@ -1,24 +1,18 @@
 namespace Kubernetes.Tests.Cluster;
 
 /// <summary>The example cluster-changing-ips, made by <c>up</c>, with keys that must stay.</summary>
-public sealed class ChangingIpsCluster : IAsyncLifetime
+public sealed class ChangingIpsCluster : ProjectFixture
 {
     private const int Keys = 1000;
     private readonly Random _values = new(3);
-
-    internal CliProject Project { get; private set; } = null!;
 
     internal LiveCluster Cluster { get; private set; } = null!;
 
     /// <summary>Each with the value that was acknowledged.</summary>
     internal Dictionary<string, string> Values { get; } = [];
 
-    public async Task InitializeAsync()
+    protected override async Task SetUpAsync()
     {
-        if (LabObstacle.Reason is not null)
-            return;
-
-        Project = await CliProject.CreateAsync();
         Cluster = new LiveCluster(Project);
         Project.WriteScenario("cluster-changing-ips");
         (await Project.UpAsync()).Succeeded();
@@ -29,12 +23,6 @@ public sealed class ChangingIpsCluster : IAsyncLifetime
             Values[$"key:{key}"] = $"{_values.Next()}";
             await client.SetAsync($"key:{key}", Values[$"key:{key}"]);
         }
-    }
-
-    public async Task DisposeAsync()
-    {
-        if (LabObstacle.Reason is null)
-            await Project.DisposeAsync();
     }
 
     /// <summary>The keys that haven't their value.</summary>

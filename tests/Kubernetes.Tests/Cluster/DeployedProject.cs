@@ -1,28 +1,26 @@
 namespace Kubernetes.Tests.Cluster;
 
 /// <summary>One deployment, made from nothing by <c>up</c>, for the tests that leave it whole.</summary>
-public sealed class DeployedProject : IAsyncLifetime
+public sealed class DeployedProject : ProjectFixture
 {
-    internal CliProject Project { get; private set; } = null!;
+    private readonly Dictionary<string, string> _config = [];
 
     internal LiveCluster Cluster { get; private set; } = null!;
 
     /// <summary>What the first <c>up</c> said.</summary>
     internal CliResult FirstUp { get; private set; } = null!;
 
-    public async Task InitializeAsync()
+    /// <summary>Sets a directive in the stack file. The directives that other tests have set stay.</summary>
+    internal void Configure(string directive, string value)
     {
-        if (LabObstacle.Reason is not null)
-            return;
-
-        Project = await CliProject.CreateAsync();
-        Cluster = new LiveCluster(Project);
-        FirstUp = await Project.RunAsync("up", "--yes");
+        _config[directive] = value;
+        var directives = _config.Select(entry => $"{entry.Key}: \"{entry.Value}\"");
+        Project.Write($"config: {{ {string.Join(", ", directives)} }}");
     }
 
-    public async Task DisposeAsync()
+    protected override async Task SetUpAsync()
     {
-        if (LabObstacle.Reason is null)
-            await Project.DisposeAsync();
+        Cluster = new LiveCluster(Project);
+        FirstUp = await Project.RunAsync("up", "--yes");
     }
 }

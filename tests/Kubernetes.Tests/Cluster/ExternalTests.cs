@@ -1,60 +1,60 @@
-using Xunit.Abstractions;
+using static Kubernetes.Tests.Harness.TopologyTrial;
 
 namespace Kubernetes.Tests.Cluster;
 
-/// <summary>Clients outside of the Kubernetes cluster use a deployment with TLS, while it changes.</summary>
-public sealed class ExternalTests(ITestOutputHelper output)
+/// <summary>
+/// Clients outside of the Kubernetes cluster use two Redis Clusters with TLS while these change: one through load
+/// balancers, and one through node ports.
+/// </summary>
+public sealed class ExternalTests : ProjectFixture
 {
-    [LabTheory]
-    [InlineData("external: { type: LoadBalancer }")]
-    [InlineData("external: { type: NodePort, host: 10.250.0.11, firstNodePort: 31400 }")]
-    public async Task Up_ShardsComeAndGo_ClientsOutsideGoOn(string external)
+    /// <summary>Kubernetes only assigns node ports below 30086 by itself when all higher ones are taken.</summary>
+    private const int FirstNodePort = 30000;
+
+    [LabFact]
+    public async Task Up_ShardsComeAndGo_ClientsOutsideGoOn()
     {
-        var lines = $"{external}\n      tls: {{}}";
-        await using var project = await CliProject.CreateAsync();
-        project.Write(lines);
-        (await project.UpAsync()).Succeeded();
-        await using var application = await ClientApp.OutsideAsync(project, $"{CliProject.Deployment}/external");
+        await UpAsync(shards: 3);
+        await using var applications = await Applications.OutsideAsync(Project, "balanced/external", "ports/external");
 
-        project.Write(lines, shards: "4");
-        (await project.UpAsync()).Succeeded();
-        await project.DeletePodsAsync($"{CliProject.Deployment}-3-0");
-        await application.GoesOnAsync();
-        project.Write(lines);
-        (await project.UpAsync()).Succeeded();
-        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        await UpAsync(shards: 4);
+        await Project.DeletePodsAsync("balanced-3-0", "ports-3-0");
+        await applications.GoOnAsync();
+        await UpAsync(shards: 3);
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
-        await HasLostNothingAsync(application);
-        await FollowsRedirectsAsync(project);
+        await applications.GoOnAsync();
+        await applications.HaveLostNothingAsync();
+        await FollowsRedirectsAsync("balanced");
+        await FollowsRedirectsAsync("ports");
     }
 
-    [LabTheory]
-    [InlineData("external: { type: LoadBalancer }")]
-    [InlineData("external: { type: NodePort, host: 10.250.0.11, firstNodePort: 31500 }")]
-    public async Task SentinelSet_MasterIsDeleted_ClientsOutsideGoOn(string external)
+    private async Task UpAsync(int shards)
     {
-        await using var project = await CliProject.CreateAsync();
-        project.WriteDeployment(CliProject.Deployment, $$"""
-            topology: sentinel
-            storage: { claims: { size: 100Mi } }
-            resources: { cpu: 20m, memory: 128Mi }
-            tls: {}
-            {{external}}
+        Project.WriteDeployments($$"""
+            balanced:
+              topology: cluster
+              shards: {{shards}}
+              external: { type: LoadBalancer }
+              tls: {}
+              {{Small}}
+              {{Claims}}
+            ports:
+              topology: cluster
+              shards: {{shards}}
+              external: { type: NodePort, host: {{Lab.NodeAddress}}, firstNodePort: {{FirstNodePort}} }
+              tls: {}
+              {{Small}}
+              {{Claims}}
             """);
-        (await project.RunAsync("up", "--yes")).Succeeded();
-        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
-        await using var application = await ClientApp.OutsideAsync(project, $"{CliProject.Deployment}/external");
-
-        await project.DeletePodsAsync($"{CliProject.Deployment}-0");
-
-        await HasLostNothingAsync(application);
+        (await Project.UpAsync()).Succeeded();
     }
 
     /// <summary>redis-cli writes to every shard through the address of one member.</summary>
-    private static async Task FollowsRedirectsAsync(CliProject project)
+    private async Task FollowsRedirectsAsync(string name)
     {
-        var first = (await project.OutputAsync("endpoints", $"{CliProject.Deployment}/external"))!.Split(',')[0];
-        var password = await project.SecretAsync($"{CliProject.Deployment}-auth", "password");
+        var first = (await Project.OutputAsync("endpoints", $"{name}/external"))!.Split(',')[0];
+        var password = await Project.SecretAsync($"{name}-auth", "password");
         foreach (var key in (string[])["a", "b", "c"])
         {
             var (_, output) = await Lab.RunOutsideAsync(
@@ -62,13 +62,5 @@ public sealed class ExternalTests(ITestOutputHelper output)
                 "SET", key, "1");
             Assert.Equal("OK", output.Trim());
         }
-    }
-
-    private async Task HasLostNothingAsync(ClientApp application)
-    {
-        await application.GoesOnAsync();
-        var report = await application.StopAsync();
-        output.WriteLine($"{report}");
-        Assert.Empty(report.Lost!);
     }
 }

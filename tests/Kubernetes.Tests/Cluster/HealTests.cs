@@ -37,9 +37,12 @@ public sealed class HealTests(ChangingIpsCluster scenario) : IClassFixture<Chang
             "delete", "pod", master, "--wait=false", $"--grace-period={graceSeconds}");
 
         await AreReplacedAsync(before);
-        await workload.GoesOnAsync(s_serving);
+        var ready = Stopwatch.GetTimestamp();
+        await workload.GoesOnAsync(Poll.Healing);
+        var waited = Stopwatch.GetElapsedTime(ready);
         await scenario.Cluster.IsWholeAsync(s_settling);
         Assert.Empty(await workload.FindLostAsync());
+        TimeLimitException.ThrowIfOver(s_serving, waited, "serving again");
     }
 
     private async Task HealsAsync(int round)
@@ -81,7 +84,7 @@ public sealed class HealTests(ChangingIpsCluster scenario) : IClassFixture<Chang
                 return states.Length == LiveCluster.Members
                     && states.All(state => state.Contains("cluster_state:ok", StringComparison.Ordinal));
             },
-            s_healing, () => string.Join('\n', states));
+            Poll.Healing, () => string.Join('\n', states));
     }
 
     /// <summary>The pods that aren't going and have an address.</summary>

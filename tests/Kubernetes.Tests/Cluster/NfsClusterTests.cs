@@ -5,30 +5,19 @@ using RedisInfra.Cli.Common;
 namespace Kubernetes.Tests.Cluster;
 
 /// <summary>The example cluster-on-nfs: a Redis Cluster on static NFS volumes, one for each pod.</summary>
-public sealed class NfsClusterTests : IAsyncLifetime
+public sealed class NfsClusterTests : ProjectFixture
 {
     private const int Keys = 100;
     private const int UserId = 999;
 
     // The export outlives the test, so nobody else may find its folders.
     private readonly string _folder = $"s6-{Guid.NewGuid().ToString("N")[..8]}";
-    private CliProject _project = null!;
 
     private string Export => Path.Combine(LabScripts.Home, "nfs", "export", _folder);
 
-    public async Task InitializeAsync()
+    protected override async Task CleanUpAsync()
     {
-        if (LabObstacle.Reason is not null)
-            return;
-        _project = await CliProject.CreateAsync();
-    }
-
-    public async Task DisposeAsync()
-    {
-        if (LabObstacle.Reason is not null)
-            return;
         var volumes = Enumerable.Range(0, 8).Select(Volume);
-        await _project.DisposeAsync();
         await Lab.TryKubectlAsync(["delete", "pv", .. volumes, "--wait=false", "--ignore-not-found"]);
         if (Directory.Exists(Export))
             Directory.Delete(Export, recursive: true);
@@ -39,8 +28,8 @@ public sealed class NfsClusterTests : IAsyncLifetime
     {
         MakeFolders(from: 0, to: 6);
         Write(shards: 3);
-        (await _project.RunAsync("up", "--yes")).Succeeded().Says("RI2621");
-        var cluster = new LiveCluster(_project);
+        (await Project.RunAsync("up", "--yes")).Succeeded().Says("RI2621");
+        var cluster = new LiveCluster(Project);
         await HaveTheirVolumesAsync(6);
         await using var workload = await Workload.StartAsync(cluster, Keys);
         await workload.HasAllKeysAsync(Poll.Healing);
@@ -50,27 +39,27 @@ public sealed class NfsClusterTests : IAsyncLifetime
 
         MakeFolders(from: 6, to: 8);
         Write(shards: 4);
-        (await _project.RunAsync("up", "--yes")).Succeeded().Says("4,096 slots");
+        (await Project.UpAsync()).Succeeded().Says("4,096 slots");
         await HaveTheirVolumesAsync(8);
         await workload.GoesOnAsync(Poll.Healing);
         Write(shards: 3);
-        (await _project.RunAsync("up", "--yes")).Succeeded().Says(
+        (await Project.RunAsync("up", "--yes")).Succeeded().Says(
             $"keeps the files of 2 member(s) that left; a new member with the same name finds them: "
             + $"10.250.0.2:/export/{_folder}/orders-6, 10.250.0.2:/export/{_folder}/orders-7");
         await HaveTheirVolumesAsync(6);
         Assert.True(File.Exists(Path.Combine(Export, "orders-7", "nodes.conf")), "the files stay on the server");
-        (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         await workload.GoesOnAsync(Poll.Healing);
         Assert.Empty(await workload.FindLostAsync());
 
-        (await _project.RunAsync("destroy", "--yes")).Succeeded().Says(
+        (await Project.RunAsync("destroy", "--yes")).Succeeded().Says(
             $"10.250.0.2:/export/{_folder}/orders-0");
-        Assert.Empty(await _project.ObjectsAsync());
+        Assert.Empty(await Project.ObjectsAsync());
         Assert.NotEqual(0, (await Lab.TryKubectlAsync("get", "pv", Volume(0))).Exit);
         Assert.True(File.Exists(Path.Combine(Export, "orders-0", "nodes.conf")), "the files stay on the server");
     }
 
-    private string Volume(int number) => $"{_project.Namespace}-orders-{number}";
+    private string Volume(int number) => $"{Project.Namespace}-orders-{number}";
 
     /// <summary>As an administrator makes them at the server: nobody else may read them.</summary>
     private void MakeFolders(int from, int to)
@@ -85,7 +74,7 @@ public sealed class NfsClusterTests : IAsyncLifetime
         }
     }
 
-    private void Write(int shards) => _project.WriteDeployment(CliProject.Deployment, $$"""
+    private void Write(int shards) => Project.WriteDeployment(CliProject.Deployment, $$"""
         topology: cluster
         workload: single
         shards: {{shards}}
@@ -100,7 +89,7 @@ public sealed class NfsClusterTests : IAsyncLifetime
     /// <summary>Each pod's claim is bound to the volume that is its own, and no volume is left over.</summary>
     private async Task HaveTheirVolumesAsync(int members)
     {
-        var claims = JsonNode.Parse(await _project.KubectlAsync("get", "pvc", "-o", "json"))!["items"]!.AsArray();
+        var claims = JsonNode.Parse(await Project.KubectlAsync("get", "pvc", "-o", "json"))!["items"]!.AsArray();
         Assert.Equal(
             Enumerable.Range(0, members).Select(i => ($"data-orders-{i}", Volume(i), "Bound")),
             claims.Select(c => (
@@ -110,7 +99,7 @@ public sealed class NfsClusterTests : IAsyncLifetime
         Assert.Equal(
             Enumerable.Range(0, members).Select(i => (Volume(i), $"/export/{_folder}/orders-{i}", $"data-orders-{i}")),
             volumes.Where(v => ((string)v!["metadata"]!["name"]!).StartsWith(
-                $"{_project.Namespace}-", StringComparison.Ordinal)).Select(v => (
+                $"{Project.Namespace}-", StringComparison.Ordinal)).Select(v => (
                 (string)v!["metadata"]!["name"]!, (string)v["spec"]!["nfs"]!["path"]!,
                 (string)v["spec"]!["claimRef"]!["name"]!)).Order());
     }
@@ -121,7 +110,7 @@ public sealed class NfsClusterTests : IAsyncLifetime
         var before = await IdsAsync(cluster);
         Assert.Equal(6, before.Values.Distinct().Count());
 
-        await _project.DeletePodsAsync("--all");
+        await Project.DeletePodsAsync("--all");
 
         var last = "";
         await Poll.UntilAsync(

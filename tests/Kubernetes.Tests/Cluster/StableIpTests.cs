@@ -6,9 +6,13 @@ public sealed class StableIpTests
     private const string Service = "orders-1-1-ip";
 
     [LabFact]
-    public async Task Client_ServicesAndPodsAreReplaced_Continues()
+    public async Task Up_RefusesAForeignService_AndClientsContinueWhenServicesAndPodsAreReplaced()
     {
         await using var project = await CliProject.CreateAsync();
+        await project.KubectlAsync("create", "service", "clusterip", Service, "--tcp=80");
+        (await project.UpAsync()).Failed("RI4653", Service);
+
+        await project.KubectlAsync("delete", "service", Service);
         (await project.UpAsync()).Succeeded();
         await using var client =
             await ClientApp.InsideAsync(project, CliProject.Deployment, TimeSpan.FromMilliseconds(5));
@@ -27,13 +31,13 @@ public sealed class StableIpTests
     {
         await using var project = await CliProject.CreateAsync();
         (await project.UpAsync()).Succeeded();
-        var old = await IpAsync(project);
+        var old = await project.AddressAsync(Service);
         await project.KubectlAsync("delete", "service", Service);
         await project.KubectlAsync("create", "service", "clusterip", "other", "--tcp=80", $"--clusterip={old}");
 
         (await project.UpAsync()).Succeeded().Says("RI4654");
 
-        var ip = await IpAsync(project);
+        var ip = await project.AddressAsync(Service);
         await Poll.UntilAsync(
             async () => (await project.RedisAsync("orders-0-0", "CLUSTER NODES")).Contains($" {ip}:"), Poll.Healing,
             () => "others know the new IP");
@@ -61,19 +65,4 @@ public sealed class StableIpTests
         Assert.Empty(await workload.FindLostAsync());
         Assert.DoesNotContain("-ip", await project.KubectlAsync("get", "services,secrets", "-o", "name"));
     }
-
-    [LabFact]
-    public async Task Up_ServiceOfSomethingElse_RefusesAndContinuesLater()
-    {
-        await using var project = await CliProject.CreateAsync();
-        await project.KubectlAsync("create", "service", "clusterip", Service, "--tcp=80");
-
-        (await project.UpAsync()).Failed("RI4653", Service);
-
-        await project.KubectlAsync("delete", "service", Service);
-        (await project.UpAsync()).Succeeded();
-    }
-
-    private static Task<string> IpAsync(CliProject project) =>
-        project.KubectlAsync("get", "service", Service, "-o", "jsonpath={.spec.clusterIP}");
 }

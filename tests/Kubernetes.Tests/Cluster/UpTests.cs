@@ -11,8 +11,6 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
     private const int Tries = 3;
     private static readonly string[] s_withStatus = ["Pod", "StatefulSet", "PodDisruptionBudget"];
 
-    // A pod may use all its 60 s of grace, and the kubelet then looks at it only now and then.
-
     private CliProject Project => deployed.Project;
 
     private LiveCluster Cluster => deployed.Cluster;
@@ -64,10 +62,6 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
     }
 
     [LabFact]
-    public async Task Preview_OfWhatIsThere_ShowsNoChange() =>
-        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded().Says(Unchanged);
-
-    [LabFact]
     public async Task Refresh_OfWhatIsThere_FindsNoChange()
     {
         (await Project.RunAsync("refresh", "--yes")).Succeeded();
@@ -96,11 +90,7 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
         await workload.GoesOnAsync(Poll.Healing);
         foreach (var pod in LiveCluster.Pods)
         {
-            var old = await Project.UidAsync(pod);
-            await Project.KubectlAsync("delete", "pod", pod, "--wait=false");
-            await Poll.UntilAsync(
-                async () => await Project.UidAsync(pod) is { Length: > 0 } uid && uid != old, Poll.Healing,
-                () => $"another {pod}");
+            await Project.DeletePodsAsync(pod);
             await Cluster.IsWholeAsync(Poll.Healing);
             await workload.GoesOnAsync(Poll.Healing);
         }
@@ -112,7 +102,7 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
     public async Task Up_ChangedConfig_RollsWithoutLosingAnAcknowledgedKey()
     {
         await Cluster.IsWholeAsync(Poll.Healing);
-        Project.Write("config: { tcp-backlog: \"500\" }");
+        deployed.Configure("tcp-backlog", "500");
         (await Project.RunAsync("preview")).Succeeded().Says(
             "redisinfra:index:PodFiles orders-config update", "kubernetes:apps/v1:StatefulSet orders-shard-0 update",
             "kubernetes:apps/v1:StatefulSet orders-shard-1 update",
@@ -148,7 +138,7 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
     {
         await Cluster.IsWholeAsync(Poll.Healing);
         var before = await Project.ObjectsAsync();
-        Project.Write("config: { maxmemory-samples: \"7\" }");
+        deployed.Configure("maxmemory-samples", "7");
         (await Project.UpAsync()).Succeeded();
 
         var after = await Project.ObjectsAsync();
@@ -158,10 +148,11 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
             Assert.Equal("7", (await Cluster.ReplyAsync(address, "CONFIG", "GET", "maxmemory-samples")).Items[1].Text);
         }
 
-        Project.Write("config: { maxmemory-samples: \"0\" }");
+        deployed.Configure("maxmemory-samples", "0");
         var refused = await Project.UpAsync();
         // Other tests use this deployment, too.
-        Project.Write("config: { maxmemory-samples: \"7\" }");
+        deployed.Configure("maxmemory-samples", "7");
+        (await Project.UpAsync()).Succeeded();
         refused.Failed("RI4642", "Redis refuses maxmemory-samples 0: argument must be between");
     }
 

@@ -10,23 +10,17 @@ public sealed class ShardsAtOnceTests(ITestOutputHelper output)
     {
         await using var project = await CliProject.CreateAsync();
         project.Write(shards: "7");
-        await UpAsync();
+        (await project.UpAsync()).Succeeded();
         project.Write("maxUnavailable: 3\n      config: { tcp-backlog: \"500\" }", shards: "7");
         await using var workload =
             await Workload.StartAsync(new LiveCluster(project), keys: 100, TimeSpan.FromMilliseconds(20));
         await workload.GoesOnAsync(Poll.Healing);
 
-        var result = await UpAsync();
+        var result = (await project.UpAsync()).Succeeded();
 
         output.WriteLine($"{result.Output}\n{workload.Acknowledged} writes, longest wait {workload.TakeLongest()}");
         await workload.GoesOnAsync(Poll.Healing);
         Assert.Empty(await workload.FindLostAsync());
         result.Says("14 pods restarted, up to 3 shards at once");
-
-        async Task<CliResult> UpAsync()
-        {
-            await using var run = project.Start("up", "--yes", "--skip-preview");
-            return (await run.EndAsync(2 * CliProject.Limit)).Succeeded();
-        }
     }
 }

@@ -1,29 +1,13 @@
-using System.Text.Json.Nodes;
-
 namespace Kubernetes.Tests.Sentinel;
 
 /// <summary>The example sentinel-in-memory.</summary>
-public sealed class SentinelTests : IAsyncLifetime
+public sealed class SentinelTests : ProjectFixture
 {
     private const int Keys = 400;
     private const string Name = "backend";
     private static readonly TimeSpan s_failover = TimeSpan.FromSeconds(15);
-    private CliProject _project = null!;
-    private LiveSet _set = null!;
 
-    public async Task InitializeAsync()
-    {
-        if (LabObstacle.Reason is not null)
-            return;
-        _project = await CliProject.CreateAsync();
-        _set = new LiveSet(_project, Name);
-    }
-
-    public async Task DisposeAsync()
-    {
-        if (LabObstacle.Reason is null)
-            await _project.DisposeAsync();
-    }
+    private LiveSet Set => new(Project, Name);
 
     [LabFact]
     public async Task Up_Scenario_MastersPodDeleted_LosesNothing()
@@ -41,43 +25,43 @@ public sealed class SentinelTests : IAsyncLifetime
             monitoring: { resources: { cpu: 10m, memory: 32Mi } }
             """;
         Write(Scenario);
-        (await _project.RunAsync("up", "--yes")).Succeeded().Says(
-            $"{Name}/sentinel: \"{Name}-sentinel.{_project.Namespace}.svc:26379\"", "RI2342");
-        (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        (await Project.RunAsync("up", "--yes")).Succeeded().Says(
+            $"{Name}/sentinel: \"{Name}-sentinel.{Project.Namespace}.svc:26379\"", "RI2342");
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         foreach (var service in new[] { Name, $"{Name}-read", $"{Name}-sentinel" })
             await IsInternalAsync(service);
-        await _project.MetricsAsync(Name, $"{Name}-0");
+        await Project.MetricsAsync(Name, $"{Name}-0");
         Assert.Matches(
             $"redis_sentinel_master_status{{master_address=\"[^\"]+\",master_name=\"{Name}\",master_status=\"ok\"}} 1",
-            await _project.MetricsAsync(Name, $"{Name}-sentinel-0"));
-        await using var client = await _set.ConnectAsync(Name);
+            await Project.MetricsAsync(Name, $"{Name}-sentinel-0"));
+        await using var client = await Set.ConnectAsync(Name);
         await client.WriteAsync("key", Keys, Poll.Healing);
         await ReadsAreFromAReplicaAsync();
 
-        await using var workload = ProxyWorkload.Start(() => _set.ConnectAsync(Name));
+        await using var workload = ProxyWorkload.Start(() => Set.ConnectAsync(Name));
         await workload.GoesOnAsync(Poll.Healing);
-        var before = await _set.MasterAsync();
+        var before = await Set.MasterAsync();
         workload.TakeLongest();
-        await _project.KubectlAsync("delete", "pod", before, "--wait=false");
-        await _set.AnotherMasterAsync(before);
+        await Project.KubectlAsync("delete", "pod", before, "--wait=false");
+        await Set.AnotherMasterAsync(before);
         await workload.GoesOnAsync(Poll.Healing);
         var longest = workload.TakeLongest();
-        await _set.FollowAsync(3);
+        await Set.FollowAsync(3);
 
         Write($"replicasPerShard: 3\n{Scenario}");
-        (await _project.RunAsync("up", "--yes")).Succeeded().Says("3 replicas, 3 Sentinels");
-        await _set.FollowAsync(4);
+        (await Project.UpAsync()).Succeeded().Says("3 replicas, 3 Sentinels");
+        await Set.FollowAsync(4);
         await workload.GoesOnAsync(Poll.Healing);
         Assert.Empty(await workload.FindWrongAsync());
         await client.HasAllAsync("key", Keys);
 
-        (await _project.RunAsync("destroy", "--yes")).Succeeded();
-        Assert.Empty(await _project.ObjectsAsync());
+        (await Project.RunAsync("destroy", "--yes")).Succeeded();
+        Assert.Empty(await Project.ObjectsAsync());
         TimeLimitException.ThrowIfOver(s_failover, longest, "a write");
         Console.WriteLine($"a write waited {longest.TotalMilliseconds:0} ms at most; none lost");
     }
 
-    private void Write(string more) => _project.WriteDeployment(Name, $$"""
+    private void Write(string more) => Project.WriteDeployment(Name, $$"""
         topology: sentinel
         resources: { cpu: 20m, memory: 128Mi }
         sentinelResources: { cpu: 20m, memory: 64Mi }
@@ -86,7 +70,7 @@ public sealed class SentinelTests : IAsyncLifetime
 
     private async Task IsInternalAsync(string name)
     {
-        var service = JsonNode.Parse(await _project.KubectlAsync("get", "service", name, "-o", "json"))!;
+        var service = (await Project.GetAsync("Service", name))!;
         Assert.Equal("LoadBalancer", (string?)service["spec"]!["type"]);
         Assert.Equal(
             "true",
@@ -95,7 +79,7 @@ public sealed class SentinelTests : IAsyncLifetime
 
     private async Task ReadsAreFromAReplicaAsync()
     {
-        await using var reader = await _set.ConnectAsync($"{Name}-read");
+        await using var reader = await Set.ConnectAsync($"{Name}-read");
         await Poll.UntilAsync(
             async () => (await reader.AskAsync("INFO", "replication"))?.Contains("role:slave") == true
                 && await reader.CountAsync("key", Keys) == Keys,
