@@ -1,37 +1,24 @@
 namespace Kubernetes.Tests.Twemproxy;
 
 /// <summary>A pool whose shards have replicas: a master goes, the ring grows, clients of the Service go on.</summary>
-public sealed class ReplicatedPoolTests : IAsyncLifetime
+public sealed class ReplicatedPoolTests : ProjectFixture
 {
     private const string Name = "pool";
     private const int Port = 22121;
-    private CliProject _project = null!;
-
-    public async Task InitializeAsync()
-    {
-        if (LabObstacle.Reason is null)
-            _project = await CliProject.CreateAsync();
-    }
-
-    public async Task DisposeAsync()
-    {
-        if (LabObstacle.Reason is null)
-            await _project.DisposeAsync();
-    }
 
     [LabFact]
     public async Task MasterGoes_AndAShardComes_ClientsGoOnThroughTheSameProxies()
     {
         Write(shards: 2);
-        (await _project.RunAsync("up", "--yes")).Succeeded();
+        (await Project.RunAsync("up", "--yes")).Succeeded();
         await using var workload = ProxyWorkload.Start(ConnectAsync);
         await workload.GoesOnAsync(Poll.Healing);
         var proxies = await ProxiesAsync();
-        (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
         var master = await MasterAsync("pool-alpha-0");
         workload.TakeLongest();
-        await _project.KubectlAsync("delete", "pod", master, "--wait=false");
+        await Project.KubectlAsync("delete", "pod", master, "--wait=false");
         await Poll.UntilAsync(
             async () => await MasterAsync("pool-alpha-0") is { Length: > 0 } now && now != master, Poll.Healing,
             () => $"another master than {master}");
@@ -40,16 +27,16 @@ public sealed class ReplicatedPoolTests : IAsyncLifetime
         Assert.Equal(proxies, await ProxiesAsync());
 
         Write(shards: 3);
-        (await _project.RunAsync("preview")).Succeeded().Says("pool-alpha-2 joins the ring");
-        (await _project.RunAsync("up", "--yes")).Succeeded().Says("moved in", "writers waited");
+        (await Project.RunAsync("preview")).Succeeded().Says("pool-alpha-2 joins the ring");
+        (await Project.UpAsync()).Succeeded().Says("moved in", "writers waited");
         await workload.GoesOnAsync(Poll.Healing);
         Assert.Empty(await workload.FindWrongAsync());
 
-        (await _project.RunAsync("destroy", "--yes")).Succeeded();
-        Assert.Empty(await _project.ObjectsAsync());
+        (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
+        Assert.Empty(await Project.ObjectsAsync());
     }
 
-    private void Write(int shards) => _project.WriteDeployment(Name, $$"""
+    private void Write(int shards) => Project.WriteDeployment(Name, $$"""
         topology: twemproxy
         proxy: { replicas: 2, resources: { cpu: 20m, memory: 64Mi } }
         pools:
@@ -70,7 +57,7 @@ public sealed class ReplicatedPoolTests : IAsyncLifetime
         {
             // The pod may be going, or coming.
             var (exit, role) = await Lab.TryKubectlAsync(
-                "-n", _project.Namespace, "exec", pod, "-c", "redis", "--", "sh", "/etc/redisinfra/cli.sh", "ROLE");
+                "-n", Project.Namespace, "exec", pod, "-c", "redis", "--", "sh", "/etc/redisinfra/cli.sh", "ROLE");
             if (exit == 0 && role.StartsWith("master", StringComparison.Ordinal))
                 found = found == "" ? pod : "two";
         }
@@ -79,9 +66,9 @@ public sealed class ReplicatedPoolTests : IAsyncLifetime
     }
 
     /// <summary>The proxies' pods, and how often each was restarted.</summary>
-    private Task<string> ProxiesAsync() => _project.KubectlAsync(
+    private Task<string> ProxiesAsync() => Project.KubectlAsync(
         "get", "pods", "-l", "app.kubernetes.io/component=proxy", "-o",
         "jsonpath={range .items[*]}{.metadata.name} {.status.containerStatuses[0].restartCount};{end}");
 
-    private Task<ProxyClient> ConnectAsync() => _project.ConnectAsync(Name, Port);
+    private Task<ProxyClient> ConnectAsync() => Project.ConnectAsync(Name, Port);
 }

@@ -3,7 +3,7 @@ using RedisInfra.Cli.Common;
 namespace Kubernetes.Tests.Twemproxy;
 
 /// <summary>The example twemproxy-on-nfs: shards on one NFS export behind two proxies.</summary>
-public sealed class TwemproxyTests : IAsyncLifetime
+public sealed class TwemproxyTests : ProjectFixture
 {
     private const int Keys = 400;
     private const int Port = 22121;
@@ -14,18 +14,9 @@ public sealed class TwemproxyTests : IAsyncLifetime
 
     // The export outlives the test, so nobody else may find its folders.
     private readonly string _name = $"s1-{Guid.NewGuid().ToString("N")[..8]}";
-    private CliProject _project = null!;
-
-    public async Task InitializeAsync()
-    {
-        if (LabObstacle.Reason is not null)
-            return;
-        _project = await CliProject.CreateAsync();
-        Write();
-    }
 
     private void Write(int shards = Shards, string hash = "fnv1a_64", string onRingChange = "move") =>
-        _project.WriteDeployment(_name, $$"""
+        Project.WriteDeployment(_name, $$"""
             topology: twemproxy
             proxy: { replicas: 2, resources: { cpu: 20m, memory: 64Mi } }
             pools:
@@ -40,12 +31,9 @@ public sealed class TwemproxyTests : IAsyncLifetime
                 resources: { cpu: 20m, memory: 64Mi }
             """);
 
-    public async Task DisposeAsync()
+    protected override async Task CleanUpAsync()
     {
-        if (LabObstacle.Reason is not null)
-            return;
-        var volume = $"{_project.Namespace}-{_name}-alpha-data";
-        await _project.DisposeAsync();
+        var volume = $"{Project.Namespace}-{_name}-alpha-data";
         await Lab.TryKubectlAsync("delete", "pv", volume, "--wait=false");
         foreach (var folder in Directory.GetDirectories(Path.Combine(LabScripts.Home, "nfs", "export"), $"{_name}-*"))
             Directory.Delete(folder, recursive: true);
@@ -54,12 +42,13 @@ public sealed class TwemproxyTests : IAsyncLifetime
     [LabFact]
     public async Task Up_Scenario_MovesKeysOutAndIn_ServesOnWhenAllShardsMoveAndWhenAProxyGoes()
     {
-        (await _project.RunAsync("up", "--yes")).Succeeded().Says(
-            $"{_name}/alpha: \"{_name}.{_project.Namespace}.svc:{Port}\"", "[secret]");
+        Write();
+        (await Project.RunAsync("up", "--yes")).Succeeded().Says(
+            $"{_name}/alpha: \"{_name}.{Project.Namespace}.svc:{Port}\"", "[secret]");
         await using var client = await ConnectAsync();
         await client.WriteAsync("key", Keys, Poll.Healing);
         await ServesAsync(client, "key");
-        (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
         await PreviewRingChangesAsync();
         await OutAndInAsync(client);
@@ -73,20 +62,20 @@ public sealed class TwemproxyTests : IAsyncLifetime
         await using var workload = ProxyWorkload.Start(ConnectAsync);
         await workload.GoesOnAsync(Poll.Healing);
         Write(shards: 6);
-        (await _project.RunAsync("preview")).Succeeded().Says(
+        (await Project.RunAsync("preview")).Succeeded().Says(
             $"{_name}-alpha-0 -> {_name}-alpha-", $"{_name}-alpha-5 joins the ring", "keys");
         workload.TakeLongest();
-        (await _project.RunAsync("up", "--yes")).Succeeded().Says("moved in", "writers waited");
+        (await Project.UpAsync()).Succeeded().Says("moved in", "writers waited");
         var longestOut = workload.TakeLongest();
         await workload.GoesOnAsync(Poll.Healing);
         await ServesAsync(client, "key");
-        (await _project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
         Write();
-        (await _project.RunAsync("preview")).Succeeded().Says($"{_name}-alpha-5 leaves the ring");
+        (await Project.RunAsync("preview")).Succeeded().Says($"{_name}-alpha-5 leaves the ring");
         await KillUpAsync(TimeSpan.Zero);
         await KillUpAsync(TimeSpan.FromSeconds(1));
-        (await _project.RunAsync("up", "--yes")).Succeeded();
+        (await Project.RunAsync("up", "--yes")).Succeeded();
         var longestIn = workload.TakeLongest();
         Assert.Equal(Shards, (await PodsAsync(ShardLabel)).Count);
         await workload.GoesOnAsync(Poll.Healing);
@@ -100,7 +89,7 @@ public sealed class TwemproxyTests : IAsyncLifetime
     /// <summary>kill -9 of up so long after it has begun to move keys; the next one continues.</summary>
     private async Task KillUpAsync(TimeSpan later)
     {
-        await using var run = _project.Start("up", "--yes", "--skip-preview");
+        await using var run = Project.Start("up", "--yes", "--skip-preview");
         await run.WaitForAsync($"{_name}-alpha-drain updating", Poll.Healing);
         await Task.Delay(later);
         await run.KillAsync();
@@ -110,9 +99,9 @@ public sealed class TwemproxyTests : IAsyncLifetime
     private async Task PreviewRingChangesAsync()
     {
         Write(shards: Shards + 1, onRingChange: "refuse");
-        (await _project.RunAsync("preview")).Refused("RI3461", $"{_name}-alpha-4 is new", "% of its keys");
+        (await Project.RunAsync("preview")).Refused("RI3461", $"{_name}-alpha-4 is new", "% of its keys");
         Write(hash: "murmur", onRingChange: "remap");
-        (await _project.RunAsync("preview")).Succeeded().Says(
+        (await Project.RunAsync("preview")).Succeeded().Says(
             "RI3462", "hash was fnv1a_64, is murmur", "% of its keys");
         Write();
     }
@@ -123,7 +112,7 @@ public sealed class TwemproxyTests : IAsyncLifetime
         var (shards, proxies) = (await PodsAsync(ShardLabel), await PodsAsync(ProxyLabel));
         Assert.Equal((Shards, 2), (shards.Count, proxies.Count));
 
-        await _project.KubectlAsync("delete", "pod", "-l", ShardLabel, "--wait=false");
+        await Project.KubectlAsync("delete", "pod", "-l", ShardLabel, "--wait=false");
 
         await Poll.UntilAsync(
             async () => (await PodsAsync(ShardLabel)) is { Count: Shards } now
@@ -145,7 +134,7 @@ public sealed class TwemproxyTests : IAsyncLifetime
         var before = await PodsAsync(ProxyLabel);
         var gone = before.Keys.Order().First();
 
-        await _project.KubectlAsync("delete", "pod", gone, "--wait=false");
+        await Project.KubectlAsync("delete", "pod", gone, "--wait=false");
 
         await Poll.UntilAsync(
             async () =>
@@ -164,12 +153,12 @@ public sealed class TwemproxyTests : IAsyncLifetime
     private static Task ServesAsync(ProxyClient client, string key) => Poll.UntilAsync(
         async () => await client.CountAsync(key, Keys) == Keys, s_serving, () => $"every {key} through a proxy");
 
-    private Task<ProxyClient> ConnectAsync() => _project.ConnectAsync(_name, Port);
+    private Task<ProxyClient> ConnectAsync() => Project.ConnectAsync(_name, Port);
 
     /// <summary>The pods that aren't going and have an address.</summary>
     private async Task<Dictionary<string, (string Uid, string Address, bool Ready)>> PodsAsync(string label)
     {
-        return (await _project.PodsAsync(label)).ToDictionary(
+        return (await Project.PodsAsync(label)).ToDictionary(
             pod => pod.Name, pod => (pod.Uid, pod.Address, pod.Ready));
     }
 }

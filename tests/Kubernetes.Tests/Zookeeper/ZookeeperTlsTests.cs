@@ -4,67 +4,62 @@ using RedisInfra.Admin.Resp;
 
 namespace Kubernetes.Tests.Zookeeper;
 
-/// <summary>TLS is switched on for an ensemble with data.</summary>
-public sealed class ZookeeperTlsTests
+/// <summary>TLS is switched on for two running ensembles: "gradual" in two steps, and "direct" in one step.</summary>
+public sealed class ZookeeperTlsTests : ProjectFixture
 {
-    private const string Name = "zookeeper";
     private const string Path = "/kept";
     private const int TlsPort = 2182;
 
     [LabFact]
-    public async Task Up_TlsInTwoSteps_ServesClientsAllTheTime_AndServersUseIt()
+    public async Task Up_TlsInOneOrTwoSteps_KeepsAMajority_AndServersUseIt()
     {
-        await using var project = await CliProject.CreateAsync();
-        await ChangeAsync(project, "");
-        await using var client = new ZookeeperClient(await project.AddressAsync(Name));
+        await UpAsync(gradual: "", direct: "");
+        await using var client = new ZookeeperClient(await Project.AddressAsync("gradual"));
         await client.CreateAsync(Path, "yes");
 
-        await ChangeAsync(project, "tls: { plainText: true }");
-        Assert.Contains("Mode: ", await AskAsync(project));
+        // Servers that have restarted use no TLS among themselves until all accept it. That keeps the majority.
+        await UpAsync(gradual: "tls: { plainText: true }", direct: "tls: {}");
+        await ServesWithTlsAsync("direct");
+        await ServesWithTlsAsync("gradual");
         Assert.Equal("yes", await client.ReadAsync(Path));
-        await ChangeAsync(project, "tls: {}");
 
-        Assert.Contains("Mode: ", await AskAsync(project));
+        await UpAsync(gradual: "tls: {}", direct: "tls: {}");
+        await ServesWithTlsAsync("gradual");
         foreach (var ordinal in Enumerable.Range(0, 3))
         {
-            Assert.Equal("sslQuorum=true", await project.KubectlAsync(
-                "exec", $"{Name}-{ordinal}", "-c", "zookeeper", "--", "grep", "sslQuorum=", "/data/conf/zoo.cfg"));
+            Assert.Equal("sslQuorum=true", await Project.KubectlAsync(
+                "exec", $"gradual-{ordinal}", "-c", "zookeeper", "--", "grep", "sslQuorum=", "/data/conf/zoo.cfg"));
         }
     }
 
-    /// <summary>Servers that have restarted use no TLS among themselves until all accept it.</summary>
-    [LabFact]
-    public async Task Up_TlsInOneStep_KeepsAMajority()
+    private async Task UpAsync(string gradual, string direct)
     {
-        await using var project = await CliProject.CreateAsync();
-        await ChangeAsync(project, "");
-        await ChangeAsync(project, "tls: {}");
-
-        Assert.Contains("Mode: ", await AskAsync(project));
-    }
-
-    private static async Task ChangeAsync(CliProject project, string tls)
-    {
-        project.WriteDeployment(Name, $$"""
-            topology: zookeeper
-            storage: { ephemeral: {} }
-            resources: { cpu: 20m, memory: 256Mi }
-            {{tls}}
+        Project.WriteDeployments($$"""
+            gradual:
+              topology: zookeeper
+              storage: { ephemeral: {} }
+              resources: { cpu: 20m, memory: 256Mi }
+              {{gradual}}
+            direct:
+              topology: zookeeper
+              storage: { ephemeral: {} }
+              resources: { cpu: 20m, memory: 256Mi }
+              {{direct}}
             """);
-        (await project.UpAsync()).Succeeded();
+        (await Project.UpAsync()).Succeeded();
     }
 
     /// <summary>Asks a server through the Service, whose name the certificate must have.</summary>
-    private static async Task<string> AskAsync(CliProject project)
+    private async Task ServesWithTlsAsync(string name)
     {
-        var tls = new TlsSettings { CaCertificate = await project.OutputAsync("caCertificates", Name) };
+        var tls = new TlsSettings { CaCertificate = await Project.OutputAsync("caCertificates", name) };
         using var deadline = new CancellationTokenSource(Poll.Healing);
-        using var client = await ConnectAsync(await project.AddressAsync(Name), deadline.Token);
+        using var client = await ConnectAsync(await Project.AddressAsync(name), deadline.Token);
         await using var stream = await tls.WrapAsync(
-            client.GetStream(), $"{Name}.{project.Namespace}.svc", deadline.Token);
+            client.GetStream(), $"{name}.{Project.Namespace}.svc", deadline.Token);
         await stream.WriteAsync(Encoding.ASCII.GetBytes("srvr"), deadline.Token);
         using var reader = new StreamReader(stream);
-        return await reader.ReadToEndAsync(deadline.Token);
+        Assert.Contains("Mode: ", await reader.ReadToEndAsync(deadline.Token));
     }
 
     /// <summary>Kubernetes takes about a second to forward a new port.</summary>
