@@ -4,10 +4,9 @@ using System.Text;
 namespace Kubernetes.Tests.Monitoring;
 
 /// <summary>A client that may read metrics attacks their ports, while an application writes.</summary>
-public sealed class MetricsFloodTests
+public sealed class MetricsFloodTests : ProjectFixture
 {
-    private const string Name = "flooded";
-    private const string Small = "storage: { ephemeral: {} }, resources: { cpu: 20m, memory: 64Mi }";
+    private const string Small = "resources: { cpu: 20m, memory: 64Mi }";
     private static readonly TimeSpan s_round = TimeSpan.FromSeconds(10);
 
     [LabFact]
@@ -17,60 +16,57 @@ public sealed class MetricsFloodTests
     [Trait("Category", "Soak")]
     public Task Floods_TenMinutes_ClientsSeeNoError() => FloodBothAsync(TimeSpan.FromMinutes(10));
 
+    protected override async Task SetUpAsync()
+    {
+        Project.WriteDeployments($$"""
+            server:
+              topology: standalone
+              storage: { ephemeral: {} }
+              {{Small}}
+              monitoring: {}
+              metricsClients: [ { cidr: 10.250.0.0/24 } ]
+            pool:
+              topology: twemproxy
+              proxy: { resources: { cpu: 10m, memory: 64Mi } }
+              pools: { main: { shards: 1, storage: { ephemeral: {} }, {{Small}} } }
+              monitoring: {}
+              metricsClients: [ { cidr: 10.250.0.0/24 } ]
+            """);
+        (await Project.UpAsync()).Succeeded();
+    }
+
     private Task FloodBothAsync(TimeSpan time) => Task.WhenAll(HeadersAsync(time), SilenceAsync(time));
 
     /// <summary>Unfinished headers use up the memory of redis_exporter.</summary>
     private async Task HeadersAsync(TimeSpan time)
     {
-        await using var project = await UpAsync($"topology: standalone\n{Small.Replace("}, ", "}\n")}");
-        await project.MetricsAsync(Name, $"{Name}-0");
-        var exporter = (await project.PodsAsync($"app.kubernetes.io/instance={Name}-exporter")).Single();
+        await Project.MetricsAsync("server", "server-0");
+        var exporter = (await Project.PodsAsync("app.kubernetes.io/instance=server-exporter")).Single();
         var header = Encoding.ASCII.GetBytes("GET /metrics HTTP/1.1\r\nX: " + new string('x', 900_000));
 
-        await WriteDuringAsync(project, 6379, time, Enumerable.Repeat((exporter.Address, 9121), 80), header);
+        await WriteDuringAsync("server", 6379, time, Enumerable.Repeat((exporter.Address, 9121), 80), header);
 
-        Assert.NotEqual("0", await project.KubectlAsync(
+        Assert.NotEqual("0", await Project.KubectlAsync(
             "get", "pod", exporter.Name, "-o", "jsonpath={.status.containerStatuses[0].restartCount}"));
     }
 
     /// <summary>The agent of a proxy has its metrics at the port of the probes.</summary>
     private async Task SilenceAsync(TimeSpan time)
     {
-        await using var project = await UpAsync($$"""
-            topology: twemproxy
-            proxy: { resources: { cpu: 10m, memory: 64Mi } }
-            pools: { main: { shards: 1, {{Small}} } }
-            """);
-        var proxies = await project.PodsAsync("app.kubernetes.io/name=twemproxy");
-        await project.MetricsAsync(Name, proxies[0].Name);
-        await project.MetricsAsync(Name, $"{Name}-main-0");
+        var proxies = await Project.PodsAsync("app.kubernetes.io/name=twemproxy");
+        await Project.MetricsAsync("pool", proxies[0].Name);
+        await Project.MetricsAsync("pool", "pool-main-0");
         var ports = proxies.SelectMany(proxy => new[] { (proxy.Address, 22222), (proxy.Address, 6378) });
 
-        await WriteDuringAsync(project, 22121, time, ports.SelectMany(port => Enumerable.Repeat(port, 8)), []);
-    }
-
-    private async Task<CliProject> UpAsync(string lines)
-    {
-        var project = await CliProject.CreateAsync();
-        try
-        {
-            project.WriteDeployment(Name, $"{lines}\nmonitoring: {{}}\nmetricsClients: [ {{ cidr: 10.250.0.0/24 }} ]");
-            (await project.UpAsync()).Succeeded();
-            return project;
-        }
-        catch
-        {
-            await project.DisposeAsync();
-            throw;
-        }
+        await WriteDuringAsync("pool", 22121, time, ports.SelectMany(port => Enumerable.Repeat(port, 8)), []);
     }
 
     /// <summary>Each write has a new connection, because only those notice that a pod has left its Service.</summary>
-    private static async Task WriteDuringAsync(
-        CliProject project, int port, TimeSpan time, IEnumerable<(string Address, int Port)> targets, byte[] bytes)
+    private async Task WriteDuringAsync(
+        string name, int port, TimeSpan time, IEnumerable<(string Address, int Port)> targets, byte[] bytes)
     {
-        var (address, password) =
-            (await project.AddressAsync(Name), await project.SecretAsync($"{Name}-auth", "password"));
+        var address = await Project.AddressAsync(name);
+        var password = await Project.SecretAsync($"{name}-auth", "password");
         async Task<bool> WritesAsync()
         {
             await using var client = new ProxyClient(address, port, password);
