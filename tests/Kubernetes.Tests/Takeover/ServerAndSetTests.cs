@@ -1,0 +1,49 @@
+using Xunit.Abstractions;
+using static Kubernetes.Tests.Harness.TopologyTrial;
+
+namespace Kubernetes.Tests.Takeover;
+
+/// <summary>
+/// A single server with TLS becomes a Sentinel set. At the same time, a Sentinel set becomes a single server in another
+/// namespace. Clients keep the Services that they know.
+/// </summary>
+public sealed class ServerAndSetTests(ITestOutputHelper output) : OwnDeploymentLab(output)
+{
+    private const string Tls = "tls: { plainText: true }";
+
+    [LabFact]
+    public async Task Up_EachBecomesTheOther_LosesNoWrite_AndTheServicesOutliveTheOldDeployments()
+    {
+        await using var other = await CliProject.CreateAsync();
+        var server = $"{LinesOf("standalone")}\n{Tls}";
+        var set = $"{LinesOf("sentinel")}\nreplicasPerShard: 1\nkeepServices: true";
+        var newSet = $"{LinesOf("sentinel")}\n{Tls}\nreplicasPerShard: 1\naliases: [ server ]";
+        var newServer = $"{LinesOf("standalone")}\nnamespace: {other.Namespace}\naliases: [ {Project.Namespace}/set ]";
+        Write(("server", server), ("set", set));
+        (await Project.UpAsync()).Succeeded();
+        await Keys.FillAsync(CliProject.MemberLabels("server"), KeyCount);
+        var before = await DigestAsync("server");
+        await StartClientsAsync($"server:6379,password={Password}");
+        await StartClientsAsync($"set:6379,password={Password}");
+
+        server += "\nkeepServices: true";
+        Write(("server", server), ("set", set), ("new-set", $"{newSet}\ntakeOver: {{ deployment: server }}"));
+        (await Project.RunAsync("preview")).Failed("RI8009", "a new certificate authority");
+
+        const string Consent = "allowClientChanges: true";
+        Write(
+            ("server", server),
+            ("set", set),
+            ("new-set", $"{newSet}\ntakeOver: {{ deployment: server, {Consent} }}"),
+            ("new-server", $"{newServer}\ntakeOver: {{ deployment: set, namespace: {Project.Namespace}, {Consent} }}"));
+        (await UpAsync()).Says("the Service set-read isn't in aliases");
+        (await Project.RunAsync("up", "--yes", "--expect-no-changes")).Succeeded().Says("RI8022");
+
+        Write(("new-set", newSet), ("new-server", newServer));
+        await UpAsync();
+
+        await ClientsWentOnAsync();
+        Assert.Equal(before, await DigestAsync("new-set"));
+        Assert.Contains("haproxy", await Project.KubectlAsync("get", "service/server", "-o", "wide"));
+    }
+}
