@@ -1,5 +1,5 @@
 using Xunit.Abstractions;
-using static Kubernetes.Tests.Harness.TopologyTrial;
+using static Kubernetes.Tests.Harness.SmallDeployment;
 
 namespace Kubernetes.Tests.Takeover;
 

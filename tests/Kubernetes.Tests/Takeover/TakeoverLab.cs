@@ -37,7 +37,7 @@ public abstract class TakeoverLab(ITestOutputHelper output) : ProjectFixture
     protected static string OpenPool(int shards) => $$"""
         'topology': twemproxy
         networkPolicy: false
-        pools: { a: { shards: {{shards}}, {{TopologyTrial.Small}}, {{TopologyTrial.Claims}} } }
+        pools: { a: { shards: {{shards}}, {{SmallDeployment.Small}}, {{SmallDeployment.Claims}} } }
         """;
 
     private protected async Task<CliResult> UpAsync()

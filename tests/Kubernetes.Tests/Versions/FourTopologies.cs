@@ -1,4 +1,4 @@
-using static Kubernetes.Tests.Harness.TopologyTrial;
+using static Kubernetes.Tests.Harness.SmallDeployment;
 
 namespace Kubernetes.Tests.Versions;
 
