@@ -62,8 +62,8 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
             return true;
         }
 
-        return await LabScripts.IsUpAsync(cancellationToken)
-            || await LabProgress.ShowAsync(console, LabScripts.UpAsync, cancellationToken) == ExitCodes.Done;
+        // Also if the lab runs, because an interrupted test may have left a node off or cut off.
+        return await LabProgress.ShowAsync(console, LabScripts.UpAsync, cancellationToken) == ExitCodes.Done;
     }
 
     /// <summary>Also newer versions, where possible. Elsewhere, the tests that need those are skipped.</summary>
