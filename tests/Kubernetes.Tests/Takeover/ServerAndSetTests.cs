@@ -4,8 +4,8 @@ using static Kubernetes.Tests.Harness.SmallDeployment;
 namespace Kubernetes.Tests.Takeover;
 
 /// <summary>
-/// A single server with TLS becomes a Sentinel set. At the same time, a Sentinel set becomes a single server in another
-/// namespace. Clients keep the Services that they know.
+/// A single server with TLS becomes a Sentinel set, and a Sentinel set becomes a single server in another namespace.
+/// Clients keep the Services that they know.
 /// </summary>
 public sealed class ServerAndSetTests(ITestOutputHelper output) : OwnDeploymentLab(output)
 {
@@ -31,13 +31,17 @@ public sealed class ServerAndSetTests(ITestOutputHelper output) : OwnDeploymentL
         (await Project.RunAsync("preview")).Failed("RI8009", "a new certificate authority");
 
         const string Consent = "allowClientChanges: true";
-        Write(
-            ("server", server),
-            ("set", set),
-            ("new-set", $"{newSet}\ntakeOver: {{ deployment: server, {Consent} }}"),
-            ("new-server", $"{newServer}\ntakeOver: {{ deployment: set, namespace: {Project.Namespace}, {Consent} }}"));
+        var takesServer = ("new-set", $"{newSet}\ntakeOver: {{ deployment: server, {Consent} }}");
+        Write(("server", server), ("set", set), takesServer);
+        await UpAsync();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+
+        // A fenced Sentinel set is a change in every preview, so this takeover comes second.
+        var source = $"deployment: set, namespace: {Project.Namespace}";
+        var takesSet = ("new-server", $"{newServer}\ntakeOver: {{ {source}, {Consent} }}");
+        Write(("server", server), ("set", set), takesServer, takesSet);
         (await UpAsync()).Says("the Service set-read isn't in aliases");
-        (await Project.RunAsync("up", "--yes", "--expect-no-changes")).Succeeded().Says("RI8022");
+        (await UpAsync()).Says("RI8022");
 
         Write(("new-set", newSet), ("new-server", newServer));
         await UpAsync();
