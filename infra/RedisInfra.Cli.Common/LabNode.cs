@@ -37,7 +37,7 @@ internal sealed class LabNode(string name, Action<string> line)
     /// <summary>Ends all cuts of the node.</summary>
     public Task<int> HealAsync(CancellationToken cancellationToken) => RunAsync("heal", [], cancellationToken);
 
-    /// <summary>Creates the node, and waits until it is ready. Without a zone, nodes take three zones in turn.</summary>
+    /// <summary>Creates the node, and waits until it is ready. By default, nodes take three zones in turn.</summary>
     public Task<int> AddAsync(string? zone, CancellationToken cancellationToken) =>
         RunAsync("add", zone is null ? [] : [zone], cancellationToken);
 
