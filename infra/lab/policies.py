@@ -5,9 +5,9 @@ All rules are in one nftables table that is replaced as a whole. It sees packets
 address of a Service by that of a pod. Connections from the node to its pods don't pass the hook "forward", so they are
 always allowed, as Kubernetes demands. So are connections from the API server in the hub, for `kubectl proxy`.
 """
-import signal
 import subprocess
 import sys
+import threading
 from collections import defaultdict
 from dataclasses import dataclass, field
 from ipaddress import IPv4Network, collapse_addresses, ip_network
@@ -163,23 +163,28 @@ def conditions(ports, destination):
 
 
 class Enforcer:
+    """Applies the newest objects, and skips the states that have come and gone while nft was running."""
+
     def __init__(self, hub):
         self._hub = hub
         self._inputs = None
-        self._applied = None
+        self._changed = threading.Event()
 
-    def apply(self, policies, pods, namespaces):
+    def notice(self, policies, pods, namespaces):
         labels = {name: o["metadata"].get("labels") or {} for (_, name), o in namespaces.items()}
         inputs = (list(policies.values()), find_pods(pods.values()), labels)
-        if inputs == self._inputs:  # most events only change the status of a pod
-            return
-        rules = str(Ruleset(*inputs, self._hub))
-        if rules != self._applied:
+        if inputs != self._inputs:  # most events only change the status of a pod
+            self._inputs = inputs
+            self._changed.set()
+
+    def run(self):
+        while self._changed.wait():
+            self._changed.clear()
+            rules = str(Ruleset(*self._inputs, self._hub))
             subprocess.run(["nft", "-f", "-"], input=rules, text=True, check=True)
-            self._applied = rules
-        self._inputs = inputs
 
 
 if __name__ == "__main__":
-    Api(sys.argv[1]).mirror(PATHS, Enforcer(sys.argv[2]).apply)
-    signal.pause()
+    enforcer = Enforcer(sys.argv[2])
+    Api(sys.argv[1]).mirror(PATHS, enforcer.notice)
+    enforcer.run()
