@@ -6,11 +6,14 @@ namespace Kubernetes.Tests.Takeover;
 /// <summary>The steps of docs/how-to/take-over.md for a single server.</summary>
 public sealed class SingleServerChartTests(ITestOutputHelper output) : ChartLab(output)
 {
+    /// <summary>So many that the copy takes a while, and many writes of the clients fall into it.</summary>
+    private const int ManyKeyCount = 1_000_000;
+
     [LabFact]
     public async Task SingleServer_IsInspected_Rehearsed_AndTakenOver()
     {
         await Old.SingleAsync();
-        await Keys.FillAsync(Charts.Selector, KeyCount);
+        await Keys.FillAsync(Charts.Selector, ManyKeyCount);
         var before = await Keys.DigestAsync(Charts.Selector);
         await using var inspect = new CliRun(
             CliRun.Launcher, ["inspect", "--service", "r-redis-master", "-n", Project.Namespace, "--name", "orders"],
