@@ -41,9 +41,9 @@ public sealed class LabNodeTests(LabNamespace ns) : IClassFixture<LabNamespace>
         await using var node = new LabNodeFaults("node-d");
         await node.AddAsync("zone-d");
         using var connection = new TcpClient();
-        await connection.ConnectAsync(await StartServerAsync("off", node.Name), Port);
-        await ns.KubectlAsync("exec", "off", "--", "touch", "/data/kept");
-        var volume = await GetAsync("pvc/off", "{.spec.volumeName}");
+        await connection.ConnectAsync(await StartServerAsync("dies", node.Name), Port);
+        await ns.KubectlAsync("exec", "dies", "--", "touch", "/data/kept");
+        var volume = await GetAsync("pvc/dies", "{.spec.volumeName}");
         var folder = await GetAsync($"pv/{volume}", "{.spec.local.path}");
 
         await node.PowerOffAsync();
@@ -53,7 +53,7 @@ public sealed class LabNodeTests(LabNamespace ns) : IClassFixture<LabNamespace>
 
         await node.PowerOnAsync();
         await Poll.UntilAsync(
-            async () => (await Lab.TryKubectlAsync("-n", ns.Name, "exec", "off", "--", "ls", "/data/kept")).Exit == 0,
+            async () => (await Lab.TryKubectlAsync("-n", ns.Name, "exec", "dies", "--", "ls", "/data/kept")).Exit == 0,
             Poll.Healing, () => "the pod runs again with its file");
 
         await node.RemoveAsync();

@@ -102,7 +102,9 @@ public sealed class OneWriterTests : ProjectFixture
             },
             Poll.Healing, () => $"renewals of the lease of {pod}");
 
-        Assert.Throws<InvalidOperationException>(() => PodFaults.FindProcess(secondUid));
+        // The second server has not read its configuration yet, so it has opened neither a file nor its port.
+        var answer = await Project.ShellAsync(pod, "redis-cli PING 2>&1 || :");
+        Assert.Contains("Connection refused", answer);
         await client.WriteAsync("late", Keys, Poll.Healing);
     }
 
