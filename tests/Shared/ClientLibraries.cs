@@ -13,7 +13,7 @@ internal static class ClientLibraries
     /// <summary>The folder with node_modules, which has ioredis and node-redis.</summary>
     public static async Task<string> NodeAsync(CancellationToken cancellationToken)
     {
-        if (!IsOnPath("npm"))
+        if (!SearchPath.Has("npm"))
             Assert.Equal(0, await LabScripts.RunAsync("packages.sh", ["npm"], null, cancellationToken));
         var folder = Path.Combine(LabScripts.Home, $"{Ioredis}+{NodeRedis}");
         await InstallAsync(
@@ -26,15 +26,12 @@ internal static class ClientLibraries
     public static async Task<string> PythonAsync(CancellationToken cancellationToken)
     {
         var folder = Path.Combine(LabScripts.Home, $"redis-py@{RedisPy}");
-        string[][] commands = IsOnPath("micromamba")
+        string[][] commands = SearchPath.Has("micromamba")
             ? [["micromamba", "create", "-y", "-q", "-p", folder, "-c", "conda-forge", $"redis-py={RedisPy}"]]
             : [["python3", "-m", "venv", folder], [$"{folder}/bin/pip", "install", $"redis=={RedisPy}"]];
         await InstallAsync(folder, commands, cancellationToken);
         return $"{folder}/bin/python";
     }
-
-    private static bool IsOnPath(string program) =>
-        SearchPath.Find(Environment.GetEnvironmentVariable("PATH"), program) is not null;
 
     private static async Task InstallAsync(string folder, string[][] commands, CancellationToken cancellationToken)
     {

@@ -13,6 +13,9 @@ internal static partial class SearchPath
         .Select(folder => Path.GetFullPath(Path.Combine(folder, program)))
         .FirstOrDefault(IsExecutable);
 
+    /// <summary>Whether the PATH of this process has a program.</summary>
+    public static bool Has(string program) => Find(Environment.GetEnvironmentVariable("PATH"), program) is not null;
+
     /// <summary>Also false for a link whose target is gone.</summary>
     public static bool IsExecutable(string file)
     {

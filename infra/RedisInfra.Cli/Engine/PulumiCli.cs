@@ -24,8 +24,7 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
     public static async Task<PulumiCli> OpenAsync(Project project, CancellationToken cancellationToken)
     {
         // The CLI that would be installed has no language host, and only the stand-ins bring their own.
-        if (PulumiEnvironment.Sdk == "official"
-            && SearchPath.Find(Environment.GetEnvironmentVariable("PATH"), "pulumi") is null)
+        if (PulumiEnvironment.Sdk == "official" && !SearchPath.Has("pulumi"))
         {
             throw new RefusedException(
                 "RI6075 pulumi: it runs your program, but it isn't on the PATH. Install Pulumi "

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Cluster;
 
@@ -13,7 +12,7 @@ public sealed class NfsClusterTests : ProjectFixture
     // The export outlives the test, so nobody else may find its folders.
     private readonly string _folder = $"s6-{Guid.NewGuid().ToString("N")[..8]}";
 
-    private string Export => Path.Combine(LabScripts.Home, "nfs", "export", _folder);
+    private string Export => Path.Combine(Lab.NfsExport, _folder);
 
     protected override async Task CleanUpAsync()
     {

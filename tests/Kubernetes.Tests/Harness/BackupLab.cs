@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Harness;
 
@@ -28,7 +27,7 @@ public abstract class BackupLab : IAsyncLifetime
         if (LabObstacle.Reason is not null)
             return;
         await CreateProjectAsync();
-        Export = Directory.CreateDirectory(Path.Combine(LabScripts.Home, "nfs", "export", Project.Namespace)).FullName;
+        Export = Directory.CreateDirectory(Path.Combine(Lab.NfsExport, Project.Namespace)).FullName;
     }
 
     public async Task DisposeAsync()

@@ -14,6 +14,8 @@ internal sealed partial class CliProject
 
     public Task<string> KubectlAsync(params string[] arguments) => _namespace.KubectlAsync(arguments);
 
+    public Task ApplyAsync(string manifest) => _namespace.ApplyAsync(manifest);
+
     /// <summary>Runs a script in the container of a Redis server.</summary>
     public Task<string> ShellAsync(string pod, string script) =>
         KubectlAsync("exec", pod, "-c", "redis", "--", "sh", "-c", script);
@@ -111,11 +113,11 @@ internal sealed partial class CliProject
     }
 
     /// <summary>The folder of a pod's volume on this machine.</summary>
-    public async Task<string> VolumeAsync(string pod)
+    public async Task<string> VolumeAsync(string pod, string deployment = Deployment)
     {
         // The claim of a single server has the name of the deployment.
         var volume = await KubectlAsync(
-            "get", "pvc", $"data-{pod}", $"{Deployment}-data", "--ignore-not-found", "-o", "jsonpath={..volumeName}");
+            "get", "pvc", $"data-{pod}", $"{deployment}-data", "--ignore-not-found", "-o", "jsonpath={..volumeName}");
         return await KubectlAsync("get", "pv", volume, "-o", "jsonpath={.spec.local.path}");
     }
 

@@ -33,6 +33,9 @@ public static class Lab
 
     public static string Kubeconfig => LabScripts.Kubeconfig;
 
+    /// <summary>The folder on this machine that the lab's NFS server exports as /export.</summary>
+    public static string NfsExport => Path.Combine(LabScripts.Home, "nfs", "export");
+
     /// <summary>
     /// Runs kubectl against the lab and returns its output; fails the test when kubectl fails. What only reads is tried
     /// again when the API server was kept waiting.
@@ -51,6 +54,21 @@ public static class Lab
             throw new SurroundingsException($"the lab didn't answer kubectl {string.Join(' ', arguments)}: {output}");
         Assert.True(exit == 0, $"kubectl {string.Join(' ', arguments)}: {output}");
         return output;
+    }
+
+    /// <summary>Applies the objects of a YAML text.</summary>
+    public static async Task ApplyAsync(string manifest, string inNamespace = "default")
+    {
+        var file = Path.GetTempFileName();
+        try
+        {
+            await File.WriteAllTextAsync(file, manifest);
+            await KubectlAsync("-n", inNamespace, "apply", "-f", file);
+        }
+        finally
+        {
+            File.Delete(file);
+        }
     }
 
     /// <summary>With WebSockets, kubectl exec adds warnings to the output on a busy machine.</summary>

@@ -10,17 +10,7 @@ internal sealed class LabKinds(string group, params string[] kinds)
 
     public async Task MakeAsync()
     {
-        var file = Path.GetTempFileName();
-        try
-        {
-            await File.WriteAllTextAsync(file, string.Concat(kinds.Select(Definition)));
-            await Lab.KubectlAsync("apply", "-f", file);
-        }
-        finally
-        {
-            File.Delete(file);
-        }
-
+        await Lab.ApplyAsync(string.Concat(kinds.Select(Definition)));
         await Lab.KubectlAsync(["wait", "--for=condition=Established", "--timeout=60s", .. Definitions]);
     }
 

@@ -44,6 +44,9 @@ public sealed class LabNamespace : IAsyncLifetime
         }
     }
 
+    /// <summary>Applies the objects of a YAML text in this namespace.</summary>
+    public Task ApplyAsync(string manifest) => Lab.ApplyAsync(manifest, Name);
+
     /// <summary>kubectl in this namespace.</summary>
     public Task<string> KubectlAsync(params string[] arguments) => Lab.KubectlAsync(["-n", Name, .. arguments]);
 }

@@ -108,8 +108,7 @@ public sealed class LabNodeTests(LabNamespace ns) : IClassFixture<LabNamespace>
     /// <summary>Starts a pod with a PVC of the same name on a node, and returns its address.</summary>
     private async Task<string> StartServerAsync(string name, string node, string storageClass = "lab")
     {
-        var file = Path.GetTempFileName();
-        await File.WriteAllTextAsync(file, $$"""
+        await ns.ApplyAsync($$"""
             apiVersion: v1
             kind: PersistentVolumeClaim
             metadata: { name: {{name}} }
@@ -131,8 +130,6 @@ public sealed class LabNodeTests(LabNamespace ns) : IClassFixture<LabNamespace>
                 volumeMounts: [ { name: data, mountPath: /data } ]
               volumes: [ { name: data, persistentVolumeClaim: { claimName: {{name}} } } ]
             """);
-        await ns.KubectlAsync("create", "-f", file);
-        File.Delete(file);
         await ns.KubectlAsync("wait", $"pod/{name}", "--for=condition=Ready", "--timeout=180s");
         return await GetAsync($"pod/{name}", "{.status.podIP}");
     }

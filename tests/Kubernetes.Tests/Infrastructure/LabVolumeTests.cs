@@ -32,7 +32,7 @@ public sealed class LabVolumeTests(LabNamespace ns) : IClassFixture<LabNamespace
     [LabFact]
     public async Task Claim_WithoutClass_IsBoundWritableAndRemoved()
     {
-        await ApplyAsync(Manifest);
+        await ns.ApplyAsync(Manifest);
         await WaitAsync(async () => await PhaseAsync("pod/writer") == "Succeeded");
         var volume = await ns.KubectlAsync("get", "pvc/data", "-o", "jsonpath={.spec.volumeName}");
         var folder = await Lab.KubectlAsync("get", "pv", volume, "-o", "jsonpath={.spec.local.path}");
@@ -43,20 +43,6 @@ public sealed class LabVolumeTests(LabNamespace ns) : IClassFixture<LabNamespace
 
         await WaitAsync(async () =>
             !Directory.Exists(folder) && (await Lab.TryKubectlAsync("get", "pv", volume)).Exit != 0);
-    }
-
-    private async Task ApplyAsync(string manifest)
-    {
-        var file = Path.GetTempFileName();
-        try
-        {
-            await File.WriteAllTextAsync(file, manifest);
-            await ns.KubectlAsync("apply", "-f", file);
-        }
-        finally
-        {
-            File.Delete(file);
-        }
     }
 
     private Task<string> PhaseAsync(string what) => ns.KubectlAsync("get", what, "-o", "jsonpath={.status.phase}");

@@ -38,27 +38,22 @@ internal sealed class RestrictedUser : IDisposable
     }
 
     /// <summary>Gives the user these rights instead.</summary>
-    public async Task MayAsync(string rules)
-    {
-        var manifest = Path.Combine(_folder, "role.yaml");
-        await File.WriteAllTextAsync(manifest, $$$"""
-            apiVersion: v1
-            kind: ServiceAccount
-            metadata: {name: few}
-            ---
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: Role
-            metadata: {name: few}
-            rules: {{{rules.ReplaceLineEndings(" ")}}}
-            ---
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: RoleBinding
-            metadata: {name: few}
-            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: few}
-            subjects: [{kind: ServiceAccount, name: few, namespace: {{{_place.Name}}} }]
-            """);
-        await _place.KubectlAsync("apply", "-f", manifest);
-    }
+    public Task MayAsync(string rules) => _place.ApplyAsync($$$"""
+        apiVersion: v1
+        kind: ServiceAccount
+        metadata: {name: few}
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: Role
+        metadata: {name: few}
+        rules: {{{rules.ReplaceLineEndings(" ")}}}
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {name: few}
+        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: few}
+        subjects: [{kind: ServiceAccount, name: few, namespace: {{{_place.Name}}} }]
+        """);
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 

@@ -1,5 +1,3 @@
-using RedisInfra.Cli.Common;
-
 namespace Kubernetes.Tests.Reliability;
 
 /// <summary>The cluster heals without a command. A fault loses nothing, or what wasn't replicated yet.</summary>
@@ -90,7 +88,7 @@ public sealed class FaultTests : ClusterTrial
             storage: { nfs: { server: 10.250.0.2, path: /export/{{Project.Namespace}}, size: 100Mi } }
             resources: { cpu: 20m, memory: 128Mi }
             """);
-        var export = Directory.CreateDirectory(Path.Combine(LabScripts.Home, "nfs", "export", Project.Namespace));
+        var export = Directory.CreateDirectory(Path.Combine(Lab.NfsExport, Project.Namespace));
         export.UnixFileMode = export.Parent!.UnixFileMode;
         try
         {

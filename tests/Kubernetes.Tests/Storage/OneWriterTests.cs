@@ -17,7 +17,7 @@ public sealed class OneWriterTests : ProjectFixture
     private static readonly string[] s_servers = ["on-movable", "on-nfs"];
     private static readonly string[] s_pods = [.. s_servers.Select(server => $"{server}-0")];
 
-    private string Export => Path.Combine(LabScripts.Home, "nfs", "export", Project.Namespace);
+    private string Export => Path.Combine(Lab.NfsExport, Project.Namespace);
 
     [LabFact]
     public async Task SecondPodOnAnotherNode_WaitsWhileTheFirstServerRuns_AndThenHasEveryWrite()
@@ -85,10 +85,10 @@ public sealed class OneWriterTests : ProjectFixture
         var firstAddress = firstPods.Single(first => first.Name == pod).Address;
         await using var client = new ProxyClient(firstAddress, Port, password);
         await client.WriteAsync("early", Keys, Poll.Healing);
-        await Poll.UntilAsync(() => WaitsForLeaseAsync(pod), Poll.Healing, () => $"{pod} waits for the lease");
+        await Project.WaitForLogAsync(pod, "another pod holds the lease");
 
         var secondUid = await Project.UidAsync(pod);
-        var folder = server == "on-nfs" ? Export : await MovableVolumeAsync(server);
+        var folder = server == "on-nfs" ? Export : await Project.VolumeAsync(pod, server);
         var renewals = new HashSet<string>();
         var lease = Directory.EnumerateDirectories(folder, "lease", SearchOption.AllDirectories).Single();
         var renewalsUntilExpiry = LeasePlanner.ChecksUntilExpiry * LeasePlanner.CheckInterval
@@ -106,17 +106,5 @@ public sealed class OneWriterTests : ProjectFixture
         var answer = await Project.ShellAsync(pod, "redis-cli PING 2>&1 || :");
         Assert.Contains("Connection refused", answer);
         await client.WriteAsync("late", Keys, Poll.Healing);
-    }
-
-    private async Task<bool> WaitsForLeaseAsync(string pod)
-    {
-        var (_, log) = await Lab.TryKubectlAsync("logs", "-n", Project.Namespace, pod, "-c", "agent");
-        return log.Contains("another pod holds the lease", StringComparison.Ordinal);
-    }
-
-    private async Task<string> MovableVolumeAsync(string server)
-    {
-        var volume = await Project.KubectlAsync("get", "pvc", $"{server}-data", "-o", "jsonpath={.spec.volumeName}");
-        return await Lab.KubectlAsync("get", "pv", volume, "-o", "jsonpath={.spec.local.path}");
     }
 }

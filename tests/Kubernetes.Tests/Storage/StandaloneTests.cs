@@ -1,5 +1,3 @@
-using RedisInfra.Cli.Common;
-
 namespace Kubernetes.Tests.Storage;
 
 /// <summary>
@@ -101,6 +99,6 @@ public sealed class StandaloneTests : ProjectFixture
         public string Labels => $"app.kubernetes.io/instance={Name}";
 
         public string Folder =>
-            Path.Combine(LabScripts.Home, "nfs", "export", Workload == "deployment" ? Name : $"{Name}-0");
+            Path.Combine(Lab.NfsExport, Workload == "deployment" ? Name : $"{Name}-0");
     }
 }

@@ -69,7 +69,9 @@ internal sealed class Charts(CliProject project)
             $"printf '{config}' > /tmp/n.yml; exec nutcracker -c /tmp/n.yml -o /tmp/log");
         await project.KubectlAsync("expose", "deployment", "twemproxy", "--port=22121");
         await project.KubectlAsync("rollout", "status", "deployment/twemproxy");
-        return await SaveAsync("nutcracker.yml", config);
+        var file = Path.Combine(Path.GetDirectoryName(project.StackFile)!, "nutcracker.yml");
+        await File.WriteAllTextAsync(file, config);
+        return file;
     }
 
     public Task<string> CliAsync(string pod, string words) =>
@@ -92,7 +94,7 @@ internal sealed class Charts(CliProject project)
 
     private async Task ApplyAsync(string workload, int pods, string service, params string[] containers)
     {
-        await project.KubectlAsync("apply", "-f", await SaveAsync("chart.yaml", $$"""
+        await project.ApplyAsync($$"""
             ---
             { apiVersion: v1, kind: Secret, metadata: { name: r-redis }, stringData: { redis-password: {{Password}} } }
             {{Service("r-redis-headless", Redis, ", clusterIP: None, publishNotReadyAddresses: true")}}
@@ -105,15 +107,8 @@ internal sealed class Charts(CliProject project)
               { replicas: {{pods}}, serviceName: r-redis-headless, podManagementPolicy: Parallel,
                 selector: { matchLabels: { {{Labels}} } }, template: { metadata: { labels: { {{Labels}} } },
                 spec: { terminationGracePeriodSeconds: 1, containers: [ {{string.Join(", ", containers)}} ] } } }
-            """));
+            """);
         await project.KubectlAsync(
             "wait", $"statefulset/{workload}", $"--for=jsonpath={{.status.readyReplicas}}={pods}", "--timeout=3m");
-    }
-
-    private async Task<string> SaveAsync(string name, string text)
-    {
-        var file = Path.Combine(Path.GetDirectoryName(project.StackFile)!, name);
-        await File.WriteAllTextAsync(file, text);
-        return file;
     }
 }

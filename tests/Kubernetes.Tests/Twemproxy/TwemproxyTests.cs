@@ -1,5 +1,3 @@
-using RedisInfra.Cli.Common;
-
 namespace Kubernetes.Tests.Twemproxy;
 
 /// <summary>The example twemproxy-on-nfs: shards on one NFS export behind two proxies.</summary>
@@ -35,7 +33,7 @@ public sealed class TwemproxyTests : ProjectFixture
     {
         var volume = $"{Project.Namespace}-{_name}-alpha-data";
         await Lab.TryKubectlAsync("delete", "pv", volume, "--wait=false");
-        foreach (var folder in Directory.GetDirectories(Path.Combine(LabScripts.Home, "nfs", "export"), $"{_name}-*"))
+        foreach (var folder in Directory.GetDirectories(Lab.NfsExport, $"{_name}-*"))
             Directory.Delete(folder, recursive: true);
     }
 

@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
-using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Zookeeper;
 
@@ -13,7 +12,7 @@ public abstract class NfsEnsemble : ProjectFixture
     private const int MostServers = 5;
     private const int ClientPort = 2181;
 
-    protected static string Export => Path.Combine(LabScripts.Home, "nfs", "export");
+    protected static string Export => Lab.NfsExport;
 
     /// <summary>All tests share the NFS server, so the names of the folders must be unique.</summary>
     protected string Name { get; } = $"s7-{Guid.NewGuid().ToString("N")[..8]}";

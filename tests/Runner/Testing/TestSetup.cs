@@ -1,4 +1,5 @@
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Common.Tools;
 using RedisInfra.Runner.Lab;
 using Spectre.Console;
 
@@ -45,7 +46,7 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
             return true;
 
         // Where it can't be installed, its test says what that means.
-        if (!IsOnPath("shellcheck"))
+        if (!SearchPath.Has("shellcheck"))
             await LabScripts.RunAsync("packages.sh", ["shellcheck"], null, cancellationToken);
 
         if (!await InstallServersAsync(cancellationToken))
@@ -69,16 +70,17 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
     /// <summary>Also newer versions, where possible. Elsewhere, the tests that need those are skipped.</summary>
     private async Task<bool> InstallServersAsync(CancellationToken cancellationToken)
     {
-        string[] files = ["redis-server", "redis-cli", "nutcracker", "haproxy", "/usr/lib/redis/modules/redisearch.so"];
+        string[] programs = ["redis-server", "redis-cli", "nutcracker", "haproxy"];
         string[] packages = ["redis-server", "redis-tools", "nutcracker", "haproxy", "redis-redisearch"];
-        if (!files.All(IsOnPath)
+        var isInstalled = programs.All(SearchPath.Has) && File.Exists("/usr/lib/redis/modules/redisearch.so");
+        if (!isInstalled
             && await LabScripts.RunAsync("packages.sh", packages, console.WriteLine, cancellationToken)
                 != ExitCodes.Done)
         {
             return false;
         }
 
-        if (!OperatingSystem.IsLinux() || !Environment.IsPrivilegedProcess || !IsOnPath("apt-get"))
+        if (!OperatingSystem.IsLinux() || !Environment.IsPrivilegedProcess || !SearchPath.Has("apt-get"))
             return true;
         var lines = new List<string>();
         if (await LabScripts.RunAsync("servers.sh", ["get"], lines.Add, cancellationToken) != ExitCodes.Done)
@@ -89,9 +91,4 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
 
         return true;
     }
-
-    /// <summary>For a full path: whether that file exists.</summary>
-    private static bool IsOnPath(string program) =>
-        (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-        .Any(folder => File.Exists(Path.Combine(folder, program)));
 }
