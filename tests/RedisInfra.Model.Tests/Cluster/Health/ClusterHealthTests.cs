@@ -1,0 +1,37 @@
+using RedisInfra.Model.Cluster.Health;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Tests.Cluster.Formation;
+
+namespace RedisInfra.Model.Tests.Cluster.Health;
+
+public sealed class ClusterHealthTests
+{
+    private static readonly Member[] s_members =
+        [.. Enumerable.Range(0, 3).Select(shard => new Member($"m-{shard}", shard, 0, "127.0.0.1", 7000 + shard))];
+
+    [Fact]
+    public void Check_SlotsHaveNoOwnerAndAllMembersAnswer_SaysThatNoMemberOwnsThem() =>
+        Assert.Equal("no member owns slots 10001-16383", DescribeUncoveredSlots(ObservePartlyCovered()));
+
+    [Fact]
+    public void Check_SilentMemberMayOwnTheMissingSlots_OnlySpeaksOfThoseThatAnswer()
+    {
+        var silent = new NodeView.Silent(s_members[2], SilentReason.Unreachable, "timeout");
+        var observed = new ObservedCluster(ObservePartlyCovered().Views.SetItem(2, silent));
+
+        Assert.Equal("no member that answers owns slots 10001-16383", DescribeUncoveredSlots(observed));
+    }
+
+    private static ObservedCluster ObservePartlyCovered()
+    {
+        var cluster = new SimulatedCluster(DesiredCluster.Of("cache", s_members, 15000));
+        cluster["m-0"].Slots = SlotSet.Parse("0-5000");
+        cluster["m-1"].Slots = SlotSet.Parse("5001-10000");
+        return cluster.Observe();
+    }
+
+    private static string DescribeUncoveredSlots(ObservedCluster observed) =>
+        ClusterHealth.Check(observed).Single(finding => finding.Code == HealthCode.SlotsUncovered).What;
+}
