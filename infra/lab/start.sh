@@ -121,7 +121,7 @@ start_nfs() {
 }
 
 refuse_clashes
-stage "starting the control plane"
+alive kube-apiserver || stage "starting the control plane"
 has_hub || make_hub
 make_control_plane_identities
 remember_sysctls
@@ -131,7 +131,7 @@ start_nfs
 
 [ -n "$(all_nodes)" ] || for node in "${FIRST_NODES[@]}"; do create_node "$node"; done
 mapfile -t nodes < <(all_nodes)
-stage "starting the nodes ${nodes[*]}"
+stage "bringing up the nodes ${nodes[*]}"
 for node in "${nodes[@]}"; do
   boot "$node"
   heal "$node"

@@ -11,6 +11,7 @@ namespace RedisInfra.Agent;
 internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
 {
     private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_readsGateWithin = TimeSpan.FromSeconds(10);
 
     private CertificateRotation? _certificates = StateFile.Read(StateFile.Default.CertificateRotation);
     private AgentStatus _status = new(false, "the agent has just started");
@@ -25,7 +26,7 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
 
     private static TimeProvider Time => TimeProvider.System;
 
-    /// <summary>Only read when a server starts: a pod on trial has no number, and starts none.</summary>
+    /// <summary>Only read when a server starts: a test pod has no number, and starts none.</summary>
     private static int Ordinal => int.Parse(Pod.Name.Split('-')[^1], CultureInfo.InvariantCulture);
 
     public override async Task RunAsync() => await await Task.WhenAny(
@@ -87,8 +88,7 @@ internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
         Gate.Send("start");
         _startedAt = Time.GetTimestamp();
         // The files are the server's from now on, so no further step may begin while the script reads the line.
-        for (var tries = 0; tries < 100 && Gate.IsWatched; tries++)
-            await Task.Delay(WhileWaiting);
+        await Poll.UntilAsync(() => !Gate.IsWatched, s_readsGateWithin);
         return WhileServing;
     }
 

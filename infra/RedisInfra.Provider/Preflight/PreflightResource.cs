@@ -55,8 +55,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     /// </summary>
     public override DiffResponse Diff(DiffRequest request)
     {
-        var old = ForcedUpdate.Baseline(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs);
-        var changed = PropertyValues.Changes(old, request.NewInputs);
+        var changed = PropertyValues.Changes(BaselineOf(request), request.NewInputs);
         changed.Remove(PreflightInputs.UnreadyName);
         return new DiffResponse { Changes = changed.Count > 0, Diffs = changed };
     }

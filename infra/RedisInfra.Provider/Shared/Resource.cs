@@ -59,7 +59,7 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
 
     /// <summary>Every changed input is an update; another namespace is a replacement.</summary>
     public virtual DiffResponse Diff(DiffRequest request) =>
-        PropertyValues.Difference(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs, Schema.Identity);
+        PropertyValues.Difference(BaselineOf(request), request.NewInputs, Schema.Identity);
 
     public virtual async Task<CreateResponse> CreateAsync(CreateRequest request, CancellationToken cancellationToken)
     {
@@ -127,6 +127,10 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
 
     /// <summary>Engines that send no old inputs send them among the outputs.</summary>
     protected PropertyBag OldOf(PropertyBag inputs, PropertyBag outputs) => inputs.IsEmpty ? InputsIn(outputs) : inputs;
+
+    /// <summary>The old inputs that a diff compares with. See <see cref="ForcedUpdate"/>.</summary>
+    protected PropertyBag BaselineOf(DiffRequest request) =>
+        ForcedUpdate.Baseline(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs);
 
     protected PropertyBag InputsIn(PropertyBag outputs) =>
         outputs.RemoveRange(outputs.Keys.Except(Schema.Inputs));
