@@ -38,7 +38,7 @@ public static class DataRules
         return [.. risks.OfType<Risk>()];
     }
 
-    /// <summary>What a change of the engine, or one that can't be taken back, does; null for any other.</summary>
+    /// <summary>What a change of the engine, or one that can't be rolled back, does; null for any other.</summary>
     public static string? Conversion(DeclaredServers declared, IEnumerable<RunningServer> servers) => (
         from one in Answered(servers)
         where one.Server.Restarts && !StartsEmpty(declared, one.Server)
@@ -46,7 +46,7 @@ public static class DataRules
         where versions is ({ } now, { } next) && next.CanRead(now)
             && (next.IsValkey != now.IsValkey || !now.CanRead(next))
         select $"{versions.Now} becomes {versions.Next}, with its keys" + (versions.Now.CanRead(versions.Next) ? ""
-            : $". That can't be taken back: {versions.Now} can't read the new files")).FirstOrDefault();
+            : $". That can't be rolled back: {versions.Now} can't read the new files")).FirstOrDefault();
 
     /// <summary>The servers that restart although they don't say what they hold, with the reason.</summary>
     public static IEnumerable<(string Name, string Why)> Unasked(IEnumerable<RunningServer> servers) =>
@@ -118,9 +118,9 @@ public static class DataRules
         }
 
         var (why, fix) = pods.Any(pod => pod.IsEphemeral)
-            ? ("neither a volume nor a replica has them", "Take the change back, or add replicas first")
+            ? ("neither a volume nor a replica has them", "Roll back the change, or add replicas first")
             : !declared.IsOnVolume
-            ? ("without persistence, no restart keeps them", "Take the change back, or add replicas first")
+            ? ("without persistence, no restart keeps them", "Roll back the change, or add replicas first")
             : ("the server fails to save them, or doesn't answer",
                 "Make sure that it answers, and that its volume has room");
         return new(RiskKind.Loss, new(

@@ -6,7 +6,7 @@ public enum ServerKind
     /// <summary>A server without replication.</summary>
     Server,
 
-    /// <summary>A server that is only started on trial. No client can connect.</summary>
+    /// <summary>The empty server in a test pod. No client can connect.</summary>
     Trial,
 
     /// <summary>The master or a replica of a Sentinel set.</summary>

@@ -116,7 +116,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
             return new(ServerStep.Open, "the append-only file is complete");
         // Redis tries again by itself.
         return Wait(info.Text("aof_last_bgrewrite_status") == "ok" ? "the server writes its first append-only file"
-            : "the server can't write its first append-only file. Make room on the volume, or take the change back");
+            : "the server can't write its first append-only file. Make room on the volume, or roll back the change");
     }
 
     private static ServerDecision ToSnapshot(InfoText info, DataFiles files)
@@ -130,7 +130,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
         {
             return new(
                 ServerStep.Snapshot,
-                "the server can't write a snapshot. Make room on the volume, or take the change back");
+                "the server can't write a snapshot. Make room on the volume, or roll back the change");
         }
 
         if (info.Number("rdb_saves") == 0)

@@ -19,11 +19,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     private const int MaxNamed = 4;
 
     /// <summary>Pods that must restart, and work on data folders, force an update.</summary>
-    public override DiffResponse Diff(DiffRequest request)
-    {
-        var old = ForcedUpdate.Baseline(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs);
-        return PropertyValues.Difference(old, request.NewInputs);
-    }
+    public override DiffResponse Diff(DiffRequest request) =>
+        PropertyValues.Difference(BaselineOf(request), request.NewInputs);
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, DataCheckInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
@@ -60,11 +57,11 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         PropertyBag bag, DataCheckInputs? inputs) =>
         [("allowsLoss", new(inputs?.Consent?.AllowsEmptyRestart ?? false))];
 
-    /// <summary>Looks again, because a check goes on without an answer, and may not start a server on trial.</summary>
+    /// <summary>Looks again, because a check goes on without an answer, and may not start a test pod.</summary>
     protected override async Task RunAsync(Change<DataCheckInputs> change, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        var progress = new Progress<string>(text => log.Progress(change.Urn, $"trial: {text}"));
+        var progress = new Progress<string>(text => log.Progress(change.Urn, $"test pod: {text}"));
         await using var review = await RestartReview.OpenAsync(environment, change.Inputs, either.Token);
         var restart = await review.LookAsync(change.Old, either.Token);
         Refuse(restart.Risks);
@@ -168,7 +165,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         if (DataRules.Conversion(restart.Inputs.Servers, restart.Servers) is { } conversion)
             await log.InfoAsync(urn, EffectKind.Data, conversion);
         if (restart.Open is { } open)
-            await log.InfoAsync(urn, EffectKind.Unknown, $"up finds out on trial, before any restart, {open}");
+            await log.InfoAsync(urn, EffectKind.Unknown, $"a test pod shows, before any restart, {open}");
         await log.UncheckedAsync(urn, restart.Gaps);
     }
 

@@ -22,7 +22,7 @@ internal static class PodRules
     public static Risk? Refused(string subject, KubeException refusal) =>
         refusal.Message.Contains("exceeded quota", StringComparison.Ordinal) ? null : new(RiskKind.Doubt, new(
             "RI4810", subject, What, $"Kubernetes would refuse the new ones: {refusal.Message.TrimEnd('.')}",
-            "Correct the settings of the pods, or take the change back"));
+            "Correct the settings of the pods, or roll back the change"));
 
     /// <summary>The first quota that has no room for the new pods when the old ones are gone.</summary>
     public static Risk? Quota(
@@ -80,7 +80,7 @@ internal static class PodRules
         var why = usable.Count == 0 ? "no node takes them: none has their labels without a taint that keeps them away"
             : $"each would need {Both(Needed)}, and the largest node has "
                 + Both(name => usable.Max(node => Size(node, name)));
-        return new(RiskKind.Doubt, new("RI4812", subject, What, why, "Add such a node first, or take the change back"));
+        return new(RiskKind.Doubt, new("RI4812", subject, What, why, "Add such a node first, or roll back the change"));
 
         decimal Needed(string name) => declared.Total(declared.Spec, "requests", name);
 

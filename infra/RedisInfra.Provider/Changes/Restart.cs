@@ -24,7 +24,7 @@ internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IRe
     public IReadOnlyList<Unchecked> Gaps { get; init; } = [];
 
     /// <summary>
-    /// Whether a server is started on trial first. It is when servers stop for an image or an agent that never ran
+    /// Whether a test pod runs first. It does when servers stop for an image or an agent that never ran
     /// here, for another way to pull, or for other modules or additions to the pod; and when the only copy stops for
     /// another redis.conf.
     /// </summary>

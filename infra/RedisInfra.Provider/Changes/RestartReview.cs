@@ -107,9 +107,9 @@ internal sealed class RestartReview(
         if (failure is not null)
         {
             Risk failed = new(RiskKind.Doubt, new(
-                "RI4813", inputs.Subject, "a server with the new image, agent and settings was started on trial",
+                "RI4813", inputs.Subject, "a test pod with the new image, agent and settings was started",
                 $"that failed: {failure.TrimEnd('.')}",
-                "Correct the cause, or take the change back. If it also changes passwords, the servers have the new "
+                "Correct the cause, or roll back the change. If it also changes passwords, the servers have the new "
                 + "ones already, and the binding Secrets get them when up succeeds"));
             return restart with { Risks = [failed] };
         }

@@ -29,7 +29,7 @@ public sealed class TrialPodTests : ProjectFixture
 
         // This image has no Redis, and its name tells no version.
         Declare($"image: {Images.RedisExporter}");
-        (await Project.RunAsync("up", "--yes")).Failed("unknown: q: up finds out on trial", "RI4813 ");
+        (await Project.RunAsync("up", "--yes")).Failed("unknown: q: a test pod shows", "RI4813 ");
         Declare("image: docker.io/lab/missing:1");
         (await Project.UpAsync()).Failed("RI4813 ", "can't be pulled");
         Declare($"{OldImage}\n{FailingInitContainer}");

@@ -20,7 +20,7 @@ public sealed class OlderRedisToValkeyTests : ProjectFixture
         Project.WriteDeployments(Stack(_ => Valkey));
         var preview = (await Project.RunAsync("preview")).Succeeded().Output;
         foreach (var name in Names)
-            Assert.Matches($"{name}.*Redis {RedisVersion(name)} becomes Valkey 9.1.*can't be taken back", preview);
+            Assert.Matches($"{name}.*Redis {RedisVersion(name)} becomes Valkey 9.1.*can't be rolled back", preview);
         (await Project.UpAsync()).Succeeded();
         await applications.GoOnAsync();
 

@@ -159,8 +159,8 @@ public sealed class DataRulesTests
 
     [Theory]
     [InlineData("7.2", "valkey 8.1", "Redis 7.2 becomes Valkey 8.1, with its keys")]
-    [InlineData("7.2", "valkey 9.1", "Redis 7.2 becomes Valkey 9.1, with its keys. That can't be taken back: Redis 7.2 "
-        + "can't read the new files")]
+    [InlineData("7.2", "valkey 9.1", "Redis 7.2 becomes Valkey 9.1, with its keys. That can't be rolled back: "
+        + "Redis 7.2 can't read the new files")]
     [InlineData("7.4", "8.2", null)]
     [InlineData("7.4", "valkey 9.1", null)]
     public void Conversion_OtherVersion_SaysWhetherThereIsAWayBack(string runs, string declared, string? text) =>
