@@ -13,6 +13,13 @@ alive kube-apiserver || refuse RI6005 1 "the lab isn't running. Run redisinfra l
 [[ $operation == add || $operation == remove ]] || node_exists "$node" \
   || refuse RI6005 2 "the lab has no $node. Its nodes are: $(all_nodes | xargs)."
 
+if [[ $operation == add && $# -gt 0 ]]; then
+  [[ $1 =~ ^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$ ]] \
+    || refuse RI6005 2 "\"$1\" is no name for a zone. Use lowercase letters, digits and hyphens."
+  ! node_exists "$node" || [ "$(zone_of "$node")" = "$1" ] \
+    || refuse RI6005 2 "$node already exists in $(zone_of "$node"). Use another name, or remove the node first."
+fi
+
 case $operation in
   off)
     power_off "$node"
@@ -22,19 +29,21 @@ case $operation in
     node_exists "$node" || create_node "$node" "$@"
     boot "$node"
     is_cut "$node" || wait_until_ready "$node"
-    stage "$node is on, in $(< "$CLUSTER/nodes/$node/zone")"
+    stage "$node is on, in $(zone_of "$node")"
     ;;
   cut)
     alive "$node" || refuse RI6005 1 "$node is off, so it has no link to cut. Run redisinfra lab node on $node."
     for target; do cut_off "$node" "$target"; done
-    stage "$node is cut off from: $*"
+    stage "$node is cut off from: $(cuts_of "$node")"
     ;;
   heal)
     heal "$node"
     stage "$node is not cut off"
     ;;
   remove)
+    result="is removed, with the files of its volumes. Their PVs and PVCs remain"
+    node_exists "$node" || result="doesn't exist"
     remove_node "$node"
-    stage "$node is removed, with its volumes"
+    stage "$node $result"
     ;;
 esac

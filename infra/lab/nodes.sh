@@ -11,6 +11,7 @@ node_address() { echo "${NODE_NET%.*}.1$(node_number "$1")"; }
 node_pods() { echo "${POD_NET%.*.*}.$(node_number "$1").0/24"; }
 
 node_exists() { [ -s "$CLUSTER/nodes/$1/zone" ]; }
+zone_of() { cat "$CLUSTER/nodes/$1/zone"; }
 
 all_nodes() {
   local node
@@ -139,6 +140,7 @@ RULES
 }
 
 is_cut() { inside "$HUB-$1" nft list table ip cut > /dev/null 2>&1; }
+cuts_of() { inside "$HUB-$1" nft list table ip cut | sed -n 's/.*chain \(.*\)-in .*/\1/p' | xargs; }
 
 heal() { ! is_cut "$1" || inside "$HUB-$1" nft delete table ip cut; }
 
@@ -147,5 +149,5 @@ remove_node() {
   power_off "$1"
   lab_kubectl delete node "$1" --ignore-not-found > /dev/null
   unmount_below "$VOLUMES/$1"
-  rm -rf --one-file-system "${CLUSTER:?}/nodes/$1" "${VOLUMES:?}/$1"
+  rm -rf --one-file-system "${CLUSTER:?}/nodes/$1" "${VOLUMES:?}/$1" "${PKI:?}/$1".*
 }

@@ -15,7 +15,7 @@ node_state() {
   if ! alive "$1"; then
     echo off
   elif is_cut "$1"; then
-    echo "on, cut off from $(inside "$HUB-$1" nft list table ip cut | grep -oP 'chain \K\w+(?=-in)' | xargs)"
+    echo "on, cut off from $(cuts_of "$1")"
   else
     echo on
   fi
@@ -32,5 +32,5 @@ echo "missing    ${missing[*]:-none}"
 is_up || exit 1
 echo "kubeconfig $L/kubeconfig"
 for node in $(all_nodes); do
-  echo "$node     $(< "$CLUSTER/nodes/$node/zone"), $(node_address "$node"), $(node_state "$node")"
+  echo "$node     $(zone_of "$node"), $(node_address "$node"), $(node_state "$node")"
 done
