@@ -34,12 +34,10 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
         {
             var trx = Path.Combine(folder.FullName, "results.trx");
             var lines = new List<string>();
-            // Unit tests run beside tests with real servers, whose timeouts must not expire for lack of a processor.
-            var niceness = suite == Suite.Unit ? "5" : "0";
             var exit = await Child.RunAsync(
-                "nice",
+                "env",
                 [
-                    "-n", niceness, "env", .. s_variables, DotNet.Program,
+                    .. s_variables, DotNet.Program,
                     "test", .. suite.FindProjects(root).Select(AssemblyIn), "--filter", filter,
                     "--logger", "console;verbosity=normal", "--logger", $"trx;LogFileName={trx}",
                     "--results-directory", folder.FullName, .. HangOptions(), "--", "RunConfiguration.MaxCpuCount=0",

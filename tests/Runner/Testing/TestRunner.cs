@@ -52,21 +52,13 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
         ranked.IsChanged ? $"{ranked.Feature.Name} (changed)" : ranked.Feature.Name;
 
     /// <summary>
-    /// Unit tests use the processors while the other tests wait for their servers. The lab tests come after the Redis
-    /// tests, because starting pods makes the clients of those tests time out on two cores.
+    /// Each suite keeps two cores busy. Side by side, they end no sooner, and their clients and builds time out.
     /// </summary>
     private async Task RunPlanAsync(TestPlan plan, CancellationToken cancellationToken)
     {
-        var lanes = await Task.WhenAll(RunInOrderAsync(Suite.Unit), RunInOrderAsync(Suite.Redis, Suite.Lab));
-        _results.AddRange(lanes.SelectMany(results => results));
-
-        async Task<List<SuiteResult>> RunInOrderAsync(params Suite[] suites)
-        {
-            var results = new List<SuiteResult>();
-            foreach (var suite in suites.Where(plan.Filters.ContainsKey))
-                results.Add(await RunSuiteAsync(plan, suite, cancellationToken));
-            return results;
-        }
+        Suite[] fastestFirst = [Suite.Unit, Suite.Redis, Suite.Lab];
+        foreach (var suite in fastestFirst.Where(plan.Filters.ContainsKey))
+            _results.Add(await RunSuiteAsync(plan, suite, cancellationToken));
     }
 
     private async Task<SuiteResult> RunSuiteAsync(TestPlan plan, Suite suite, CancellationToken cancellationToken)
