@@ -67,8 +67,7 @@ internal abstract class WorkloadLane(string name, LaneContext context)
             {
                 return await send().WaitAsync(context.Options.OperationTimeout, context.Time, cancellationToken);
             }
-            catch (RedisServerException exception) when (
-                IsNotDone(exception) && tries < context.Options.MaxRetries)
+            catch (RedisException exception) when (IsNotDone(exception) && tries < context.Options.MaxRetries)
             {
                 Ledger.Retry();
                 await Task.Delay(RetryPause(tries), context.Time, cancellationToken);
@@ -84,7 +83,7 @@ internal abstract class WorkloadLane(string name, LaneContext context)
         TimeSpan.FromMilliseconds(Math.Min(1 + (tries / RetriesForEachMs), MaxRetryPauseMs));
 
     /// <summary>The server said where else to ask, or to ask later, and did nothing.</summary>
-    private static bool IsNotDone(RedisServerException exception) =>
+    private static bool IsNotDone(RedisException exception) =>
         exception.Message.StartsWith("TRYAGAIN", StringComparison.Ordinal)
         || exception.Message.Contains("is not reachable at this point of time", StringComparison.Ordinal);
 }
