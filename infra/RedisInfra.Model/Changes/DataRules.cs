@@ -204,7 +204,8 @@ public static class DataRules
                 $"the new image has {version}, which can neither read its files nor be its replica (RDB format "
                 + $"{found.Holds.Version!.Format})",
                 $"Keep {found.Holds.Version}, or use a newer version of it. For {version}, declare another "
-                + "deployment, stop the writers, and restore a backup of this one into it"))
+                + "deployment, stop the writers, and restore a backup of this one into it, with restore.serverImage "
+                + "set to the current image"))
             : null;
 
     private static Risk? Databases(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) =>

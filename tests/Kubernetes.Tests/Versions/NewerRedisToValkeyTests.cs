@@ -1,3 +1,4 @@
+using RedisInfra.Components;
 using static Kubernetes.Tests.Harness.SmallDeployment;
 
 namespace Kubernetes.Tests.Versions;
@@ -26,7 +27,8 @@ public sealed class NewerRedisToValkeyTests : BackupLab
         Project.WriteDeployments($$"""
             orders: { {{server}} }
             moved: { {{server}}, {{Valkey}},
-              restore: { from: { claim: { name: backups, folder: orders } }, backup: latest } }
+              restore: { from: { claim: { name: backups, folder: orders } }, backup: latest,
+                serverImage: "{{Images.Redis}}" } }
             """);
         (await Project.UpAsync()).Succeeded();
         await Project.HasTypedKeysAsync("moved-0");
