@@ -14,8 +14,11 @@ internal sealed class ZookeeperWorkload : IAsyncDisposable
     private long _longestTicks;
     private int _acknowledged;
 
-    private ZookeeperWorkload(ZookeeperClient client) =>
-        (_client, _running) = (client, Task.Run(RunAsync));
+    private ZookeeperWorkload(ZookeeperClient client)
+    {
+        _client = client;
+        _running = Task.Run(RunAsync);
+    }
 
     /// <summary>The last number that was acknowledged.</summary>
     public int Acknowledged => Volatile.Read(ref _acknowledged);
