@@ -83,7 +83,7 @@ public sealed class ReadinessTests(LabNamespace ns, ITestOutputHelper output)
     {
         var failed = await FailAsync(Manifests.StatefulSet("image", image: "localhost:1/none:1"));
         AssertReason(failed, ReasonKind.ImagePull, "image \"localhost:1/none:1\" can't be pulled: ",
-            "connection refused");
+            "the lab has no registry");
         Assert.False(failed.IsTimeout);
     }
 
