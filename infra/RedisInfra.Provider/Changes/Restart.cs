@@ -24,9 +24,9 @@ internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IRe
     public IReadOnlyList<Unchecked> Gaps { get; init; } = [];
 
     /// <summary>
-    /// Whether a test pod runs first. It does when servers stop for an image or an agent that never ran
-    /// here, for another way to pull, or for other modules or additions to the pod; and when the only copy stops for
-    /// another redis.conf.
+    /// Whether a test pod runs first. It does when servers stop for an image or an agent that never ran here, for
+    /// another way to pull, or for other modules or additions to the pod; and when the only copy stops for another
+    /// redis.conf.
     /// </summary>
     public bool NeedsTrial => Pods.Any(PodDiagnosis.IsReady) && (HasNewImage || HasNewAgent || HasOtherPull
         || HasOtherModules || (Old is not null && Old.Pod.Additions != Inputs.Pod.Additions)
