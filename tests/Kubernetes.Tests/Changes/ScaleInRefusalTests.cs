@@ -43,7 +43,8 @@ public sealed class ScaleInRefusalTests : ProjectFixture
     {
         Declare(clusterShards: 4, poolShards: 2);
         (await Project.UpAsync()).Succeeded();
-        foreach (var lastShard in (string[])["shards-3-0", "pool-a-1"])
+        // The tag {a} belongs to these shards. In the pool, that depends on the names of the servers.
+        foreach (var lastShard in (string[])["shards-3-0", "q-a-1"])
         {
             await Project.RedisAsync(lastShard, """
                 -c EVAL "for i = 1, 5000 do redis.call('SET', KEYS[1] .. i, 1) end
@@ -54,7 +55,7 @@ public sealed class ScaleInRefusalTests : ProjectFixture
         Declare(clusterShards: 3, poolShards: 2);
         (await Project.RunAsync("preview")).Refused("RI3217 ", "key {a}big at shards-3-0 takes");
         Declare(clusterShards: 4, poolShards: 1);
-        (await Project.RunAsync("preview")).Refused("RI3217 ", "key {a}big at pool-a-1 takes");
+        (await Project.RunAsync("preview")).Refused("RI3217 ", "key {a}big at q-a-1 takes");
 
         void Declare(int clusterShards, int poolShards) => Project.WriteDeployments($$"""
             shards:
@@ -63,7 +64,7 @@ public sealed class ScaleInRefusalTests : ProjectFixture
               shards: {{clusterShards}}
               replicasPerShard: 0
               resources: { cpu: 10m, memory: 256Mi }
-            pool:
+            q:
               topology: twemproxy
               image: {{Lab.OldRedisImage}}
               pools: { a: { shards: {{poolShards}}, resources: { cpu: 10m, memory: 256Mi } } }
