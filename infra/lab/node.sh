@@ -14,8 +14,6 @@ alive kube-apiserver || refuse RI6005 1 "the lab isn't running. Run redisinfra l
   || refuse RI6005 2 "the lab has no $node. Its nodes are: $(all_nodes | xargs)."
 
 if [[ $operation == add && $# -gt 0 ]]; then
-  [[ $1 =~ ^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$ ]] \
-    || refuse RI6005 2 "\"$1\" is no name for a zone. Use lowercase letters, digits and hyphens."
   ! node_exists "$node" || [ "$(zone_of "$node")" = "$1" ] \
     || refuse RI6005 2 "$node already exists in $(zone_of "$node"). Use another name, or remove the node first."
 fi

@@ -1,11 +1,12 @@
 using System.CommandLine;
+using System.Text.RegularExpressions;
 using RedisInfra.Cli.Common;
 using Spectre.Console;
 
 namespace RedisInfra.Runner.Lab;
 
 /// <summary><c>redisinfra lab node off | on | cut | heal | add | remove</c>.</summary>
-internal sealed class NodeCommands(IAnsiConsole console)
+internal sealed partial class NodeCommands(IAnsiConsole console)
 {
     public Command Create() => new("node", "Power off, cut off, add or remove a node of the lab.")
     {
@@ -41,6 +42,11 @@ internal sealed class NodeCommands(IAnsiConsole console)
         {
             Description = "The node's zone. By default, nodes take zone-a, zone-b and zone-c in turn.",
         };
+        zone.Validators.Add(result =>
+        {
+            if (result.GetValueOrDefault<string?>() is { } name && !ZoneName().IsMatch(name))
+                result.AddError($"\"{name}\" is no name for a zone. Use lowercase letters, digits and hyphens.");
+        });
         var command = Operation(
             "add", "Create another node.", (node, parsed, token) => node.AddAsync(parsed.GetValue(zone), token));
         command.Add(zone);
@@ -55,4 +61,7 @@ internal sealed class NodeCommands(IAnsiConsole console)
         command.SetAction((parsed, token) => run(new(parsed.GetRequiredValue(node), console.WriteLine), parsed, token));
         return command;
     }
+
+    [GeneratedRegex("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$")]
+    private static partial Regex ZoneName();
 }
