@@ -18,10 +18,6 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 {
     private const int MaxNamed = 4;
 
-    /// <summary>Pods that must restart, and work on data folders, force an update.</summary>
-    public override DiffResponse Diff(DiffRequest request) =>
-        PropertyValues.Difference(BaselineOf(request), request.NewInputs);
-
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, DataCheckInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
     {

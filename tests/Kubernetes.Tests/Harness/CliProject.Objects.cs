@@ -102,15 +102,10 @@ internal sealed partial class CliProject
     }
 
     /// <summary>Creates a small PVC, for example as the target of backups.</summary>
-    public Task CreateClaimAsync(string name)
-    {
-        var claim = JsonNode.Parse($$"""
-            { "apiVersion": "v1", "kind": "PersistentVolumeClaim",
-              "metadata": { "name": "{{name}}", "namespace": "{{Namespace}}" },
-              "spec": { "accessModes": ["ReadWriteOnce"], "resources": { "requests": { "storage": "100Mi" } } } }
-            """)!;
-        return SendAsync(_api.ApplyAsync(claim.AsObject(), null, CancellationToken.None));
-    }
+    public Task CreateClaimAsync(string name) => ApplyAsync($$"""
+        { "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": { "name": "{{name}}" },
+          "spec": { "accessModes": ["ReadWriteOnce"], "resources": { "requests": { "storage": "100Mi" } } } }
+        """);
 
     /// <summary>The folder of a pod's volume on this machine.</summary>
     public async Task<string> VolumeAsync(string pod, string deployment = Deployment)

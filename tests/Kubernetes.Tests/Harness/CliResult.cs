@@ -6,38 +6,39 @@ internal sealed record CliResult(int Exit, string Output)
     /// <summary>The code with which a refused change can be allowed.</summary>
     public string Consent => Output.Split(' ').First(word => word.StartsWith("change-", StringComparison.Ordinal));
 
-    /// <summary>Errors come first, because the runner shows only the beginning of a failure while it runs.</summary>
-    private string Report
-    {
-        get
-        {
-            var errors = Output.Split('\n').Where(line => line.TrimStart().StartsWith("error: "));
-            return string.Join('\n', [$"exit code {Exit}:", .. errors, Output]);
-        }
-    }
-
     public CliResult Succeeded()
     {
-        Assert.True(Exit == 0, Report);
+        Require(Exit == 0, "the command failed");
         return this;
     }
 
     public CliResult Failed(params string[] says)
     {
-        Assert.True(Exit != 0, Report);
+        Require(Exit != 0, "the command succeeded");
         return Says(says);
     }
 
     /// <summary>What was asked for can't be; nothing was touched.</summary>
     public CliResult Refused(params string[] says)
     {
-        Assert.True(Exit == 2, Report);
+        Require(Exit == 2, "the command wasn't refused");
         return Says(says);
     }
 
     public CliResult Says(params string[] texts)
     {
-        Assert.All(texts, text => Assert.True(Output.Contains(text), $"no \"{text}\" after {Report}"));
+        foreach (var text in texts)
+            Require(Output.Contains(text), $"the output lacks \"{text}\"");
         return this;
+    }
+
+    private void Require(bool condition, string problem)
+    {
+        if (condition)
+            return;
+
+        // Errors come first, because the runner shows only the beginning of a failure while it runs.
+        var errors = Output.Split('\n').Where(line => line.TrimStart().StartsWith("error: "));
+        Assert.Fail(string.Join('\n', [$"{problem}; exit code {Exit}:", .. errors, Output]));
     }
 }

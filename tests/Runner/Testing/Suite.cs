@@ -18,6 +18,8 @@ internal sealed class Suite
 
     public static Suite Lab { get; } = new("lab tests", "Kubernetes.Tests");
 
+    public static IReadOnlyList<Suite> FastestFirst { get; } = [Unit, Redis, Lab];
+
     public string Name { get; }
 
     /// <summary>The folders of its projects.</summary>

@@ -56,8 +56,7 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
     /// </summary>
     private async Task RunPlanAsync(TestPlan plan, CancellationToken cancellationToken)
     {
-        Suite[] fastestFirst = [Suite.Unit, Suite.Redis, Suite.Lab];
-        foreach (var suite in fastestFirst.Where(plan.Filters.ContainsKey))
+        foreach (var suite in Suite.FastestFirst.Where(plan.Filters.ContainsKey))
             _results.Add(await RunSuiteAsync(plan, suite, cancellationToken));
     }
 
