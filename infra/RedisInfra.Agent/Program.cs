@@ -1,18 +1,18 @@
-using System.Globalization;
 using RedisInfra.Agent;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Servers;
 
+var pod = CurrentPod.Instance;
 switch (args)
 {
     case [PodLayout.FolderCommand, var mount, var folder, var place]:
         return NfsFolder.Create(mount, folder, place);
     case [PodLayout.GateCommand]:
-        Linux.CreatePipe(Pod.PathOf(PodLayout.Gate));
+        SystemCalls.CreatePipe(pod.PathOf(PodLayout.Gate));
         return 0;
     case [PodLayout.LeaveCommand]:
-        await File.WriteAllBytesAsync(Pod.PathOf(PodLayout.Leaving), []);
+        pod.Files.WriteEmpty(pod.PathOf(PodLayout.Leaving));
         return 0;
     case [BackupLayout.RunCommand]:
         return await BackupCommand.RunAsync(BackupRun.RunAsync);
@@ -30,46 +30,29 @@ switch (args)
     case [BackupLayout.RestoreCommand]:
         return await BackupCommand.RunAsync(RestoreRun.RunAsync);
     case [PodLayout.InspectCommand]:
-        return await RunAsync(new InspectionSupervisor());
+        return await RunAsync(pod, new InspectionSupervisor(pod));
     case [var command] when Enum.TryParse(command, ignoreCase: true, out ServerKind kind):
-        Directory.CreateDirectory(Pod.PathOf(PodLayout.TlsFolder));
-        Linux.CreatePipe(Pod.PathOf(PodLayout.Gate));
-        // A test pod has the variables of the declared pod, but none of its volumes.
-        var folders = kind == ServerKind.Trial ? [] : OwnedFolder.FindAll();
-        return await RunAsync(
-            folders.Count == 0 ? Supervise(kind) : new FolderSupervisor(kind, folders, () => Supervise(kind)));
+        pod.Files.CreateFolder(pod.PathOf(PodLayout.TlsFolder));
+        SystemCalls.CreatePipe(pod.PathOf(PodLayout.Gate));
+        return await RunAsync(pod, Supervisors.Create(pod, kind));
     default:
         await Console.Error.WriteLineAsync(
             "This program only runs in the pods of RedisInfra: see docs/explanation/agent.md.");
         return 2;
 }
 
-static Supervisor Supervise(ServerKind kind)
+static async Task<int> RunAsync(Pod pod, Supervisor supervisor)
 {
-    TimeSpan? hangTimeout = Environment.GetEnvironmentVariable(PodLayout.HangTimeout) is { } seconds
-        ? TimeSpan.FromSeconds(int.Parse(seconds, CultureInfo.InvariantCulture)) : null;
-    return kind switch
-    {
-        ServerKind.Proxy => new ProxySupervisor(hangTimeout ?? ServerPlanner.DefaultHangTimeout),
-        ServerKind.Zookeeper => new ZookeeperSupervisor(hangTimeout ?? ServerPlanner.DefaultHangTimeout),
-        ServerKind.Sentinel => new SentinelSupervisor(new Pod(kind)),
-        ServerKind.Member => new MemberSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
-        ServerKind.Cluster => new NodeSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
-        _ => new ServerSupervisor(new Pod(kind), new ServerPlanner(hangTimeout)),
-    };
-}
-
-static async Task<int> RunAsync(Supervisor supervisor)
-{
-    Log.Write("begin", $"this is version {typeof(Supervisor).Assembly.GetName().Version?.ToString(3)} of the agent");
-    // If one of them ends or fails, the kubelet starts the agent again, and the server doesn't notice.
+    var version = typeof(Supervisor).Assembly.GetName().Version?.ToString(3);
+    pod.Log.Write("begin", $"this is version {version} of the agent");
+    // If one of these tasks ends or fails, the kubelet restarts the agent, and the server doesn't notice.
     await await Task.WhenAny(
-        new Calls(supervisor).ListenAsync(), new Probes(supervisor).ListenAsync(), supervisor.RunAsync(),
+        new Calls(pod, supervisor).ListenAsync(), new Probes(pod, supervisor).ListenAsync(), supervisor.RunAsync(),
         ReturnMemoryAsync());
     return 1;
 }
 
-// The runtime would keep what it has needed for a burst of calls or a failover.
+// Otherwise the runtime would keep the memory that it needed for a burst of calls or a failover.
 static async Task ReturnMemoryAsync()
 {
     using var timer = new PeriodicTimer(TimeSpan.FromSeconds(30));

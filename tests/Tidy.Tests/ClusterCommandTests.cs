@@ -20,7 +20,7 @@ public class ClusterCommandTests
         from command in s_never
         where token.ValueText.Contains(command, StringComparison.Ordinal)
         // Only on behalf of a master whose agent keeps it from starting: docs/explanation/cluster-healing.md.
-        where (file.Path, command) is not ("infra/RedisInfra.Agent/Cluster/NodeMessage.cs", "TAKEOVER")
+        where (file.Path, command) is not ("infra/RedisInfra.Agent/Cluster/FailoverOrder.cs", "TAKEOVER")
         // Only to a cluster whose keys and clients have been taken over: docs/explanation/takeover.md.
         where (file.Path, command) is not ("infra/RedisInfra.Admin/Takeover/OldServers.cs", "DELSLOTS")
         select file.At(token.Parent!, command));

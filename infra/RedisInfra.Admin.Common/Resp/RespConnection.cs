@@ -7,7 +7,7 @@ namespace RedisInfra.Admin.Resp;
 /// If a command is cancelled or misses its deadline, the connection is closed, so that a late reply can't be mistaken
 /// for the reply to the next command.
 /// </summary>
-public sealed class RespConnection : IAsyncDisposable
+public sealed class RespConnection : IRedisConnection
 {
     private const int WriteBytes = 64 * 1024;
     private readonly RespConnectionOptions _options;
@@ -29,7 +29,7 @@ public sealed class RespConnection : IAsyncDisposable
     /// <summary>What the server is called in messages.</summary>
     public string Name => _options.Name;
 
-    /// <summary>Whether commands can still be sent.</summary>
+    /// <inheritdoc/>
     public bool IsOpen => Volatile.Read(ref _failure) is null;
 
     /// <summary>Connects and signs in.</summary>
@@ -73,9 +73,7 @@ public sealed class RespConnection : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends a command and gives its reply.</summary>
-    /// <exception cref="RedisErrorException">The server answered with an error.</exception>
-    /// <exception cref="RedisConnectionException">No reply, or not in time; the connection is closed.</exception>
+    /// <inheritdoc/>
     public async Task<RespValue> ExecuteAsync(RespCommand command, CancellationToken cancellationToken = default)
     {
         var replies = await ExecuteManyAsync([command], cancellationToken);
@@ -87,8 +85,7 @@ public sealed class RespConnection : IAsyncDisposable
     public Task<RespValue> ExecuteAsync(CancellationToken cancellationToken, params ReadOnlySpan<string> words) =>
         ExecuteAsync(RespCommand.Of(words), cancellationToken);
 
-    /// <summary>Sends commands in one go and gives their replies in order; errors are among them as values.</summary>
-    /// <exception cref="RedisConnectionException">Not all replies came in time; the connection is closed.</exception>
+    /// <inheritdoc/>
     public Task<RespValue[]> ExecuteManyAsync(
         IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken = default) =>
         ExecuteManyAsync(commands, timeout: null, cancellationToken);

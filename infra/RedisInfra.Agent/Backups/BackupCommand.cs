@@ -6,10 +6,13 @@ namespace RedisInfra.Agent;
 /// <summary>The agent as the main container of a Job.</summary>
 internal static class BackupCommand
 {
+    /// <summary>The pod of the Job. Its commands aren't simulated, so they use the real pod.</summary>
+    public static Pod JobPod => CurrentPod.Instance;
+
     /// <returns>The exit code. The last line of the log says what was done, or why not.</returns>
     public static async Task<int> RunAsync(Func<BackupSettings, BackupStore, Task> work)
     {
-        var settings = BackupJson.Read<BackupSettings>(Pod.Variable(BackupLayout.Settings))!;
+        var settings = BackupJson.Read<BackupSettings>(JobPod.Variable(BackupLayout.Settings))!;
         try
         {
             using var rclone = new Rclone(settings.Place);
@@ -18,19 +21,19 @@ internal static class BackupCommand
         }
         catch (DiagnosticException failure)
         {
-            Log.Write(LogLine.Fail, failure.Message);
+            JobPod.Log.Write(LogLine.Fail, failure.Message);
             return 1;
         }
     }
 
-    public static async Task ListAsync(BackupSettings _, BackupStore store) => Log.Write(
+    public static async Task ListAsync(BackupSettings _, BackupStore store) => JobPod.Log.Write(
         LogLine.Done,
         BackupJson.Line((await store.ListAsync()).Select(BackupRow.Of).OfType<BackupRow>().OrderBy(row => row.Time)));
 
     /// <summary>A new, empty folder on the scratch volume.</summary>
     public static string Scratch(string name)
     {
-        var folder = Pod.PathOf($"{BackupLayout.Scratch}/{name}");
+        var folder = JobPod.PathOf($"{BackupLayout.Scratch}/{name}");
         if (Directory.Exists(folder))
             Directory.Delete(folder, recursive: true);
         return Directory.CreateDirectory(folder).FullName;

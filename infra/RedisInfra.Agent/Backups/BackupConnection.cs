@@ -1,10 +1,11 @@
-using System.Net.Sockets;
+using System.Net;
 using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Twemproxy.Ring;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -17,7 +18,7 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
     /// <summary>The way to a server, with the password and the certificates that are mounted now.</summary>
     public static RespConnectionOptions OptionsOf(BackupServer server, BackupSettings settings)
     {
-        var access = AccessFolder.Now;
+        var access = JobPod.Access;
         return new()
         {
             Name = $"{server}",
@@ -26,8 +27,7 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
             Password = access.Read(settings.Restore is null ? BackupLayout.Password : BackupLayout.RestorePassword),
             Tls = access.Read("internal") == "tls" && access.Certificates is { } own
                 ? new() { CaCertificate = own.Authority, Own = (own.Certificate, own.Key) } : null,
-            Connect = async token =>
-                new NetworkStream(await Network.ConnectAsync(server.Host, server.Port, token), ownsSocket: true),
+            Connect = async token => await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), token),
         };
     }
 

@@ -1,5 +1,6 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -12,7 +13,7 @@ internal static class BackupRun
     {
         var (manifest, folder) = await CutAsync(settings);
         var id = StoredBackup.NewId(manifest.Time, Guid.NewGuid());
-        Log.Write("store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
+        JobPod.Log.Write("store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
         await store.AddAsync(id, manifest, folder);
         try
         {
@@ -21,10 +22,10 @@ internal static class BackupRun
         catch (DiagnosticException failure)
         {
             // The backup is good. A Job that failed would be repeated, and fill the target even faster.
-            Log.Write("keep", failure.Message);
+            JobPod.Log.Write("keep", failure.Message);
         }
 
-        Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}");
+        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}");
     }
 
     private static async Task<(BackupManifest Manifest, string Folder)> CutAsync(BackupSettings settings)
@@ -43,7 +44,7 @@ internal static class BackupRun
                     if (plan.Shards.FirstOrDefault(shard => shard.Master.Restore != "")?.Master is { } master)
                         throw new DiagnosticException(RestorePlanner.Unfinished($"{master.Server}", master.Restore));
                     var sources = plan.Shards.Select(shard => shard.Source.Server);
-                    Log.Write("cut", $"writes pause for {pauses.Peek().TotalMilliseconds} ms, and snapshots come from "
+                    JobPod.Log.Write("cut", $"writes pause for {pauses.Peek().TotalMilliseconds} ms, and snapshots come from "
                         + string.Join(", ", sources));
                     return (await cut.TakeAsync(plan.Shards, pauses.Dequeue(), folder), folder);
                 }
@@ -63,7 +64,7 @@ internal static class BackupRun
             }
 
             if (why != last)
-                Log.Write("wait", last = why);
+                JobPod.Log.Write("wait", last = why);
             await Task.Delay(s_tryAgain);
         }
     }
@@ -72,10 +73,10 @@ internal static class BackupRun
     {
         var stored = await store.ListAsync();
         foreach (var backup in stored.Where(backup => backup.IsUnreadable))
-            Log.Write("keep", $"the manifest or the test of {backup.Id} is damaged, or isn't signed with the key");
+            JobPod.Log.Write("keep", $"the manifest or the test of {backup.Id} is damaged, or isn't signed with the key");
         foreach (var id in settings.Keep.Expired(stored, taken))
         {
-            Log.Write("delete", $"no rule keeps {id}");
+            JobPod.Log.Write("delete", $"no rule keeps {id}");
             await store.DeleteAsync(id);
         }
     }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -43,7 +44,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         ];
 
         // A file that is listed but wasn't copied must not look like one that doesn't exist.
-        string? Text(string path) => Pod.Read($"{copy}/{path}") ?? (paths.Contains(path) ? "" : null);
+        string? Text(string path) => JobPod.Files.Read($"{copy}/{path}") ?? (paths.Contains(path) ? "" : null);
     }
 
     /// <summary>A backup whose manifest can be trusted, and whose snapshots can be decrypted.</summary>
@@ -95,11 +96,11 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
             {
                 srcFs = await RootAsync(backup?.Manifest!.IsEncrypted == true),
                 srcRemote = PathOf(backup, file),
-                dstFs = Pod.PathOf(BackupLayout.Scratch),
+                dstFs = JobPod.PathOf(BackupLayout.Scratch),
                 dstRemote = name,
                 _config = new { IgnoreTimes = true },
             });
-        return Pod.PathOf($"{BackupLayout.Scratch}/{name}");
+        return JobPod.PathOf($"{BackupLayout.Scratch}/{name}");
     }
 
     /// <summary>The bytes that <see cref="DownloadAsync"/> would give; null if there is no such file.</summary>
@@ -169,7 +170,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     private string ReadKey()
     {
         // Files and kubectl add a line break that nobody means to be part of the key.
-        var key = Pod.Read(Pod.PathOf(BackupLayout.Key))?.TrimEnd('\r', '\n');
+        var key = JobPod.Files.Read(JobPod.PathOf(BackupLayout.Key))?.TrimEnd('\r', '\n');
         return string.IsNullOrEmpty(key) ? throw new DiagnosticException(NoKey()) : key;
     }
 

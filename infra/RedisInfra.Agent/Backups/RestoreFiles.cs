@@ -1,6 +1,7 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -37,14 +38,14 @@ internal sealed record RestoreFiles(
     }
 
     /// <summary>The copy of a file on the scratch volume.</summary>
-    public static string PathOf(int index) => Pod.PathOf($"{BackupLayout.Scratch}/restored-{index}.rdb");
+    public static string PathOf(int index) => JobPod.PathOf($"{BackupLayout.Scratch}/restored-{index}.rdb");
 
     /// <summary>Copies all files to the scratch volume, and checks their sums.</summary>
     public async Task DownloadAsync(BackupStore store)
     {
         foreach (var (index, file) in All.Index())
         {
-            Log.Write("download", $"downloading file {index + 1} of {All.Count}, {Amounts.Bytes(file.Bytes)}");
+            JobPod.Log.Write("download", $"downloading file {index + 1} of {All.Count}, {Amounts.Bytes(file.Bytes)}");
             await using var copy = File.OpenRead(
                 await store.DownloadAsync(Backup, file.Name, Path.GetFileName(PathOf(index))));
             if (Backup is null ? !SnapshotFormat.IsIntact(copy) : SnapshotFormat.Sha256(copy) != file.Sha256)

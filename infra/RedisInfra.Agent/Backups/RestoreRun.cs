@@ -2,6 +2,7 @@ using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -31,7 +32,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         if (lacks.Append(planner.CheckRoom(files.All)).OfType<Diagnostic>().ToList() is [_, ..] faults)
             throw new DiagnosticException(faults);
         var modules = (await server.ModulesAsync()).Select(module => module.Field("name").Text);
-        Log.Write(LogLine.Done, BackupJson.Line(files.Backup is { } backup
+        JobPod.Log.Write(LogLine.Done, BackupJson.Line(files.Backup is { } backup
             ? planner.Plan(backup, files.Stored, modules) : planner.Plan([.. files.All.Select(file => file.Bytes)])));
     }
 
@@ -40,7 +41,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         var files = await RestoreFiles.FindAsync(settings, store);
         await files.DownloadAsync(store);
         await using var server = await TemporaryServer.ConnectAsync();
-        Log.Write(LogLine.Done, await new RestoreRun(settings, new(files, server)).RepeatAsync());
+        JobPod.Log.Write(LogLine.Done, await new RestoreRun(settings, new(files, server)).RepeatAsync());
     }
 
     private async Task<string> RepeatAsync()
@@ -62,7 +63,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
                 }
 
                 if (exception.Message != last)
-                    Log.Write("wait", last = exception.Message);
+                    JobPod.Log.Write("wait", last = exception.Message);
             }
         }
     }
@@ -73,7 +74,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         {
             var survey = await BeginAsync(target);
             await CopyAsync(target, survey);
-            Log.Write("keep", "waiting for disks and replicas");
+            JobPod.Log.Write("keep", "waiting for disks and replicas");
             var summary = Verify(target, survey, await target.SettleAsync());
             // A note that stays would stop all backups.
             await target.ExecuteAsync(ServerNote.Restore.Delete);
@@ -135,7 +136,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
                     {
                         await target.Masters[part.Owner].Writer.AddAsync(source.Server, copier, part, token);
                         if (100 * (done += part.Keys.Count) / Math.Max(1, survey.Keys) is var share && share != shown)
-                            Log.Write("copy", $"restoring {Amounts.Count(survey.Keys, "key")}: {shown = share} %");
+                            JobPod.Log.Write("copy", $"restoring {Amounts.Count(survey.Keys, "key")}: {shown = share} %");
                     },
                     default);
             }

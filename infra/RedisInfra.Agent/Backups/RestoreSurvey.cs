@@ -4,6 +4,7 @@ using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -31,7 +32,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     {
         foreach (var (index, file) in source.Files.All.Index())
         {
-            Log.Write("check", $"checking file {index + 1} of {source.Files.All.Count}");
+            JobPod.Log.Write("check", $"checking file {index + 1} of {source.Files.All.Count}");
             var info = await source.LoadAsync(index);
             Files.Add(file with
             {

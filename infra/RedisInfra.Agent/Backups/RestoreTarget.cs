@@ -3,6 +3,7 @@ using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Servers;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -92,7 +93,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
             master, replicas, TimeProvider.System,
             why => new IOException($"the keys at {master.Name} aren't safe: {why}"))
         {
-            Report = message => Log.Write("wait", message),
+            Report = message => JobPod.Log.Write("wait", message),
         };
         return wait.UntilAsync(default);
     }

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -32,15 +33,15 @@ internal static class SendRun
             throw BackupTransfer.Failure(backup.Id, $"that failed: {exception.Message.TrimEnd('.')}");
         }
 
-        Log.Write(LogLine.Done, $"backup {backup.Id} has {backup.Manifest.Contents()}");
+        JobPod.Log.Write(LogLine.Done, $"backup {backup.Id} has {backup.Manifest.Contents()}");
     }
 
     private static async Task<Stream> AcceptAsync(string digest)
     {
         using var deadline = new CancellationTokenSource(s_connectWithin);
-        using var listener = new TcpListener(Pod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
+        using var listener = new TcpListener(JobPod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
         listener.Start();
-        Log.Write(LogLine.Listen, "downloading");
+        JobPod.Log.Write(LogLine.Listen, "downloading");
         var tunnel = new NetworkStream(await listener.AcceptSocketAsync(deadline.Token), ownsSocket: true);
         var token = new byte[BackupTransfer.TokenBytes];
         await tunnel.ReadExactlyAsync(token, deadline.Token);

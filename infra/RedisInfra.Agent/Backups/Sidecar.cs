@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -12,12 +13,13 @@ internal static class Sidecar
 
     public static async Task<Socket> ConnectAsync(string socket)
     {
+        var endPoint = new UnixDomainSocketEndPoint(JobPod.PathOf(socket));
         var start = TimeProvider.System.GetTimestamp();
         while (true)
         {
             try
             {
-                return await Network.ConnectAsync(Pod.PathOf(socket), CancellationToken.None);
+                return await SocketNetwork.OpenSocketAsync(endPoint, CancellationToken.None);
             }
             catch (SocketException) when (TimeProvider.System.GetElapsedTime(start) < StartWithin)
             {

@@ -1,5 +1,6 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -16,6 +17,6 @@ internal static class TargetCheck
         if (!isKeyProved && ofOtherKey?.SignatureRefusal(settings.Place) is { } refusal)
             throw new DiagnosticException(refusal);
         await store.TryWritingAsync();
-        Log.Write(LogLine.Done, $"backups can be stored in {settings.Place}");
+        JobPod.Log.Write(LogLine.Done, $"backups can be stored in {settings.Place}");
     }
 }

@@ -4,6 +4,7 @@ using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Servers;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -24,7 +25,7 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
         }));
         var id = (await server.Keys.InfoAsync("server", default)).Number("process_id");
         var loaded = (await server.ModulesAsync()).SelectMany(module => module.Items);
-        var paths = Processes.ModulesOf((int)id).Except(loaded.Select(field => field.Text));
+        var paths = JobPod.Processes.ListModules((int)id).Except(loaded.Select(field => field.Text));
         await server.Keys.SendAsync([.. paths.Select(path => RespCommand.Of("MODULE", "LOAD", path))], default);
         return server;
     }
@@ -36,7 +37,7 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
     /// <returns>Its INFO afterwards.</returns>
     public async Task<InfoText> LoadAsync(string path)
     {
-        var link = Pod.PathOf($"{BackupLayout.Scratch}/{BackupLayout.Loaded}");
+        var link = JobPod.PathOf($"{BackupLayout.Scratch}/{BackupLayout.Loaded}");
         File.Delete(link);
         File.CreateSymbolicLink(link, Path.GetFileName(path));
         try

@@ -1,6 +1,7 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
+using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
@@ -17,7 +18,7 @@ internal static class TestRun
         List<string> failures = [];
         foreach (var file in manifest.Files)
         {
-            Log.Write("load", $"{backup.Id}/{file.Name} should have {Amounts.Count(file.Keys, "key")}");
+            JobPod.Log.Write("load", $"{backup.Id}/{file.Name} should have {Amounts.Count(file.Keys, "key")}");
             if (await FailureAsync(store, backup, file) is { } failure)
                 failures.Add(failure);
         }
@@ -31,7 +32,7 @@ internal static class TestRun
                 "Don't rely on it until a test passes. Take a new backup, and test that"));
         }
 
-        Log.Write(LogLine.Done, $"backup {backup.Id} restores {summary}");
+        JobPod.Log.Write(LogLine.Done, $"backup {backup.Id} restores {summary}");
     }
 
     private static async Task<string?> FailureAsync(BackupStore store, StoredBackup backup, BackupFile file)

@@ -1,19 +1,22 @@
+using RedisInfra.Model.Agents;
 using RedisInfra.Model.Folders;
 
 namespace RedisInfra.Agent;
 
 /// <summary>The lease of a data folder. It does what <see cref="LeasePlanner"/> decides.</summary>
+/// <param name="pod">This pod.</param>
 /// <param name="parent">The folder with RedisInfra's own files in the data folder.</param>
 /// <param name="record">The file with the folder's record. Only a holder of the lease writes it.</param>
-/// <param name="pod">The UID of this pod.</param>
-internal sealed class FolderLease(string parent, string record, string pod)
+internal sealed class FolderLease(Pod pod, string parent, string record)
 {
+    private readonly IFiles _files = pod.Files;
+    private readonly string _podUid = pod.Variable(PodLayout.PodUid);
     private readonly string _folder = $"{parent}/lease";
     private string? _lastSeen;
     private int _unchangedChecks;
     private bool _wasHeld;
 
-    public bool IsOwn => Read() is { } lease && LeasePlanner.HolderOf(lease) == pod;
+    public bool IsOwn => Read() is { } lease && LeasePlanner.HolderOf(lease) == _podUid;
 
     /// <param name="isFolderInUse">Whether this pod's server may have begun to use the folder.</param>
     /// <param name="mayAcquire">Whether a lease that is available may be taken now.</param>
@@ -24,15 +27,15 @@ internal sealed class FolderLease(string parent, string record, string pod)
         var lease = Read();
         _unchangedChecks = lease == _lastSeen ? _unchangedChecks + 1 : 0;
         _lastSeen = lease;
-        _wasHeld = _wasHeld || lease is not null || File.Exists(record);
-        var step = LeasePlanner.Next(pod, lease, _unchangedChecks, isFolderInUse, _wasHeld);
+        _wasHeld = _wasHeld || lease is not null || _files.Exists(record);
+        var step = LeasePlanner.Next(_podUid, lease, _unchangedChecks, isFolderInUse, _wasHeld);
         if (step is LeaseStep.Create or LeaseStep.Take && !mayAcquire)
             step = LeaseStep.Wait;
 
         if (step == LeaseStep.Create)
             Create();
         else if (step is LeaseStep.Renew or LeaseStep.Take)
-            Pass(lease!, pod);
+            Pass(lease!, _podUid);
         else if (step == LeaseStep.Wait)
             WaitForVolume();
         return step;
@@ -40,7 +43,7 @@ internal sealed class FolderLease(string parent, string record, string pod)
 
     public void Release()
     {
-        if (Read() is { } lease && LeasePlanner.HolderOf(lease) == pod)
+        if (Read() is { } lease && LeasePlanner.HolderOf(lease) == _podUid)
             Pass(lease, LeasePlanner.Nobody);
     }
 
@@ -50,10 +53,10 @@ internal sealed class FolderLease(string parent, string record, string pod)
         var first = Read();
         if (!IsHeldByOther(first))
             return false;
-        var start = TimeProvider.System.GetTimestamp();
-        while (TimeProvider.System.GetElapsedTime(start) < 2.5 * LeasePlanner.RenewalInterval)
+        var start = pod.Time.GetTimestamp();
+        while (pod.Time.GetElapsedTime(start) < 2.5 * LeasePlanner.RenewalInterval)
         {
-            await Task.Delay(LeasePlanner.CheckInterval);
+            await Task.Delay(LeasePlanner.CheckInterval, pod.Time);
             var lease = Read();
             if (lease != first)
                 return IsHeldByOther(lease);
@@ -62,24 +65,27 @@ internal sealed class FolderLease(string parent, string record, string pod)
         return false;
     }
 
-    private bool IsHeldByOther(string? lease) =>
-        lease is not null && LeasePlanner.HolderOf(lease) != pod && LeasePlanner.HolderOf(lease) != LeasePlanner.Nobody;
+    private bool IsHeldByOther(string? lease)
+    {
+        var holder = lease is null ? LeasePlanner.Nobody : LeasePlanner.HolderOf(lease);
+        return holder != _podUid && holder != LeasePlanner.Nobody;
+    }
 
     /// <summary>
     /// A folder that was copied over another one has several names. The own name counts first, and then any other
     /// holder. Taking the lease removes the rest.
     /// </summary>
     private string? Read() => Names()
-        .OrderByDescending(name => LeasePlanner.HolderOf(name) == pod)
+        .OrderByDescending(name => LeasePlanner.HolderOf(name) == _podUid)
         .ThenByDescending(IsHeldByOther)
         .ThenBy(name => name, StringComparer.Ordinal)
         .FirstOrDefault();
 
-    private string[] Names()
+    private IReadOnlyList<string> Names()
     {
         try
         {
-            return Array.ConvertAll(Directory.GetFiles(_folder), file => Path.GetFileName(file));
+            return _files.ListFileNames(_folder);
         }
         catch (DirectoryNotFoundException)
         {
@@ -91,25 +97,25 @@ internal sealed class FolderLease(string parent, string record, string pod)
     {
         var next = LeasePlanner.NextName(lease, holder);
         var leftovers = Names().Where(name => name != lease && name != next).ToList();
-        File.Move($"{_folder}/{lease}", $"{_folder}/{next}", overwrite: true);
+        _files.Move($"{_folder}/{lease}", $"{_folder}/{next}");
         foreach (var name in leftovers)
-            File.Delete($"{_folder}/{name}");
+            _files.Delete($"{_folder}/{name}");
     }
 
     /// <summary>A folder can't be renamed to one that has a file, so only one of two agents succeeds.</summary>
     private void Create()
     {
-        var draft = Directory.CreateDirectory($"{_folder}-{pod}");
+        var draft = $"{_folder}-{_podUid}";
+        _files.CreateFolder(draft);
         try
         {
-            File.WriteAllBytes($"{draft.FullName}/{LeasePlanner.NextName(null, pod)}", []);
-            if (Directory.Exists(_folder))
-                Directory.Delete(_folder, recursive: false);
-            Directory.Move(draft.FullName, _folder);
+            _files.WriteEmpty($"{draft}/{LeasePlanner.NextName(null, _podUid)}");
+            _files.DeleteFolder(_folder, recursive: false);
+            _files.Move(draft, _folder);
         }
         catch (IOException)
         {
-            draft.Delete(recursive: true);
+            _files.DeleteFolder(draft, recursive: true);
             throw;
         }
     }
@@ -119,11 +125,10 @@ internal sealed class FolderLease(string parent, string record, string pod)
     {
         try
         {
-            Directory.CreateDirectory(parent);
-            using var probe = File.Create($"{parent}/waiting-{pod}", bufferSize: 1, FileOptions.DeleteOnClose);
-            probe.Flush(flushToDisk: true);
+            _files.CreateFolder(parent);
+            _files.Probe($"{parent}/waiting-{_podUid}");
         }
-        catch (IOException exception) when (Linux.IsFull(exception))
+        catch (IOException exception) when (ErrorNumbers.IsVolumeFull(exception))
         {
             // The volume has answered, and that is all that counts.
         }

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Folders;
@@ -19,10 +18,10 @@ internal sealed class FolderSupervisor : Supervisor
     private readonly Func<Supervisor> _createSupervisor;
     private readonly TaskCompletionSource _accepted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private Supervisor? _server;
-    private string _obstacle = "the agent has just started";
+    private State _state = new(Server: null, Obstacle: "the agent has just started");
 
-    public FolderSupervisor(ServerKind kind, IReadOnlyList<OwnedFolder> folders, Func<Supervisor> createSupervisor)
+    public FolderSupervisor(
+        Pod pod, ServerKind kind, IReadOnlyList<OwnedFolder> folders, Func<Supervisor> createSupervisor) : base(pod)
     {
         _kind = kind;
         _folders = folders;
@@ -32,48 +31,48 @@ internal sealed class FolderSupervisor : Supervisor
             Accept();
     }
 
-    public override AgentStatus Status => _server?.Status ?? new(false, _obstacle);
+    public override AgentStatus Status => _state.Server?.Status ?? new(false, _state.Obstacle);
 
-    public override Task MayStop => _server?.MayStop ?? Task.CompletedTask;
+    public override Task MayStop => _state.Server?.MayStop ?? Task.CompletedTask;
 
-    public override TimeSpan StopWithin => _server?.StopWithin ?? base.StopWithin;
+    public override TimeSpan StopTimeout => _state.Server?.StopTimeout ?? base.StopTimeout;
 
     /// <summary>Ends when a lease is lost, or when the kubelet stops the agent.</summary>
     public override async Task RunAsync()
     {
         var terminated = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context =>
-        {
-            context.Cancel = true;
-            terminated.TrySetResult();
-        });
+        using var signal = Pod.Processes.OnTermination(() => terminated.TrySetResult(), preventsExit: true);
+        // The loops get threads of their own, because a volume that hangs blocks the thread that uses it.
         await await Task.WhenAny(Task.Run(base.RunAsync), SuperviseAsync(), _ended.Task, terminated.Task);
         if (terminated.Task.IsCompleted)
-            await ReleaseAsync().WaitAsync(s_releaseTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        {
+            await ReleaseAsync().WaitAsync(s_releaseTimeout, Pod.Time)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 
     /// <summary>Never wakes the own loop: each of its steps counts towards the expiry of another pod's lease.</summary>
-    public override void Wake() => _server?.Wake();
+    public override void Wake() => _state.Server?.Wake();
 
     public override Task<AgentReply> AnswerAsync(AgentCall call)
     {
         if (call is AgentCall.DescribeFolders)
-            return OwnedFolder.DescribeAsync(_folders, areAccepted: _server is not null);
-        if (_server is not null)
-            return _server.AnswerAsync(call);
+            return OwnedFolder.DescribeAsync(_folders, areAccepted: _state.Server is not null);
+        if (_state.Server is { } server)
+            return server.AnswerAsync(call);
         return call is AgentCall.GetStatus
             ? base.AnswerAsync(call)
-            : Task.FromResult(new AgentReply(AgentOutcome.NoServer, _obstacle));
+            : Task.FromResult(new AgentReply(AgentOutcome.NoServer, _state.Obstacle));
     }
 
-    public override Task<byte[]>? RespondAsync(string path, CancellationToken token) =>
-        _server?.RespondAsync(path, token);
+    public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken) =>
+        _state.Server?.RespondAsync(path, cancellationToken);
 
     protected override Task<TimeSpan> StepAsync()
     {
         if (_ended.Task.IsCompleted)
             return Task.FromResult(Timeout.InfiniteTimeSpan);
-        if (_server is not null)
+        if (_state.Server is not null)
         {
             RenewLeases();
             return Task.FromResult(LeasePlanner.RenewalInterval);
@@ -94,15 +93,15 @@ internal sealed class FolderSupervisor : Supervisor
 
     private void Report(string obstacle)
     {
-        if (obstacle != _obstacle)
-            Log.Write("wait", obstacle);
-        _obstacle = obstacle;
+        if (obstacle != _state.Obstacle)
+            Pod.Log.Write("wait", obstacle);
+        _state = _state with { Obstacle = obstacle };
     }
 
     /// <returns>The reason why the server has to wait; null if the folders were accepted.</returns>
     private string? TryToAcceptFolders()
     {
-        if (OwnedFolder.ReadAssignment() is not { } assignment)
+        if (OwnedFolder.ReadAssignment(Pod) is not { } assignment)
             return "the pod doesn't mount the Secret that says whose data folders it may use";
 
         // Before the lease, so that a stranger never takes it from the owner.
@@ -133,19 +132,19 @@ internal sealed class FolderSupervisor : Supervisor
         return holdsAll;
     }
 
-    private static bool TryToPrepare(OwnedFolder folder, FolderAssignment assignment, DeclaredServers configuration)
+    private bool TryToPrepare(OwnedFolder folder, FolderAssignment assignment, DeclaredServers configuration)
     {
         var report = folder.Read();
         var action = FolderRules.Decide(report, assignment, configuration);
         if (action == FolderAction.Discard)
         {
-            Log.Write("discard", $"as the user has allowed, the old files were moved to {folder.SetDataAside()}");
+            Pod.Log.Write("discard", $"as the user has allowed, the old files were moved to {folder.SetDataAside()}");
             folder.Claim(assignment, needs: null);
         }
         else if (action == FolderAction.Adopt)
         {
             if (report.DataFiles is not null)
-                Log.Write("adopt", $"as the user has allowed, the server starts on the files in {report.Path}");
+                Pod.Log.Write("adopt", $"as the user has allowed, the server starts on the files in {report.Path}");
             folder.Claim(assignment, FolderRules.NeedsAfterAdoption(report, assignment, configuration));
         }
 
@@ -157,7 +156,7 @@ internal sealed class FolderSupervisor : Supervisor
     {
         if (_kind == ServerKind.Zookeeper)
             return new();
-        var settings = ConfigText.Settings(File.ReadAllText(Pod.PathOf(PodLayout.Config)));
+        var settings = ConfigText.Settings(Pod.ReadMounted(PodLayout.Config));
         var databases = DeclaredServers.AmountOf(settings.GetValueOrDefault("databases", ""));
         return new()
         {
@@ -168,14 +167,15 @@ internal sealed class FolderSupervisor : Supervisor
 
     private void Accept()
     {
-        _server = _createSupervisor();
+        _state = _state with { Server = _createSupervisor() };
         _accepted.SetResult();
     }
 
     private async Task SuperviseAsync()
     {
         await _accepted.Task;
-        await await Task.WhenAny(_server!.RunAsync(), Task.Run(new RecordKeeper(_folders, _server).RunAsync));
+        var server = _state.Server!;
+        await await Task.WhenAny(server.RunAsync(), Task.Run(new RecordKeeper(Pod, _folders, server).RunAsync));
     }
 
     private void RenewLeases()
@@ -184,8 +184,9 @@ internal sealed class FolderSupervisor : Supervisor
             return;
 
         // A server that is asked to stop would save its data over the files of the new holder.
-        Log.Write("kill", "another pod has taken the lease of the data folder, so this server must not write any more");
-        FindServerProcesses().ForEach(Linux.Kill);
+        Pod.Log.Write(
+            "kill", "another pod has taken the lease of the data folder, so this server must not write any more");
+        FindServerProcesses().ForEach(Pod.Processes.Kill);
         _ended.TrySetResult();
     }
 
@@ -210,8 +211,12 @@ internal sealed class FolderSupervisor : Supervisor
     private List<int> FindServerProcesses()
     {
         if (_kind == ServerKind.Zookeeper)
-            return [.. ZookeeperFiles.FindServers()];
-        var process = StateFile.Read(StateFile.Default.ServerState)?.Process;
-        return Processes.Runs(process) ? [process!.Id] : [];
+            return [.. new ZookeeperFiles(Pod).FindServers()];
+        var process = StateFile.Read(Pod, StateFile.Default.ServerState)?.Process;
+        return Pod.Processes.IsRunning(process) ? [process.Id] : [];
     }
+
+    /// <param name="Server">The supervisor of the server; null until the folders are accepted.</param>
+    /// <param name="Obstacle">The reason why the folders aren't accepted yet.</param>
+    private sealed record State(Supervisor? Server, string Obstacle);
 }

@@ -1,3 +1,4 @@
+using System.IO.Enumeration;
 using System.Text.Json;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Folders;
@@ -14,41 +15,43 @@ internal sealed class OwnedFolder
     /// <summary>What describes that data, and must not be applied to new data.</summary>
     private static readonly string[] s_metadata = ["redisinfra-*", "conf", "myid", "pair", "initialize"];
 
+    private readonly Pod _pod;
     private readonly string _mountPath;
     private readonly string _path;
 
     /// <summary>Its name starts with a dot, so that copying or deleting "*" in the data folder leaves it out.</summary>
     private readonly string _ownFiles;
 
-    private OwnedFolder(string mountPath)
+    private OwnedFolder(Pod pod, string mountPath)
     {
+        _pod = pod;
         _mountPath = mountPath;
-        _path = Pod.PathOf(mountPath);
+        _path = pod.PathOf(mountPath);
         _ownFiles = $"{_path}/.redisinfra";
-        Lease = new(_ownFiles, RecordFile, Pod.Variable(PodLayout.PodUid));
+        Lease = new(pod, _ownFiles, RecordFile);
     }
 
-    /// <summary>The member that this pod runs.</summary>
-    public static string Member => Pod.Variable(PodLayout.Member);
-
     public FolderLease Lease { get; }
+
+    /// <summary>The member that this pod runs.</summary>
+    private string Member => _pod.Variable(PodLayout.Member);
 
     private string RecordFile => $"{_ownFiles}/owner.json";
 
     /// <summary>The folders of this pod; none with ephemeral storage.</summary>
-    public static IReadOnlyList<OwnedFolder> FindAll() =>
+    public static IReadOnlyList<OwnedFolder> FindAll(Pod pod) =>
     [
-        .. Pod.Variable(PodLayout.OwnedFolders).Split(':', StringSplitOptions.RemoveEmptyEntries)
-            .Select(path => new OwnedFolder(path)),
+        .. pod.Variable(PodLayout.OwnedFolders).Split(':', StringSplitOptions.RemoveEmptyEntries)
+            .Select(path => new OwnedFolder(pod, path)),
     ];
 
-    /// <summary>It gets the pod's namespace, so that a copy of the objects elsewhere owns no folder.</summary>
-    public static FolderAssignment? ReadAssignment()
+    /// <summary>The owner gets this pod's namespace, so a copy of the objects elsewhere owns no folder.</summary>
+    public static FolderAssignment? ReadAssignment(Pod pod)
     {
-        var json = Pod.Read(Pod.PathOf($"{PodLayout.AssignmentFolder}/{PodLayout.Assignment}"));
+        var json = pod.Files.Read(pod.PathOf($"{PodLayout.AssignmentFolder}/{PodLayout.Assignment}"));
         if (FolderAssignment.Parse(json) is not { } assignment)
             return null;
-        return assignment with { Owner = assignment.Owner with { Namespace = Pod.Variable(PodLayout.PodNamespace) } };
+        return assignment with { Owner = assignment.Owner with { Namespace = pod.Variable(PodLayout.PodNamespace) } };
     }
 
     /// <summary>Answers <see cref="AgentCall.DescribeFolders"/>.</summary>
@@ -66,7 +69,7 @@ internal sealed class OwnedFolder
     public FolderReport Read()
     {
         var files = Entries(s_data)
-            .SelectMany(entry => entry is DirectoryInfo folder ? folder.GetFiles() : [(FileInfo)entry])
+            .SelectMany(entry => entry.IsFolder ? _pod.Files.List(entry.Path) : [entry])
             .Where(file => file.Length > 0)
             .Select(file => $"{file.Name} {file.Length}")
             .Order(StringComparer.Ordinal)
@@ -83,7 +86,7 @@ internal sealed class OwnedFolder
     {
         try
         {
-            return JsonSerializer.Deserialize(Pod.Read(RecordFile) ?? "null", FolderJson.Default.FolderRecord);
+            return JsonSerializer.Deserialize(_pod.Files.Read(RecordFile) ?? "null", FolderJson.Default.FolderRecord);
         }
         catch (JsonException)
         {
@@ -100,16 +103,23 @@ internal sealed class OwnedFolder
         });
 
     public void Write(FolderRecord record) =>
-        Pod.Write(RecordFile, JsonSerializer.Serialize(record, FolderJson.Default.FolderRecord));
+        _pod.Files.Write(RecordFile, JsonSerializer.Serialize(record, FolderJson.Default.FolderRecord));
 
     /// <summary>Moves the data into a subfolder. Nothing is deleted.</summary>
     /// <returns>The subfolder.</returns>
     public string SetDataAside()
     {
-        var paths = Entries([.. s_data, .. s_metadata]).ConvertAll(entry => entry.FullName);
-        return AsideFolder.Move(_path, "discarded", paths);
+        var paths = Entries([.. s_data, .. s_metadata]).ConvertAll(entry => entry.Path);
+        return AsideFolder.Move(_pod, _path, "discarded", paths);
     }
 
-    private List<FileSystemInfo> Entries(string[] patterns) =>
-        [.. patterns.SelectMany(new DirectoryInfo(_path).GetFileSystemInfos)];
+    /// <summary>The matching files and folders, in the order of the patterns.</summary>
+    private List<FileEntry> Entries(string[] patterns)
+    {
+        var entries = _pod.Files.List(_path);
+        return [.. patterns.SelectMany(pattern => entries.Where(entry => Matches(pattern, entry)))];
+
+        static bool Matches(string pattern, FileEntry entry) =>
+            FileSystemName.MatchesSimpleExpression(pattern, entry.Name, ignoreCase: false);
+    }
 }

@@ -6,19 +6,19 @@ namespace RedisInfra.Agent;
 /// Keeps the records of a running server's folders up to date. It has a loop of its own, so that neither a hanging
 /// server nor a slow fsync delays the renewal of a lease.
 /// </summary>
-internal sealed class RecordKeeper(IReadOnlyList<OwnedFolder> folders, Supervisor server)
+internal sealed class RecordKeeper(Pod pod, IReadOnlyList<OwnedFolder> folders, Supervisor server)
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(2);
 
     public async Task RunAsync()
     {
-        using var timer = new PeriodicTimer(s_interval);
+        using var timer = new PeriodicTimer(s_interval, pod.Time);
         while (await timer.WaitForNextTickAsync())
         {
             try
             {
                 var needs = server is ServerSupervisor redis ? await redis.MeasureNeedsAsync() : null;
-                if (OwnedFolder.ReadAssignment() is not { } assignment)
+                if (OwnedFolder.ReadAssignment(pod) is not { } assignment)
                     continue;
                 foreach (var folder in folders)
                     Update(folder, assignment, needs);

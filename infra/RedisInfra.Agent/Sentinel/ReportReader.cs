@@ -5,54 +5,65 @@ using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 
-/// <summary>Asks a server for what agents tell each other about it.</summary>
-/// <param name="host">The host name of its pod.</param>
-/// <param name="send">Sends commands at once. Errors are among the replies.</param>
+/// <summary>Queries a server of a Sentinel set for the report that agents exchange about it.</summary>
+/// <param name="host">The host name of the server's pod.</param>
+/// <param name="send">Sends commands in one pipeline. Errors are among the replies.</param>
 internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespValue[]>> send)
 {
-    public async Task<MemberReport> MemberAsync()
+    private static readonly RespCommand[] s_memberCommands =
+        [RespCommand.Of("INFO", "replication", "persistence", "memory", "keyspace"), RespCommand.Of("PING")];
+
+    public async Task<MemberReport> ReadMemberAsync()
     {
-        var replies = await send(
-            [RespCommand.Of("INFO", "replication", "persistence", "memory", "keyspace"), RespCommand.Of("PING")]);
-        var info = InfoText.Parse(Checked(replies[0]).Text);
+        var replies = await send(s_memberCommands);
+        var info = InfoText.Parse(Require(replies[0]).Text);
         return MemberReport.Of(host, info) with { HasDiskError = replies[1].ErrorCode == "MISCONF" };
     }
 
-    /// <summary>Null if it doesn't monitor this master.</summary>
-    public async Task<SentinelReport?> SentinelAsync(string name, int port)
+    /// <summary>Null if the Sentinel doesn't monitor this master.</summary>
+    public async Task<SentinelReport?> ReadSentinelAsync(string masterName, int port)
     {
         var replies = await send(
         [
-            RespCommand.Of("SENTINEL", "MYID"), RespCommand.Of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name),
-            RespCommand.Of("SENTINEL", "MASTER", name),
+            RespCommand.Of("SENTINEL", "MYID"), RespCommand.Of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", masterName),
+            RespCommand.Of("SENTINEL", "MASTER", masterName),
         ]);
-        if (Checked(replies[1]).Items is not [var address, ..])
+        if (Require(replies[1]).Items is not [var master, ..])
             return null;
+
         // Between the promotion and the end of a failover, these fields have the new epoch, but the old master.
-        var fields = Fields(Checked(replies[2]));
-        var flags = fields["ip"] == address.Text ? fields["flags"].Split(',') : [];
-        return new(new(host, port, Checked(replies[0]).Text), new(Number(fields["config-epoch"]), address.Text))
+        var fields = ReadFields(Require(replies[2]));
+        var describesMaster = fields["ip"] == master.Text;
+        var flags = describesMaster ? fields["flags"].Split(',') : [];
+        var address = new SentinelAddress(host, port, Require(replies[0]).Text);
+        return new(address, new Term(ParseNumber(fields["config-epoch"]), master.Text))
         {
             IsMasterDown = flags.Contains("s_down"),
             IsPromoting = flags.Contains("failover_in_progress"),
-            HasSeenReplica = flags is not [] && fields["role-reported"] == "slave",
+            HasSeenReplica = describesMaster && fields["role-reported"] == "slave",
         };
     }
 
     /// <summary>The other Sentinels that a Sentinel knows.</summary>
-    public async Task<List<(SentinelAddress Address, bool IsDown)>> KnownAsync(string name) =>
-    [
-        .. from one in Checked((await send([RespCommand.Of("SENTINEL", "SENTINELS", name)]))[0]).Items.Select(Fields)
-           select (new SentinelAddress(one["ip"], (int)Number(one["port"]), one["runid"]),
-               one["flags"].Split(',').Contains("s_down")),
-    ];
+    public async Task<List<(SentinelAddress Address, bool IsDown)>> ReadKnownSentinelsAsync(string masterName)
+    {
+        var replies = await send([RespCommand.Of("SENTINEL", "SENTINELS", masterName)]);
+        List<(SentinelAddress, bool)> known = [];
+        foreach (var fields in Require(replies[0]).Items.Select(ReadFields))
+        {
+            var address = new SentinelAddress(fields["ip"], (int)ParseNumber(fields["port"]), fields["runid"]);
+            known.Add((address, fields["flags"].Split(',').Contains("s_down")));
+        }
 
-    private static long Number(string text) =>
+        return known;
+    }
+
+    private static long ParseNumber(string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    private static Dictionary<string, string> Fields(RespValue list) =>
+    private static Dictionary<string, string> ReadFields(RespValue list) =>
         list.Items.Chunk(2).ToDictionary(pair => pair[0].Text, pair => pair[1].Text);
 
-    private static RespValue Checked(RespValue reply) =>
+    private static RespValue Require(RespValue reply) =>
         reply.IsError ? throw new RedisErrorException("a report", reply.Text) : reply;
 }

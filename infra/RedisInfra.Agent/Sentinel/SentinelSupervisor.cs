@@ -5,131 +5,159 @@ using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 
-/// <summary>Starts a Sentinel, and does what <see cref="SentinelPlanner"/> decides.</summary>
+/// <summary>Starts a Sentinel, and executes the decisions of <see cref="SentinelPlanner"/>.</summary>
 internal sealed class SentinelSupervisor : RedisSupervisor
 {
-    private static readonly TimeSpan s_reportWithin = TimeSpan.FromMilliseconds(500);
+    private const string Unreachable = "the Sentinel doesn't answer";
 
-    private readonly Peers _peers;
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(500);
+
+    private readonly SetPeers _peers;
     private readonly ReportReader _reader;
-    private AgentStatus _status;
-    private SentinelReport? _told;
-    private bool _isSettled;
+    private State _state;
 
-    public SentinelSupervisor(Pod pod) : base(pod)
+    public SentinelSupervisor(Pod pod) : base(pod, ServerKind.Sentinel)
     {
         _reader = new ReportReader(pod.Host, Server.SendManyAsync);
-        _peers = new Peers(pod, async message => message with { Sentinel = await ReportAsync() }, Wake);
-        _status = new(Processes.Runs(pod.State.Process), "the agent has just started");
+        _peers = new SetPeers(Files, async () => new(pod.Host) { Sentinel = await ReportAsync() }, Wake);
+        _state = new(new AgentStatus(Files.IsServerRunning, "the agent has just started"));
     }
 
-    public override AgentStatus Status => _status;
+    public override AgentStatus Status => _state.Status;
+
+    private string MasterName => Pod.Variable(PodLayout.MasterName);
 
     public override async Task RunAsync() => await await Task.WhenAny(_peers.ListenAsync(), base.RunAsync());
 
     protected override async Task<TimeSpan> StepAsync()
     {
-        switch (await Server.LookAsync())
+        switch (await Server.ObserveAsync())
         {
             case ServerObservation.Answering:
-                // First, because Redis may refuse a user again and again.
-                var pause = await ReportAsync() is { } self ? await InformAsync(self) : Wait("it monitors no master");
+                var self = await ReportAsync();
+                var interval = self is null ? Wait("it monitors no master") : await InformAsync(self);
+                // The reload comes last, because Redis may refuse a user again and again.
                 await ReloadAsync();
-                return pause;
+                return interval;
             case ServerObservation.Absent:
                 return await StartAsync();
             case ServerObservation.Closed:
-                return WhileWaiting;
+                return WaitingInterval;
             case ServerObservation.Silent silent when silent.For >= ServerPlanner.DefaultHangTimeout:
-                Restart("the Sentinel doesn't answer");
-                return WhileWaiting;
+                Restart(Unreachable);
+                return WaitingInterval;
             case ServerObservation.Refusing refusing:
                 return Wait($"the Sentinel answers {refusing.Error}");
             default:
-                return Wait("the Sentinel doesn't answer");
+                return Wait(Unreachable);
         }
     }
 
-    /// <summary>Its configuration is new at each start, so that it never monitors an old master.</summary>
+    /// <summary>The configuration is new at each start, so that the Sentinel never monitors an old master.</summary>
     private async Task<TimeSpan> StartAsync()
     {
-        var term = SentinelPlanner.ToMonitor(await _peers.AskAsync(new(Pod.Host, "")));
+        var term = SentinelPlanner.ToMonitor(await _peers.QueryAsync(new(Pod.Host)));
         if (term == Term.None)
             return Wait("no master is known yet");
-        using var gate = Linux.OpenPipe(Pod.PathOf(PodLayout.Gate));
+
+        // The Sentinel starts when the gate is closed again, at the end of this method.
+        using var gate = Pod.Processes.OpenGate();
         if (gate is null)
             return Wait("no Sentinel runs") / 4;
 
+        var configuration = Files.Configure(new(Files.State.Password) { Certificates = Files.State.Certificates });
         var path = Pod.PathOf(PodLayout.SentinelConfig);
-        var number = int.Parse(Pod.Name[(Pod.Name.LastIndexOf('-') + 1)..], CultureInfo.InvariantCulture);
-        var server = Pod.Configure(new ServerState(Pod.State.Password) { Certificates = Pod.State.Certificates });
-        Pod.Write(server.TlsFiles);
-        Pod.Write(path, SentinelConfiguration.Render(
-            server, $"{Environment.GetEnvironmentVariable(PodLayout.SentinelId)}{number:x8}", term,
-            File.Exists(path) ? File.ReadAllText(path) : ""));
-        Pod.Save(server.State with { Given = server.Wanted });
-        (_told, _isSettled) = (null, false);
-        Log.Write("start", $"{term.Master} is the master in term {term.Number}");
-        return WhileWaiting;
+        var previousConfig = Pod.Files.Read(path) ?? "";
+        Files.WriteTlsFiles(configuration);
+        Pod.Files.Write(path, SentinelConfiguration.Render(configuration, CreateId(), term, previousConfig));
+        Files.Save(configuration.State with { Given = configuration.Wanted });
+        _state = _state with { Announced = null, IsSettled = false };
+        Pod.Log.Write("start", $"{term.Master} is the master in term {term.Number}");
+        return WaitingInterval;
     }
 
+    /// <summary>The id is the same after each restart, so other Sentinels don't count this Sentinel twice.</summary>
+    private string CreateId()
+    {
+        var ordinal = int.Parse(Pod.Name.Split('-')[^1], CultureInfo.InvariantCulture);
+        return $"{Pod.Variable(PodLayout.SentinelId)}{ordinal:x8}";
+    }
+
+    /// <summary>Tells the Sentinel what the agents know about the master and about other Sentinels.</summary>
     private async Task<TimeSpan> InformAsync(SentinelReport self)
     {
-        if (self == _told && _isSettled && !_peers.AreDue(Peers.WhileSettled))
-            return WhileServing;
-        var set = await _peers.AskAsync(new(Pod.Host, "") { Sentinel = self, HasNews = self != _told });
-        var decision = SentinelPlanner.Next(self, await _reader.KnownAsync(Pod.MasterName), set);
-        (_told, _isSettled) = (self, decision.Step == SentinelStep.Stay && !self.IsMasterDown);
-        Report($"{decision.Step}", isReady: true, decision.Reason);
-        switch (decision)
+        var hasNews = self != _state.Announced;
+        if (!hasNews && _state.IsSettled && !_peers.IsQueryDue(SetPeers.SettledInterval))
+            return ServingInterval;
+
+        var set = await _peers.QueryAsync(new(Pod.Host) { Sentinel = self, HasNews = hasNews });
+        var decision = SentinelPlanner.Next(self, await _reader.ReadKnownSentinelsAsync(MasterName), set);
+        _state = _state with { Announced = self, IsSettled = decision.Step == SentinelStep.Stay && !self.IsMasterDown };
+        SetStatus($"{decision.Step}", isReady: true, decision.Reason);
+        switch (decision.Step)
         {
-            case { Step: SentinelStep.Tell, Sender: { } sender, Term: var (epoch, master, _) }:
-                var port = Pod.Access.InternalPort(PodLayout.ServerPort);
-                await Server.SendAsync(
-                    "PUBLISH", "__sentinel__:hello",
-                    $"{sender.Host},{sender.Port},{sender.Id},{epoch},{Pod.MasterName},{master},{port},{epoch}");
-                return WhileWaiting;
-            case { Step: SentinelStep.Reset }:
-                await Server.SendAsync("SENTINEL", "RESET", Pod.MasterName);
-                return WhileWaiting;
-            case { Step: SentinelStep.Restart }:
+            case SentinelStep.Tell:
+                await SendHelloAsync(decision.Sender!, decision.Term!);
+                return WaitingInterval;
+            case SentinelStep.Reset:
+                await Server.SendAsync("SENTINEL", "RESET", MasterName);
+                return WaitingInterval;
+            case SentinelStep.Restart:
                 Restart(decision.Reason);
-                return WhileWaiting;
+                return WaitingInterval;
             default:
-                return WhileServing;
+                return ServingInterval;
         }
+    }
+
+    /// <summary>Sends the message by which Sentinels tell each other of themselves and of their master.</summary>
+    private Task SendHelloAsync(SentinelAddress sender, Term term)
+    {
+        var port = Files.Access.InternalPort(PodLayout.ServerPort);
+        return Server.SendAsync(
+            "PUBLISH", "__sentinel__:hello",
+            $"{sender.Host},{sender.Port},{sender.Id},{term.Number},{MasterName},{term.Master},{port},{term.Number}");
     }
 
     private async Task<SentinelReport?> ReportAsync()
     {
         try
         {
-            return await _reader.SentinelAsync(Pod.MasterName, Pod.Access.InternalPort(PodLayout.SentinelPort))
-                .WaitAsync(s_reportWithin);
+            var port = Files.Access.InternalPort(PodLayout.SentinelPort);
+            return await _reader.ReadSentinelAsync(MasterName, port).WaitAsync(s_answerTimeout, Pod.Time);
         }
         catch (TimeoutException)
         {
-            throw new IOException("the Sentinel doesn't answer");
+            throw new IOException(Unreachable);
         }
     }
 
     private void Restart(string reason)
     {
-        Report("restart", isReady: false, reason);
-        if (Processes.Runs(Pod.State.Process))
-            Linux.Kill(Pod.State.Process!.Id);
+        SetStatus("restart", isReady: false, reason);
+        if (Files.IsServerRunning)
+            Pod.Processes.Kill(Files.State.Process!.Id);
     }
 
     private TimeSpan Wait(string reason)
     {
-        Report("wait", isReady: false, reason);
-        return WhileServing;
+        SetStatus("wait", isReady: false, reason);
+        return ServingInterval;
     }
 
-    private void Report(string decision, bool isReady, string reason)
+    private void SetStatus(string decision, bool isReady, string reason)
     {
-        if (reason != _status.Reason)
-            Log.Write(decision, reason);
-        _status = new(isReady, reason);
+        if (reason != _state.Status.Reason)
+            Pod.Log.Write(decision, reason);
+        _state = _state with { Status = new(isReady, reason) };
+    }
+
+    private sealed record State(AgentStatus Status)
+    {
+        /// <summary>What the peers were last told; null before the first query.</summary>
+        public SentinelReport? Announced { get; init; }
+
+        /// <summary>Whether there was nothing to do, so that the peers needn't be queried often.</summary>
+        public bool IsSettled { get; init; }
     }
 }

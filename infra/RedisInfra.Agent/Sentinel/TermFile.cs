@@ -5,48 +5,62 @@ using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Agent;
 
-/// <summary>The terms of a member's data, on its volume.</summary>
+/// <summary>The terms of a member's data, on the member's volume.</summary>
 internal sealed partial class TermFile
 {
+    private readonly IFiles _files;
     private readonly string _path;
-    private bool _isWritten = true;
+    private bool _isSaved = true;
 
-    public TermFile()
+    public TermFile(Pod pod)
     {
-        _path = Pod.PathOf(PodLayout.Terms);
-        try
-        {
-            History = JsonSerializer.Deserialize(File.ReadAllBytes(_path), TermJson.Default.TermHistory)!;
-        }
-        catch (Exception exception) when (exception is FileNotFoundException or JsonException)
-        {
-            History = new([]);
-        }
+        _files = pod.Files;
+        _path = pod.PathOf(PodLayout.Terms);
+        History = Read() ?? new([]);
     }
 
     public TermHistory History { get; private set; }
 
-    /// <summary>It holds at once. <see cref="Write"/> saves it.</summary>
-    public void Add(Term term) => (History, _isWritten) = (History.With(term), false);
+    /// <summary>The term counts at once. <see cref="TrySave"/> writes it to the volume.</summary>
+    public void Add(Term term)
+    {
+        History = History.With(term);
+        _isSaved = false;
+    }
 
     public void Delete()
     {
-        File.Delete(_path);
-        (History, _isWritten) = (new([]), true);
+        _files.Delete(_path);
+        History = new([]);
+        _isSaved = true;
     }
 
-    /// <summary>Saves what isn't saved yet. A member with a full disk must still hand over and follow.</summary>
-    public void Write()
+    /// <summary>It doesn't fail, because a member with a full disk must still switch over and follow.</summary>
+    public void TrySave()
     {
+        if (_isSaved)
+            return;
         try
         {
-            if (!_isWritten)
-                Pod.Write(_path, JsonSerializer.Serialize(History, TermJson.Default.TermHistory));
-            _isWritten = true;
+            _files.Write(_path, JsonSerializer.Serialize(History, TermJson.Default.TermHistory));
+            _isSaved = true;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             // The next step tries again.
+        }
+    }
+
+    /// <summary>Null if the file is missing or damaged.</summary>
+    private TermHistory? Read()
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(_files.Read(_path) ?? "null", TermJson.Default.TermHistory);
+        }
+        catch (JsonException)
+        {
+            return null;
         }
     }
 

@@ -1,37 +1,39 @@
+using System.Net;
 using RedisInfra.Admin.Resp;
 
 namespace RedisInfra.Agent;
 
 /// <summary>Listens to Sentinels, so that a proxy asks for a new master as soon as they announce one.</summary>
-internal sealed class MasterSwitches
+internal sealed class MasterSwitches(Pod pod)
 {
-    /// <summary>A connection to a node that has failed stays open without a word, so each one is renewed.</summary>
-    private static readonly TimeSpan s_listenFor = TimeSpan.FromMinutes(5);
+    /// <summary>A connection to a failed node stays open without any error, so each connection is renewed.</summary>
+    private static readonly TimeSpan s_connectionLifetime = TimeSpan.FromMinutes(5);
 
-    private readonly Dictionary<(string Host, int Port), Task> _listening = [];
-    private readonly Pause _pause = new();
+    private readonly Dictionary<DnsEndPoint, Task> _subscriptions = [];
+    private readonly Pause _pause = new(pod.Time);
 
-    /// <summary>Ends when one of the Sentinels says anything, or after the time.</summary>
-    public Task WaitAsync(IEnumerable<(string Host, int Port)> sentinels, TimeSpan time)
+    /// <summary>Ends when one of the Sentinels sends anything, or after the interval.</summary>
+    public Task WaitAsync(IEnumerable<DnsEndPoint> sentinels, TimeSpan interval)
     {
         foreach (var sentinel in sentinels)
         {
-            // The delay: one that answers and hangs up mustn't cause a busy loop.
-            if (_listening.GetValueOrDefault(sentinel) is not { IsCompleted: false })
-                _listening[sentinel] = Task.WhenAll(ListenAsync(sentinel.Host, sentinel.Port), Task.Delay(time));
+            // The delay prevents a busy loop if a Sentinel answers and then hangs up.
+            if (_subscriptions.GetValueOrDefault(sentinel) is not { IsCompleted: false })
+                _subscriptions[sentinel] = Task.WhenAll(SubscribeAsync(sentinel), Task.Delay(interval, pod.Time));
         }
 
-        return _pause.WaitAsync(time);
+        return _pause.WaitAsync(interval);
     }
 
-    private Task<string?> ListenAsync(string host, int port) => Network.OrNullAsync<string>(s_listenFor, async token =>
-    {
-        using var socket = await Network.ConnectAsync(host, port, token);
-        await socket.SendAsync(ProxyShards.Login.Command.Encoded, token);
-        await socket.SendAsync(RespCommand.Of("SUBSCRIBE", "+switch-master").Encoded, token);
-        var output = new byte[512];
-        while (await socket.ReceiveAsync(output, token) > 0)
-            _pause.End();
-        return null;
-    });
+    private Task SubscribeAsync(DnsEndPoint sentinel) =>
+        Requests.TryAsync<string>(pod.Time, s_connectionLifetime, async deadline =>
+        {
+            await using var stream = await pod.Network.ConnectAsync(sentinel, deadline);
+            await stream.WriteAsync(ProxyShards.LoginOf(pod).Command.Encoded, deadline);
+            await stream.WriteAsync(RespCommand.Of("SUBSCRIBE", "+switch-master").Encoded, deadline);
+            var buffer = new byte[512];
+            while (await stream.ReadAsync(buffer, deadline) > 0)
+                _pause.End();
+            return null;
+        });
 }

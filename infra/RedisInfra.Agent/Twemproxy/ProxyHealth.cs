@@ -5,31 +5,36 @@ using RedisInfra.Model.Twemproxy.Proxies;
 namespace RedisInfra.Agent;
 
 /// <summary>Uses a proxy as a client would, and reads its metrics.</summary>
-internal sealed class ProxyHealth(ProxyProcesses processes)
+internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes)
 {
-    private const int Keys = 8;
+    private const int ProbeKeys = 8;
 
-    private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1), s_whileReady = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_intervalWhileReady = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_intervalWhileFailing = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_probeTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_metricsTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_metricsLifetime = TimeSpan.FromSeconds(1);
 
-    private readonly Pause _pause = new();
+    private readonly Pause _pause = new(pod.Time);
     private readonly Lock _metricsLock = new();
-    private long? _silentSince;
-    private (Task<byte[]> Response, long Time)? _metrics;
+    private long? _unreachableSince;
+    private Task<HttpReply>? _metrics;
+    private long _metricsReadAt;
 
-    /// <summary>Why the proxy isn't ready; null if it is. It doesn't lose clients because its agent is new.</summary>
+    /// <summary>Why the proxy isn't ready; null if it is. A running proxy stays ready if its agent restarts.</summary>
     public string? Failure { get; private set; } = processes.State.Nutcrackers is [] ? "the proxy starts" : null;
 
     /// <summary>nutcracker answers PING itself, so a shard that has failed doesn't count.</summary>
-    public TimeSpan SilentFor => _silentSince is { } since ? TimeProvider.System.GetElapsedTime(since) : TimeSpan.Zero;
+    public TimeSpan UnreachableFor => _unreachableSince is { } since ? pod.Time.GetElapsedTime(since) : TimeSpan.Zero;
 
-    /// <summary>Where the agent reaches a nutcracker directly.</summary>
-    public static string HostOf(ProxyConfiguration wanted, Nutcracker nutcracker) =>
-        wanted.State.HasFront ? wanted.AddressOf(nutcracker) : $"{IPAddress.Loopback}";
+    /// <summary>Where the agent reaches a nutcracker directly, without HAProxy.</summary>
+    public static DnsEndPoint EndPointOf(ProxyConfiguration wanted, Nutcracker nutcracker, int port) =>
+        new(wanted.State.HasFront ? wanted.AddressOf(nutcracker) : $"{IPAddress.Loopback}", port);
 
-    /// <summary>After processes have been started or ended.</summary>
+    /// <summary>Call it after processes have been started or ended.</summary>
     public void CheckAgain()
     {
-        _silentSince = null;
+        _unreachableSince = null;
         _pause.End();
     }
 
@@ -37,79 +42,99 @@ internal sealed class ProxyHealth(ProxyProcesses processes)
     {
         while (true)
         {
-            var state = processes.State;
-            if (state.Nutcrackers.LastOrDefault(one => one.RetiredAt is null) is { } current
-                && await CheckAsync(state.Served(), new(null, current.Password)) is var (isSilent, failure)
-                && ReferenceEquals(state.Nutcrackers, processes.State.Nutcrackers))
-            {
-                if (failure != Failure)
-                    Log.Write(failure is null ? "ready" : "not-ready", failure ?? "a shard answers through the proxy");
-                Failure = failure;
-                _silentSince = isSilent ? _silentSince ?? TimeProvider.System.GetTimestamp() : null;
-            }
-
-            await _pause.WaitAsync(Failure is null ? s_whileReady : s_second);
+            await CheckAsync();
+            await _pause.WaitAsync(Failure is null ? s_intervalWhileReady : s_intervalWhileFailing);
         }
     }
 
-    /// <summary>However many ask, nutcracker is asked at most once a second.</summary>
-    public Task<byte[]> MetricsAsync()
+    /// <summary>However many clients ask for metrics, nutcracker is queried at most once a second.</summary>
+    public Task<HttpReply> GetMetricsAsync()
     {
         lock (_metricsLock)
         {
-            if (_metrics is not var (response, time)
-                || (response.IsCompleted && TimeProvider.System.GetElapsedTime(time) > s_second))
+            var isOutdated = pod.Time.GetElapsedTime(_metricsReadAt) > s_metricsLifetime;
+            if (_metrics is null || (_metrics.IsCompleted && isOutdated))
             {
-                _metrics = (ReadMetricsAsync(), TimeProvider.System.GetTimestamp());
+                _metrics = ReadMetricsAsync();
+                _metricsReadAt = pod.Time.GetTimestamp();
             }
 
-            return _metrics.Value.Response;
+            return _metrics;
         }
     }
 
-    /// <summary>
-    /// One shard that answers is enough: all proxies miss the same shards, and without a ready proxy, one shard would
-    /// take the whole pool along. The keys begin differently, because FNV puts keys with one beginning close together.
-    /// </summary>
-    private static async Task<(bool IsSilent, string? Failure)> CheckAsync(IReadOnlyList<ProxyPool> pools, Login login)
+    private async Task CheckAsync()
+    {
+        var state = processes.State;
+        if (state.Nutcrackers.LastOrDefault(nutcracker => nutcracker.RetiredAt is null) is not { } current)
+            return;
+        var login = new Login(null, current.Password);
+        var pingFailure = await PingAsync(state.Served(), login);
+        var failure = pingFailure ?? await ReadThroughAsync(state.Served(), login);
+
+        // The result says nothing about processes that were started meanwhile.
+        if (!ReferenceEquals(state.Nutcrackers, processes.State.Nutcrackers))
+            return;
+        if (failure != Failure)
+            pod.Log.Write(failure is null ? "ready" : "not-ready", failure ?? "a shard answers through the proxy");
+        Failure = failure;
+        _unreachableSince = pingFailure is null ? null : _unreachableSince ?? pod.Time.GetTimestamp();
+    }
+
+    /// <returns>The failure; null if all pools answer.</returns>
+    private async Task<string?> PingAsync(IReadOnlyList<ProxyPool> pools, Login login)
     {
         foreach (var pool in pools)
         {
-            if (await AskAsync(pool, login, "PING") is not "")
-                return (true, $"{pool.Name} doesn't answer at port {pool.Port}");
+            if (await SendAsync(pool, login, "PING") is not [{ IsError: false }])
+                return $"{pool.Name} doesn't answer at port {pool.Port}";
         }
 
-        string? error = null;
-        foreach (var (key, pool) in Enumerable.Range(0, Keys).SelectMany(key => pools.Select(pool => (key, pool))))
+        return null;
+    }
+
+    /// <summary>
+    /// One shard that answers is enough: all proxies miss the same shards, and without a ready proxy, one failed shard
+    /// would stop the whole pool. The keys begin differently, because FNV hashes keys with one prefix close together.
+    /// </summary>
+    /// <returns>The failure; null if a shard answers.</returns>
+    private async Task<string?> ReadThroughAsync(IReadOnlyList<ProxyPool> pools, Login login)
+    {
+        RespValue[]? replies = null;
+        for (var key = 0; key < ProbeKeys; key++)
         {
-            if ((error = await AskAsync(pool, login, "GET", $"{key}:redisinfra:probe")) is ""
-                || error?.StartsWith("WRONGTYPE", StringComparison.Ordinal) is true)
+            foreach (var pool in pools)
             {
-                return (false, null);
+                replies = await SendAsync(pool, login, "GET", $"{key}:redisinfra:probe");
+                if (replies is [{ IsError: false } or { ErrorCode: "WRONGTYPE" }])
+                    return null;
             }
         }
 
-        return (false, $"no shard answers: {error ?? "the time is over"}");
+        return $"no shard answers: {replies?[0].Text ?? "the time is over"}";
     }
 
-    /// <summary>The error; "" for none, null for silence.</summary>
-    private static Task<string?> AskAsync(ProxyPool pool, Login login, params string[] words) =>
-        Network.OrNullAsync<string>(2 * s_second, async token =>
+    /// <returns>The one reply; null if the proxy doesn't answer.</returns>
+    private Task<RespValue[]?> SendAsync(ProxyPool pool, Login login, params string[] words) =>
+        Requests.TryAsync<RespValue[]>(pod.Time, s_probeTimeout, async deadline =>
         {
-            await using var proxy = await Network.SignInAsync($"{IPAddress.Loopback}", pool.Port, login, token);
-            return await proxy.ExecuteManyAsync([RespCommand.Of(words)], token) is [{ IsError: true } error]
-                ? error.Text : "";
+            var endPoint = new IPEndPoint(IPAddress.Loopback, pool.Port);
+            await using var proxy = await pod.Network.ConnectToRedisAsync(endPoint, pool.Name, login, null, deadline);
+            return await proxy.ExecuteManyAsync([RespCommand.Of(words)], deadline);
         });
 
-    private async Task<byte[]> ReadMetricsAsync()
+    private async Task<HttpReply> ReadMetricsAsync()
     {
-        var json = await Network.OrNullAsync<string>(3 * s_second, async token =>
-        {
-            var wanted = processes.Wanted;
-            var current = wanted.State.Nutcrackers.FirstOrDefault(one => one.Password == wanted.Access.Passwords[0]);
-            return current is null ? null : await Network.ExchangeAsync(
-                Network.ConnectAsync(HostOf(wanted, current), wanted.StatsPort, token), "", token);
-        });
-        return Probes.Response(HttpStatusCode.OK, ProxyMetrics.Of(json ?? ""));
+        var json = await Requests.TryAsync(pod.Time, s_metricsTimeout, ReadStatisticsAsync);
+        return new(HttpStatusCode.OK, ProxyMetrics.Of(json ?? ""));
+    }
+
+    private async Task<string?> ReadStatisticsAsync(CancellationToken cancellationToken)
+    {
+        var wanted = processes.Wanted;
+        var password = wanted.Access.Passwords[0];
+        if (wanted.State.Nutcrackers.FirstOrDefault(nutcracker => nutcracker.Password == password) is not { } current)
+            return null;
+        return await pod.Network.ExchangeAsync(EndPointOf(wanted, current, wanted.StatsPort), "", cancellationToken);
     }
 }

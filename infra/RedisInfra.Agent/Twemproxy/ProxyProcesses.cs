@@ -1,155 +1,189 @@
 using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Twemproxy.Proxies;
 
 namespace RedisInfra.Agent;
 
 /// <summary>Starts and ends nutcracker and HAProxy. The files on their command lines identify them.</summary>
-internal sealed class ProxyProcesses
+internal sealed class ProxyProcesses(Pod pod)
 {
-    private static readonly string s_folder = Pod.PathOf($"{PodLayout.RunFolder}/proxy");
-    private static readonly TimeSpan s_within = TimeSpan.FromSeconds(10), s_lookAgain = TimeSpan.FromMilliseconds(5);
+    private const string NutcrackerExtension = ".yml";
 
-    private (AccessFolder Folder, ProxyAccess Access)? _mounted;
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(5);
+
+    private readonly string _folder = pod.PathOf($"{PodLayout.RunFolder}/proxy");
+    private Mounted? _mounted;
 
     /// <inheritdoc cref="ProxyObservation.RefusedFront"/>
     public string? RefusedFront { get; private set; }
 
     /// <summary>Answers of shards that the last agent hasn't used may be outdated by now.</summary>
     public ProxyState State { get; private set; } =
-        StateFile.Read(StateFile.Default.ProxyState) is { Nutcrackers: [_, ..] } left ? left : new();
+        StateFile.Read(pod, StateFile.Default.ProxyState) is { Nutcrackers: [_, ..] } saved ? saved : new();
 
     public ProxyConfiguration Wanted => new(
-        State, Access, s_folder, int.Parse(Pod.Variable(PodLayout.StatsPort), CultureInfo.InvariantCulture),
-        Pod.Variable(PodLayout.PodIps).Split(','))
+        State, ReadAccess(), _folder, int.Parse(pod.Variable(PodLayout.StatsPort), CultureInfo.InvariantCulture),
+        pod.Variable(PodLayout.PodIps).Split(','))
     {
-        Any = System.Net.Sockets.Socket.OSSupportsIPv6 ? "::" : "0.0.0.0",
+        Any = pod.Network.SupportsIPv6 ? "::" : "0.0.0.0",
     };
 
-    private ProxyAccess Access
+    public ProxyObservation Observe()
     {
-        get
+        var processes = pod.Processes.List().Select(process => (process.Id, File: ConfigFileOf(process))).ToList();
+        var nutcrackers = processes
+            .Where(process => process.File.EndsWith(NutcrackerExtension, StringComparison.Ordinal))
+            .ToLookup(process => NumberOf(process.File), process => process.Id);
+        var haproxies = processes.Where(process => process.File == ProxyConfiguration.FrontFile)
+            .Select(process => process.Id);
+        return new(pod.Processes.HasScriptAtGate(), nutcrackers, [.. haproxies])
         {
-            var files = AccessFolder.Now;
-            return _mounted is var (known, access) && known == files ? access : (_mounted = (files, new(
-                files.Read("password").Split('\n'), files.Read("ports").Split(' '), files.Certificates))).Value.Access;
-        }
-    }
-
-    public static ProxyObservation Look()
-    {
-        var own = Processes.All().Select(one => (one.Id, File: Path.GetFileName(Array.Find(
-            one.Words, word => word.StartsWith($"{s_folder}/", StringComparison.Ordinal)) ?? ""))).ToList();
-        return new(
-            Gate.IsWatched,
-            own.Where(one => one.File.EndsWith(".yml", StringComparison.Ordinal))
-                .ToLookup(one => int.Parse(one.File[..^".yml".Length], CultureInfo.InvariantCulture), one => one.Id),
-            [.. own.Where(one => one.File == ProxyConfiguration.FrontFile).Select(one => one.Id)])
-        {
-            HasHaproxy = File.Exists(Pod.PathOf(PodLayout.HasHaproxy)),
+            HasHaproxy = pod.Files.Exists(pod.PathOf(PodLayout.HasHaproxy)),
         };
+
+        static int NumberOf(string file) =>
+            int.Parse(Path.GetFileNameWithoutExtension(file), CultureInfo.InvariantCulture);
     }
 
     public void Save(ProxyState state)
     {
-        StateFile.Write(state, StateFile.Default.ProxyState);
+        StateFile.Write(pod, state, StateFile.Default.ProxyState);
         State = state;
     }
 
-    public async Task DoAsync(ProxyDecision decision)
+    public async Task ExecuteAsync(ProxyDecision decision)
     {
-        var others = State.Nutcrackers.Where(one => one.Number != decision.Nutcracker?.Number);
+        var others = State.Nutcrackers.Where(nutcracker => nutcracker.Number != decision.Nutcracker?.Number);
         switch (decision)
         {
             case { Step: ProxyStep.Stop }:
                 await StopAsync();
                 break;
-            case { Step: ProxyStep.Note, Nutcracker: { } noted }:
-                Save(State with { Nutcrackers = [.. others, noted] });
+            case { Step: ProxyStep.Note, Nutcracker: { } changed }:
+                Save(State with { Nutcrackers = [.. others, changed] });
                 break;
             case { Step: ProxyStep.Start, Nutcracker: { } desired }:
                 Save(State with { Nutcrackers = [.. others, desired] });
-                await StartAsync(desired);
+                await StartNutcrackerAsync(desired);
                 break;
             case { Step: ProxyStep.Retire, Nutcracker: { } old }:
-                await EndAsync(seen => seen.Nutcrackers[old.Number]);
+                await KillAsync(observation => observation.Nutcrackers[old.Number]);
                 Save(State with { Nutcrackers = [.. others] });
                 break;
             case { Step: ProxyStep.StartFront }:
-                await StartFrontAsync();
+                await StartHaproxyAsync();
                 break;
         }
     }
 
-    private static async Task EndAsync(Func<ProxyObservation, IEnumerable<int>> which) => await UntilAsync(
-        "the proxy doesn't end",
-        () =>
+    private ProxyAccess ReadAccess()
+    {
+        var folder = pod.Access;
+        if (_mounted is { } known && known.Version == folder.Version)
+            return known.Access;
+        var access = new ProxyAccess(
+            folder.Read("password").Split('\n'), folder.Read("ports").Split(' '), folder.Certificates);
+        _mounted = new(folder.Version, access);
+        return access;
+    }
+
+    /// <summary>The name of the first file on the command line that this agent has written; else empty.</summary>
+    private string ConfigFileOf(ProcessEntry process) => Path.GetFileName(
+        Array.Find(process.Arguments, argument => argument.StartsWith($"{_folder}/", StringComparison.Ordinal)) ?? "");
+
+    private Task KillAsync(Func<ProxyObservation, IEnumerable<int>> select) =>
+        UntilAsync("the proxy doesn't end", () =>
         {
-            var left = which(Look()).ToList();
-            left.ForEach(Linux.Kill);
-            return Task.FromResult(left is []);
+            var remaining = select(Observe()).ToList();
+            remaining.ForEach(pod.Processes.Kill);
+            return Task.FromResult(remaining.Count == 0);
         });
 
-    private static async Task UntilAsync(string failure, Func<Task<bool>> holds)
+    private async Task UntilAsync(string failure, Func<Task<bool>> condition)
     {
-        var start = TimeProvider.System.GetTimestamp();
-        while (!await holds())
+        var start = pod.Time.GetTimestamp();
+        while (!await condition())
         {
-            var waited = TimeProvider.System.GetElapsedTime(start);
-            if (waited > s_within)
+            var waited = pod.Time.GetElapsedTime(start);
+            if (waited > s_timeout)
                 throw new IOException($"{failure}: see the log of its container");
-            await Task.Delay(s_lookAgain + (waited / 8));
+            await Task.Delay(s_pollInterval + (waited / 8), pod.Time);
         }
     }
 
-    /// <summary>First the files, so that a process whose start is under way can't serve.</summary>
+    /// <summary>The files are deleted first, so that a process whose start is under way can't serve.</summary>
     private async Task StopAsync()
     {
-        if (Directory.Exists(s_folder))
-            Directory.Delete(s_folder, recursive: true);
-        await EndAsync(seen => seen.All);
+        pod.Files.DeleteFolder(_folder, recursive: true);
+        await KillAsync(observation => observation.All);
         Save(new());
     }
 
-    private async Task StartAsync(Nutcracker nutcracker)
+    private async Task StartNutcrackerAsync(Nutcracker nutcracker)
     {
-        var (wanted, file) = (Wanted, $"{Directory.CreateDirectory(s_folder).FullName}/{nutcracker.Number}.yml");
-        Pod.Write(file, wanted.FileOf(nutcracker));
-        Gate.Send($"nutcracker -c {file} -s {wanted.StatsPort} -a {wanted.AddressOf(nutcracker)}"
-            + $" -m {Pod.Variable(PodLayout.MbufBytes)} --output="); // That of Debian would log to a file.
-        // It opens the ports of its pools in their order.
-        await UntilAsync("nutcracker doesn't start", async () => await Network.OrNullAsync(s_within, async token =>
-        {
-            using var socket = await Network.ConnectAsync(
-                ProxyHealth.HostOf(wanted, nutcracker), State.Served()[^1].Port, token);
-            return socket;
-        }) is not null);
+        var wanted = Wanted;
+        var file = $"{_folder}/{nutcracker.Number}{NutcrackerExtension}";
+        pod.Files.CreateFolder(_folder);
+        pod.Files.Write(file, wanted.FileOf(nutcracker));
+        // Without the empty --output, Debian's build would log to a file.
+        pod.Processes.SendToGate($"nutcracker -c {file} -s {wanted.StatsPort} -a {wanted.AddressOf(nutcracker)}"
+            + $" -m {pod.Variable(PodLayout.MbufBytes)} --output=");
+
+        // nutcracker opens the ports of its pools in their order.
+        var lastPool = ProxyHealth.EndPointOf(wanted, nutcracker, State.Served()[^1].Port);
+        await UntilAsync("nutcracker doesn't start", () => IsListeningAsync(lastPool));
     }
 
-    private async Task StartFrontAsync()
+    private async Task<bool> IsListeningAsync(EndPoint endPoint)
     {
-        var (wanted, before) = (Wanted, Look().Haproxies);
-        var (socket, hasSocket) = ($"{s_folder}/{ProxyConfiguration.FrontSocket}", before.Contains(State.Haproxy ?? 0));
+        await using var connection = await Requests.TryAsync<Stream>(
+            pod.Time, s_timeout, async deadline => await pod.Network.ConnectAsync(endPoint, deadline));
+        return connection is not null;
+    }
+
+    private async Task StartHaproxyAsync()
+    {
+        var wanted = Wanted;
+        var predecessors = Observe().Haproxies;
+        var adminSocket = $"{_folder}/{ProxyConfiguration.FrontSocket}";
+        var inheritsListeners = State.Haproxy is { } running && predecessors.Contains(running);
         foreach (var (name, text) in wanted.FrontFiles)
-            Pod.Write($"{s_folder}/{name}", text);
-        Gate.Send($"haproxy -db -f {s_folder}/{ProxyConfiguration.FrontFile}{(hasSocket ? $" -x {socket}" : "")}"
-            + (before is [] ? "" : $" -sf {string.Join(' ', before)}"));
+            pod.Files.Write($"{_folder}/{name}", text);
+
+        var command = $"haproxy -db -f {_folder}/{ProxyConfiguration.FrontFile}";
+        if (inheritsListeners)
+            command += $" -x {adminSocket}";
+        if (predecessors is not [])
+            command += $" -sf {string.Join(' ', predecessors)}";
+        pod.Processes.SendToGate(command);
+
         var id = 0;
         try
         {
-            // The old one answers until the new one has taken over.
-            await UntilAsync("HAProxy doesn't start", async () =>
+            await UntilAsync("HAProxy doesn't start", () =>
             {
-                id = Look().Haproxies.Except(before).FirstOrDefault();
-                var info = await Network.OrNullAsync<string>(s_within, async token =>
-                    await Network.ExchangeAsync(Network.ConnectAsync(socket, token), "show info\n", token));
-                return info?.Contains($"\nPid: {id}\n", StringComparison.Ordinal) is true;
+                id = Observe().Haproxies.Except(predecessors).FirstOrDefault();
+                return OwnsAdminSocketAsync(id, adminSocket);
             });
             Save(State with { Haproxy = id, Front = wanted.Front });
         }
-        catch (IOException) when (hasSocket && Look().Haproxies.All(before.Contains))
+        catch (IOException) when (inheritsListeners && Observe().Haproxies.All(predecessors.Contains))
         {
             RefusedFront = wanted.Front;
         }
     }
+
+    /// <summary>The old HAProxy answers at the socket until the new process has replaced it.</summary>
+    private async Task<bool> OwnsAdminSocketAsync(int id, string socket)
+    {
+        var endPoint = new UnixDomainSocketEndPoint(socket);
+        var info = await Requests.TryAsync<string>(
+            pod.Time, s_timeout, async deadline => await pod.Network.ExchangeAsync(endPoint, "show info\n", deadline));
+        return info?.Contains($"\nPid: {id}\n", StringComparison.Ordinal) is true;
+    }
+
+    private sealed record Mounted(string Version, ProxyAccess Access);
 }

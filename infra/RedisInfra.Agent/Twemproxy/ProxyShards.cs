@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Agents;
@@ -7,153 +8,175 @@ using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Agent;
 
-/// <summary>Asks shards for their ring, and the Sentinels of shards with replicas for their master.</summary>
-internal sealed class ProxyShards(ProxyProcesses processes)
+/// <summary>Queries shards for their ring, and the Sentinels of shards with replicas for their master.</summary>
+internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
 {
-    private const int AtOnce = 32;
+    private const int MaxConcurrentQueries = 32;
 
-    private static readonly string s_masters = Pod.PathOf(PodLayout.Masters);
-    private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(2), s_followEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_followInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>"host:port" of each Sentinel, with * for its shard.</summary>
-    private static readonly string[] s_sentinels =
-        Pod.Variable(PodLayout.ShardSentinels).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    /// <summary>"host:port" of each Sentinel, with * in place of the name of its shard.</summary>
+    private readonly string[] _sentinelPatterns =
+        pod.Variable(PodLayout.ShardSentinels).Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
-    private readonly IReadOnlyList<ProxyPool> _declared =
-        ProxyPool.Parse(File.ReadAllText(Pod.PathOf(PodLayout.ProxyConfig)));
+    private readonly IReadOnlyList<ProxyPool> _declared = ProxyPool.Parse(pod.ReadMounted(PodLayout.ProxyConfig));
+    private readonly ConcurrentDictionary<string, string> _masters = ReadMasters(pod);
+    private readonly ConcurrentDictionary<DnsEndPoint, IRedisConnection> _sentinelConnections = [];
+    private readonly SemaphoreSlim _querySlots = new(MaxConcurrentQueries);
+    private readonly SemaphoreSlim _followLock = new(1);
+    private int _nextSentinel;
 
-    private readonly ConcurrentDictionary<string, string> _masters = new(
-        (Pod.Read(s_masters) ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' '))
-        .ToDictionary(words => words[0], words => words[1]));
-
-    private readonly ConcurrentDictionary<(string Host, int Port), RespConnection> _links = [];
-    private readonly SemaphoreSlim _asking = new(AtOnce), _following = new(1);
-    private int _turn;
-
-    public static Login Login => new(PodLayout.ProxyUser, AccessFolder.Now.Read("proxy"));
+    public static Login LoginOf(Pod pod) => new(PodLayout.ProxyUser, pod.Access.Read("proxy"));
 
     /// <summary>All pools as their shards allow them. The masters of these rings are known afterwards.</summary>
-    public async Task<ProxyPool[]> AskAsync()
+    public async Task<ProxyPool[]> QueryPoolsAsync()
     {
-        await LookAsync(Replicated(_declared).Except(_masters.Keys));
-        var pools = await Task.WhenAll(_declared.Select(pool => AskAsync(pool.Name)));
-        await LookAsync(Replicated(pools).Except(Replicated(_declared)));
+        await UpdateMastersAsync([.. ReplicatedShards(_declared).Except(_masters.Keys)]);
+        var pools = await Task.WhenAll(_declared.Select(pool => QueryPoolAsync(pool.Name)));
+        await UpdateMastersAsync([.. ReplicatedShards(pools).Except(ReplicatedShards(_declared))]);
         return pools;
     }
 
-    public async Task<ProxyPool> AskAsync(string name)
+    public async Task<ProxyPool> QueryPoolAsync(string name)
     {
-        var pool = _declared.Single(one => one.Name == name);
-        return pool.AllowedBy(await Task.WhenAll(pool.Shards().Select(shard => LimitedAsync(async token =>
-        {
-            if ((HasReplicas(shard) ? _masters.GetValueOrDefault(shard.Host) : shard.Host) is not { } host)
-                return null;
-            await using var server = await Network.SignInAsync(host, shard.Port, Login, token);
-            return ServerNote.TextOf(await server.ExecuteAsync(ServerNote.Fence.Read, token));
-        }))));
+        var pool = _declared.Single(declared => declared.Name == name);
+        return pool.AllowedBy(await Task.WhenAll(pool.Shards().Select(ReadFenceAsync)));
     }
 
-    public async Task FollowAsync()
+    /// <summary>Follows the masters of all shards with replicas, for as long as the agent runs.</summary>
+    public async Task FollowMastersAsync()
     {
-        var (pools, shards) = ((IReadOnlyList<ProxyPool>?)null, Replicated(_declared));
-        var switches = new MasterSwitches();
+        var switches = new MasterSwitches(pod);
+        var interval = _sentinelPatterns is [] ? Timeout.InfiniteTimeSpan : s_followInterval;
+        var shards = ReplicatedShards(_declared);
+        IReadOnlyList<ProxyPool>? servedPools = null;
         while (true)
         {
-            await switches.WaitAsync(
-                shards.SelectMany(SentinelsOf), s_sentinels is [] ? Timeout.InfiniteTimeSpan : s_followEvery);
-            if (pools != processes.State.Pools)
-                shards = Replicated([.. _declared, .. (pools = processes.State.Pools) ?? []]);
-            await LookAsync(shards);
+            await switches.WaitAsync(shards.SelectMany(SentinelsOf), interval);
+            if (servedPools != processes.State.Pools)
+            {
+                servedPools = processes.State.Pools;
+                shards = ReplicatedShards([.. _declared, .. servedPools ?? []]);
+            }
+
+            await UpdateMastersAsync(shards);
         }
     }
 
     /// <summary>The name of such a shard has no dot, so nutcracker looks it up in the file with the masters.</summary>
     private static bool HasReplicas(RingServer shard) => !shard.Host.Contains('.');
 
-    private static List<string> Replicated(IEnumerable<ProxyPool> pools) =>
+    private static List<string> ReplicatedShards(IEnumerable<ProxyPool> pools) =>
         [.. pools.SelectMany(pool => pool.Shards()).Where(HasReplicas).Select(shard => shard.Host).Distinct()];
 
-    private static (string Host, int Port)[] SentinelsOf(string shard) =>
-    [
-        .. from sentinel in s_sentinels
-           let address = RingServerText.Read($"{sentinel.Replace("*", shard)}:1", out _)!
-           select (address.Host, address.Port),
-    ];
-
-    /// <summary>Asks one Sentinel of each shard, and all of them if that one has news.</summary>
-    private async Task LookAsync(IEnumerable<string> shards)
+    /// <summary>The file has the format of HOSTALIASES: a line "SHARD MASTER" for each shard.</summary>
+    private static ConcurrentDictionary<string, string> ReadMasters(Pod pod)
     {
-        if (shards.ToList() is not [_, ..] list)
+        var text = pod.Files.Read(pod.PathOf(PodLayout.Masters)) ?? "";
+        var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' '));
+        return new(lines.ToDictionary(words => words[0], words => words[1]));
+    }
+
+    private DnsEndPoint[] SentinelsOf(string shard) => Array.ConvertAll(_sentinelPatterns, pattern =>
+    {
+        var address = RingServerText.Read($"{pattern.Replace("*", shard)}:1", out _)!;
+        return new DnsEndPoint(address.Host, address.Port);
+    });
+
+    /// <summary>The shard's record of the ring that it allows; null if the shard doesn't answer.</summary>
+    private Task<string?> ReadFenceAsync(RingServer shard) => QueryAsync(async deadline =>
+    {
+        var host = HasReplicas(shard) ? _masters.GetValueOrDefault(shard.Host) : shard.Host;
+        if (host is null)
+            return null;
+        await using var server = await ConnectAsync(new(host, shard.Port), deadline);
+        return ServerNote.TextOf(await server.ExecuteAsync(ServerNote.Fence.Read, deadline));
+    });
+
+    private async Task UpdateMastersAsync(List<string> shards)
+    {
+        if (shards.Count == 0)
             return;
-        await _following.WaitAsync();
+        await _followLock.WaitAsync();
         try
         {
-            _turn = (_turn + 1) % s_sentinels.Length;
-            await Task.WhenAll(list.Select(async shard =>
-            {
-                var sentinels = SentinelsOf(shard);
-                if (_masters.TryGetValue(shard, out var known) && known == await MasterAsync(shard, sentinels[_turn]))
-                    return;
-                var answers = await Task.WhenAll(sentinels.Select(sentinel => MasterAsync(shard, sentinel)));
-                if (ProxyPlanner.MasterBy(answers) is not { } master || master == known)
-                    return;
-                Note(shard, master);
-                if (known is not null)
-                    await LeaveAsync(known);
-            }));
+            _nextSentinel = (_nextSentinel + 1) % _sentinelPatterns.Length;
+            await Task.WhenAll(shards.Select(UpdateMasterAsync));
         }
         finally
         {
-            _following.Release();
+            _followLock.Release();
         }
+    }
+
+    /// <summary>Queries one Sentinel of the shard, and all of them if that Sentinel names another master.</summary>
+    private async Task UpdateMasterAsync(string shard)
+    {
+        var sentinels = SentinelsOf(shard);
+        var known = _masters.GetValueOrDefault(shard);
+        if (known is not null && known == await QueryMasterAsync(shard, sentinels[_nextSentinel]))
+            return;
+        var answers = await Task.WhenAll(sentinels.Select(sentinel => QueryMasterAsync(shard, sentinel)));
+        if (ProxyPlanner.MasterBy(answers) is not { } master || master == known)
+            return;
+        SaveMaster(shard, master);
+        if (known is not null)
+            await DisconnectFromAsync(known);
     }
 
     /// <summary>nutcracker would stay with a former master for as long as that keeps the connection open.</summary>
-    private Task<string?> LeaveAsync(string former) => LimitedAsync(async token =>
+    private Task DisconnectFromAsync(string formerMaster) => QueryAsync(async deadline =>
     {
-        await using var server = await Network.SignInAsync(former, PodLayout.ServerPort, Login, token);
-        await server.ExecuteAsync(token, "CLIENT", "KILL", "USER", "default");
+        await using var server = await ConnectAsync(new(formerMaster, PodLayout.ServerPort), deadline);
+        await server.ExecuteAsync(RespCommand.Of("CLIENT", "KILL", "USER", "default"), deadline);
         return null;
     });
 
-    private void Note(string shard, string master)
+    private void SaveMaster(string shard, string master)
     {
-        Log.Write("follow", $"most Sentinels of {shard} name {master}");
+        pod.Log.Write("follow", $"most Sentinels of {shard} name {master}");
         lock (_masters)
         {
             _masters[shard] = master;
-            Pod.Write(s_masters, string.Concat(_masters.Select(one => $"{one.Key} {one.Value}\n")));
+            var lines = _masters.Select(entry => $"{entry.Key} {entry.Value}\n");
+            pod.Files.Write(pod.PathOf(PodLayout.Masters), string.Concat(lines));
         }
     }
 
-    /// <summary>The connection is kept open, unless it fails.</summary>
-    private Task<string?> MasterAsync(string shard, (string Host, int Port) sentinel) => LimitedAsync(async token =>
+    /// <summary>The connection to the Sentinel is kept open, unless it fails.</summary>
+    private Task<string?> QueryMasterAsync(string shard, DnsEndPoint sentinel) => QueryAsync(async deadline =>
     {
-        var link = _links.TryRemove(sentinel, out var open) && open.IsOpen ? open
-            : await Network.SignInAsync(sentinel.Host, sentinel.Port, Login, token);
+        if (!_sentinelConnections.TryRemove(sentinel, out var connection) || !connection.IsOpen)
+            connection = await ConnectAsync(sentinel, deadline);
         try
         {
-            var reply = await link.ExecuteAsync(RespCommand.Of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", shard), token);
-            _links[sentinel] = link;
+            var command = RespCommand.Of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", shard);
+            var reply = await connection.ExecuteAsync(command, deadline);
+            _sentinelConnections[sentinel] = connection;
             return reply.Items is [var host, _] ? host.Text : null;
         }
         catch
         {
-            await link.DisposeAsync();
+            await connection.DisposeAsync();
             throw;
         }
     });
 
-    private async Task<string?> LimitedAsync(Func<CancellationToken, Task<string?>> ask)
+    private Task<IRedisConnection> ConnectAsync(DnsEndPoint server, CancellationToken cancellationToken) =>
+        pod.Network.ConnectToRedisAsync(server, server.Host, LoginOf(pod), tls: null, cancellationToken);
+
+    /// <summary>Limits the number of concurrent queries. The timeout begins when the query does.</summary>
+    private async Task<string?> QueryAsync(Func<CancellationToken, Task<string?>> query)
     {
-        await _asking.WaitAsync();
+        await _querySlots.WaitAsync();
         try
         {
-            return await Network.OrNullAsync(s_answerWithin, ask);
+            return await Requests.TryAsync(pod.Time, s_answerTimeout, query);
         }
         finally
         {
-            _asking.Release();
+            _querySlots.Release();
         }
     }
 }

@@ -7,90 +7,86 @@ using RedisInfra.Model.Zookeeper.Members;
 
 namespace RedisInfra.Agent;
 
-/// <summary>The files of a ZooKeeper server. They are only changed while it doesn't run.</summary>
-internal static class ZookeeperFiles
+/// <summary>The files of a ZooKeeper server. They are only changed while the server doesn't run.</summary>
+internal sealed class ZookeeperFiles(Pod pod)
 {
-    private const string ListSetting = "dynamicConfigFile=";
+    private const string ServerListSetting = "dynamicConfigFile=";
 
-    private static readonly string s_data = Pod.PathOf(PodLayout.DataFolder), s_log = Pod.PathOf("/log");
-    private static readonly string s_config = $"{s_data}/conf/zoo.cfg";
-
-    /// <summary>The word on the server's command line that names the file with the arguments of Java.</summary>
-    public static string Arguments { get; } = $"@{Pod.PathOf(PodLayout.JavaArguments)}";
+    private readonly IFiles _files = pod.Files;
+    private readonly string _dataVolume = pod.PathOf(PodLayout.DataFolder);
+    private readonly string _logVolume = pod.PathOf("/log");
+    private readonly string _javaArguments = pod.PathOf(PodLayout.JavaArguments);
 
     /// <summary>The declared number of servers.</summary>
-    public static int Declared => int.Parse(
-        File.ReadAllText(Pod.PathOf($"{PodLayout.SetFolder}/{PodLayout.Servers}")), CultureInfo.InvariantCulture);
+    public int DeclaredSize =>
+        int.Parse(pod.ReadMounted($"{PodLayout.SetFolder}/{PodLayout.Servers}"), CultureInfo.InvariantCulture);
 
     /// <inheritdoc cref="JoinTurn.FormedSize"/>
-    public static int FormedSize => int.Parse(
-        Pod.Read(Pod.PathOf($"{PodLayout.FoundedFolder}/{PodLayout.Founded}")) ?? "0", CultureInfo.InvariantCulture);
+    public int FormedSize => int.Parse(
+        _files.Read(pod.PathOf($"{PodLayout.FoundedFolder}/{PodLayout.Founded}")) ?? "0", CultureInfo.InvariantCulture);
 
-    /// <summary>The file with the list of servers. ZooKeeper writes another one for each change.</summary>
-    private static string? List => (Pod.Read(s_config) ?? "").Split('\n')
-        .LastOrDefault(line => line.StartsWith(ListSetting, StringComparison.Ordinal))?[ListSetting.Length..];
+    private string ConfigFile => $"{_dataVolume}/conf/zoo.cfg";
+
+    /// <summary>The file with the list of servers. ZooKeeper writes another file for each change.</summary>
+    private string? ServerListFile => (_files.Read(ConfigFile) ?? "").Split('\n')
+        .LastOrDefault(line => line.StartsWith(ServerListSetting, StringComparison.Ordinal))
+        ?[ServerListSetting.Length..];
 
     /// <summary>
-    /// If the volume for data or that for the log was lost, the other is incomplete, and the server must not vote with
-    /// it. Then both are set aside, and it copies the data from the others.
+    /// If the data volume or the transaction log's volume was lost, the other volume is incomplete, and the server must
+    /// not vote with it. Then both are set aside, and the server copies the data from the others.
     /// </summary>
-    public static void KeepPair()
+    public void KeepPair()
     {
-        if (Pod.Read($"{s_data}/pair") is [_, ..] pair && pair == Pod.Read($"{s_log}/pair"))
+        var pairId = _files.Read($"{_dataVolume}/pair");
+        if (!string.IsNullOrEmpty(pairId) && pairId == _files.Read($"{_logVolume}/pair"))
             return;
         SetAside("alone", "the two volumes don't belong together");
-        pair = $"{Guid.NewGuid()}\n";
-        Pod.Write($"{s_log}/pair", pair);
-        Pod.Write($"{s_data}/pair", pair);
+        pairId = $"{Guid.NewGuid()}\n";
+        _files.Write($"{_logVolume}/pair", pairId);
+        _files.Write($"{_dataVolume}/pair", pairId);
     }
 
-    /// <summary>The ids of the processes that run the server.</summary>
-    public static IEnumerable<int> FindServers() =>
-        Processes.All().Where(process => process.Words.Contains(Arguments)).Select(process => process.Id);
+    /// <summary>The ids of the processes that run the server. Their command line names the arguments' file.</summary>
+    public IEnumerable<int> FindServers() => pod.Processes.List()
+        .Where(process => process.Arguments.Contains($"@{_javaArguments}")).Select(process => process.Id);
 
     /// <summary>What the volumes hold.</summary>
-    public static SavedState Read(int id)
+    public SavedState Read(int id)
     {
-        var list = List;
-        // The version of a list is the extension of its file. One that the agent has written has none.
-        var extension = list?.Split('.')[^1];
+        var listFile = ServerListFile;
+        // The version of a list is the extension of its file. A list that the agent has written has no version.
         var hasVersion = long.TryParse(
-            extension, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var version);
+            listFile?.Split('.')[^1], NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var version);
         // ZooKeeper reports a damaged epoch itself.
         var hasEpoch = long.TryParse(
-            Pod.Read($"{s_data}/version-2/currentEpoch"), CultureInfo.InvariantCulture, out var epoch);
+            _files.Read($"{_dataVolume}/version-2/currentEpoch"), CultureInfo.InvariantCulture, out var epoch);
         return new SavedState(id)
         {
-            HasData = Has(s_data, "snapshot.*") || Has(s_log, "log.*"),
-            Servers = list is null ? "" : Pod.Read(list) ?? "",
+            HasData = HasFile(_dataVolume, "snapshot.") || HasFile(_logVolume, "log."),
+            Servers = listFile is null ? "" : _files.Read(listFile) ?? "",
             Version = hasVersion ? version : 0,
             Epoch = hasEpoch ? epoch : 0,
         };
     }
 
-    public static void Prepare(int id, JoinDecision decision)
+    public void Prepare(int id, JoinDecision decision)
     {
         if (decision.SetsDataAside)
             SetAside("left", "the running ensemble doesn't count this server as a member");
-        Directory.CreateDirectory($"{s_data}/conf");
-        Pod.Write($"{s_data}/myid", $"{id}\n");
-        // Without a version in its name, the file counts as older than that of the ensemble.
-        var list = decision.Servers is null ? List : $"{s_config}.dynamic.begin";
-        if (decision.Servers is { } servers)
-            Pod.Write(list!, servers);
+        _files.CreateFolder($"{_dataVolume}/conf");
+        _files.Write($"{_dataVolume}/myid", $"{id}\n");
+        var listFile = decision.Servers is { } servers ? WriteServerList(servers) : ServerListFile;
         if (decision.VotesEmpty)
-            Pod.Write($"{s_log}/initialize", "");
+            _files.Write($"{_logVolume}/initialize", "");
         else
-            File.Delete($"{s_log}/initialize");
-        var declared = File.ReadAllText(Pod.PathOf(PodLayout.ZookeeperConfig));
-        var isOpen = declared.Contains("\nsecureClientPort=", StringComparison.Ordinal)
-            && !declared.Contains("\nsslQuorum=", StringComparison.Ordinal);
-        var tls = !isOpen ? "" : decision.MayUseTls ? "sslQuorum=true\n" : "sslQuorum=false\n";
-        Pod.Write(s_config, $"{declared}{ListSetting}{list}\n{tls}");
+            _files.Delete($"{_logVolume}/initialize");
+        var declared = pod.ReadMounted(PodLayout.ZookeeperConfig);
+        _files.Write(ConfigFile, $"{declared}{ServerListSetting}{listFile}\n{QuorumTlsSetting(declared, decision)}");
 
         // Names are resolved again after 5 s, because a replaced pod has a new address. UsePerfData costs an idle
         // server half of its CPU time.
-        Pod.Write(Arguments[1..], $"""
+        _files.Write(_javaArguments, $"""
             -XX:+ExitOnOutOfMemoryError
             -XX:-UsePerfData
             -Dsun.net.inetaddr.ttl=5
@@ -98,27 +94,46 @@ internal static class ZookeeperFiles
             -Dzookeeper.jmx.log4j.disable=true
             -Dzookeeper.DigestAuthenticationProvider.superDigest=super:{SuperDigest()}
             org.apache.zookeeper.server.quorum.QuorumPeerMain
-            {s_config}
+            {ConfigFile}
 
             """);
     }
 
-    /// <summary>The list goes first, so that an interruption leaves no voter with half of its data.</summary>
-    private static void SetAside(string label, string reason)
+    /// <summary>While TLS is being turned on or off, the declared configuration leaves this to the agent.</summary>
+    private static string QuorumTlsSetting(string declared, JoinDecision decision)
     {
-        var suffix = $".{label}-{TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()}";
-        string[] folders = [$"{s_data}/conf", $"{s_data}/version-2", $"{s_log}/version-2"];
-        foreach (var folder in folders.Where(Path.Exists))
+        var hasTlsPort = declared.Contains("\nsecureClientPort=", StringComparison.Ordinal);
+        if (!hasTlsPort || declared.Contains("\nsslQuorum=", StringComparison.Ordinal))
+            return "";
+        return decision.MayUseTls ? "sslQuorum=true\n" : "sslQuorum=false\n";
+    }
+
+    /// <summary>Without a version in its name, the file counts as older than the ensemble's list.</summary>
+    private string WriteServerList(string servers)
+    {
+        var path = $"{ConfigFile}.dynamic.begin";
+        _files.Write(path, servers);
+        return path;
+    }
+
+    /// <summary>The list goes first, so that an interruption leaves no voter with half of its data.</summary>
+    private void SetAside(string label, string reason)
+    {
+        var suffix = $".{label}-{pod.Time.GetUtcNow().ToUnixTimeSeconds()}";
+        string[] folders = [$"{_dataVolume}/conf", $"{_dataVolume}/version-2", $"{_logVolume}/version-2"];
+        foreach (var folder in folders.Where(_files.Exists))
         {
-            Log.Write("set-aside", $"{reason}, so {folder} becomes {folder}{suffix}");
-            Directory.Move(folder, folder + suffix);
+            pod.Log.Write("set-aside", $"{reason}, so {folder} becomes {folder}{suffix}");
+            _files.Move(folder, folder + suffix);
         }
     }
 
     [SuppressMessage("Security", "CA5350", Justification = "ZooKeeper's digest authentication uses SHA-1.")]
-    private static string SuperDigest() => Convert.ToBase64String(
-        SHA1.HashData(Encoding.UTF8.GetBytes($"super:{AccessFolder.Now.Read(PodLayout.Credential)}")));
+    private string SuperDigest() =>
+        Convert.ToBase64String(SHA1.HashData(Encoding.UTF8.GetBytes($"super:{pod.Access.AdminPassword}")));
 
-    private static bool Has(string volume, string files) =>
-        Directory.EnumerateDirectories(volume, "version-2").Any(own => Directory.EnumerateFiles(own, files).Any());
+    /// <summary>Lists the volume first, because a volume that can't be read must not look empty.</summary>
+    private bool HasFile(string volume, string prefix) =>
+        _files.List(volume).Any(entry => entry is { IsFolder: true, Name: "version-2" })
+        && _files.ListFileNames($"{volume}/version-2").Any(name => name.StartsWith(prefix, StringComparison.Ordinal));
 }

@@ -8,136 +8,180 @@ using RedisInfra.Model.Zookeeper.Members;
 namespace RedisInfra.Agent;
 
 /// <summary>Starts a ZooKeeper server as <see cref="JoinPlanner"/> decides, and watches it.</summary>
-internal sealed class ZookeeperSupervisor(TimeSpan hangTimeout) : Supervisor
+internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Supervisor(pod)
 {
-    private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan s_readsGateWithin = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_gateTimeout = TimeSpan.FromSeconds(10);
 
-    private CertificateRotation? _certificates = StateFile.Read(StateFile.Default.CertificateRotation);
-    private AgentStatus _status = new(false, "the agent has just started");
-    private long? _silentSince;
-    private long _startedAt = Time.GetTimestamp();
+    private readonly ZookeeperFiles _files = new(pod);
 
-    /// <summary>The files when the wait began. Somebody who copies those of another server mustn't start it.</summary>
-    private SavedState? _waiting;
-    private bool _isAhead;
-
-    public override AgentStatus Status => _status;
-
-    private static TimeProvider Time => TimeProvider.System;
-
-    /// <summary>Only read when a server starts: a test pod has no number, and starts none.</summary>
-    private static int Ordinal => int.Parse(Pod.Name.Split('-')[^1], CultureInfo.InvariantCulture);
-
-    public override async Task RunAsync() => await await Task.WhenAny(
-        ZookeeperPeers.ListenAsync(() => ZookeeperFiles.Read(Ordinal + 1)), base.RunAsync());
-
-    protected override async Task<TimeSpan> StepAsync()
+    private State _state = new(new AgentStatus(false, "the agent has just started"), pod.Time.GetTimestamp())
     {
-        if (Gate.IsWatched)
-            return await StartAsync();
-        _waiting = null;
-        // It opens its port when it has loaded its files. Until then it is never killed.
-        var answer = await Network.OrNullAsync<string>(s_answerWithin, async token =>
+        Certificates = StateFile.Read(pod, StateFile.Default.CertificateRotation),
+    };
+
+    public override AgentStatus Status => _state.Status;
+
+    /// <summary>Only read when a server starts: a test pod has no ordinal, and starts no server.</summary>
+    private int Ordinal => int.Parse(Pod.Name.Split('-')[^1], CultureInfo.InvariantCulture);
+
+    public override async Task RunAsync() =>
+        await await Task.WhenAny(Pod.ServePeersAsync(AnswerPeerAsync), base.RunAsync());
+
+    protected override Task<TimeSpan> StepAsync() => Pod.Processes.HasScriptAtGate() ? StartAsync() : WatchAsync();
+
+    /// <summary>Only the agent can say what the volumes hold, as long as the server has no leader.</summary>
+    private Task<PeerMessage> AnswerPeerAsync(PeerMessage question) =>
+        Task.FromResult(new PeerMessage(Pod.Host) { Zookeeper = _files.Read(Ordinal + 1) });
+
+    private async Task<TimeSpan> WatchAsync()
+    {
+        var answer = await Requests.TryAsync(Pod.Time, s_answerTimeout, QueryOwnServerAsync);
+        _state = _state with
         {
-            try
-            {
-                return await AskAsync($"{Pod.Address ?? IPAddress.Loopback}", "srvr", token);
-            }
-            catch (SocketException refusal) when (refusal.SocketErrorCode == SocketError.ConnectionRefused)
-            {
-                return "the server starts";
-            }
-        });
-        _silentSince = answer is null ? _silentSince ?? Time.GetTimestamp() : null;
+            FilesBeforeStart = null,
+            UnreachableSince = answer is null ? _state.UnreachableSince ?? Pod.Time.GetTimestamp() : null,
+        };
         var mode = answer?.Split('\n').FirstOrDefault(line => line.StartsWith("Mode: ", StringComparison.Ordinal));
-        Report(mode is null ? "wait" : "serve", mode ?? answer?.Trim() ?? "the server doesn't answer");
-        if (_silentSince is { } since && Time.GetElapsedTime(since) >= hangTimeout)
+        if (mode is not null)
+            SetStatus("serve", isReady: true, mode);
+        else
+            SetStatus("wait", isReady: false, answer?.Trim() ?? "the server doesn't answer");
+
+        if (_state.UnreachableSince is { } since && Pod.Time.GetElapsedTime(since) >= hangTimeout)
         {
-            Report("kill", "the server hangs, and all that it has acknowledged is in its log");
-            foreach (var id in ZookeeperFiles.FindServers())
-                Linux.Kill(id);
-            _silentSince = null;
+            SetStatus("kill", isReady: false, "the server hangs, and all that it has acknowledged is in its log");
+            foreach (var id in _files.FindServers())
+                Pod.Processes.Kill(id);
+            _state = _state with { UnreachableSince = null };
         }
 
-        KeepCertificates();
-        return mode is null ? BackOff(_startedAt) : 2 * WhileServing;
+        UpdateCertificates();
+        return mode is null ? BackOff(_state.StartedAt) : 2 * ServingInterval;
     }
 
-    private static Task<string> AskAsync(string host, string word, CancellationToken token) =>
-        Network.ExchangeAsync(Network.ConnectAsync(host, JoinPlanner.ClientPort, token), word, token);
-
-    private static string HostOf(int number) =>
-        Pod.Variable(PodLayout.Host).Replace(Pod.Name + '.', $"{Pod.Name[..Pod.Name.LastIndexOf('-')]}-{number}.");
+    private async Task<string?> QueryOwnServerAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await QueryServerAsync($"{Pod.Address ?? IPAddress.Loopback}", "srvr", cancellationToken);
+        }
+        catch (SocketException refusal) when (refusal.SocketErrorCode == SocketError.ConnectionRefused)
+        {
+            // The server opens its port when it has loaded its files. Until then it must not be killed.
+            return "the server starts";
+        }
+    }
 
     private async Task<TimeSpan> StartAsync()
     {
-        (_status, _silentSince) = (_status with { IsReady = false }, null);
-        if (_waiting is null)
-            ZookeeperFiles.KeepPair();
-        _waiting ??= ZookeeperFiles.Read(Ordinal + 1);
-        var turn = await ObserveAsync(_waiting);
-        var decision = JoinPlanner.Next(turn);
-        _isAhead = decision.IsAhead;
-        Report(decision.Starts ? "start" : "wait", decision.Reason);
+        _state = _state with { Status = _state.Status with { IsReady = false }, UnreachableSince = null };
+        if (_state.FilesBeforeStart is null)
+        {
+            _files.KeepPair();
+            _state = _state with { FilesBeforeStart = _files.Read(Ordinal + 1) };
+        }
+
+        var input = await ObserveAsync(_state.FilesBeforeStart);
+        var decision = JoinPlanner.Next(input);
+        _state = _state with { IsAhead = decision.IsAhead };
+        SetStatus(decision.Starts ? "start" : "wait", isReady: false, decision.Reason);
         if (!decision.Starts)
-            return WhileServing;
-        KeepCertificates();
-        ZookeeperFiles.Prepare(turn.Own.Id, decision);
-        _waiting = null;
-        Gate.Send("start");
-        _startedAt = Time.GetTimestamp();
-        // The files are the server's from now on, so no further step may begin while the script reads the line.
-        await Poll.UntilAsync(() => !Gate.IsWatched, s_readsGateWithin);
-        return WhileServing;
+            return ServingInterval;
+
+        UpdateCertificates();
+        _files.Prepare(input.Own.Id, decision);
+        _state = _state with { FilesBeforeStart = null, StartedAt = Pod.Time.GetTimestamp() };
+        Pod.Processes.SendToGate("start");
+        // The files belong to the server from now on, so no step may begin before the script has left the gate.
+        await Poll.UntilAsync(Pod.Time, () => !Pod.Processes.HasScriptAtGate(), s_gateTimeout);
+        return ServingInterval;
     }
 
     private async Task<JoinTurn> ObserveAsync(SavedState own)
     {
-        var declared = ZookeeperFiles.Declared;
+        var declared = _files.DeclaredSize;
         var others = Enumerable.Range(0, declared).Except([Ordinal]).Select(HostOf).ToList();
-        var configurations = AskAllAsync<string>(others, async (host, token) => await AskAsync(host, "conf", token));
-        var statuses = AskAllAsync<string>(others, async (host, token) => await AskAsync(host, "srvr", token));
-        var peers = AskAllAsync(others, ZookeeperPeers.AskAsync);
+        var configurations = QueryAllAsync(others, (host, deadline) => QueryServerAsync(host, "conf", deadline));
+        var statuses = QueryAllAsync(others, (host, deadline) => QueryServerAsync(host, "srvr", deadline));
+        var peers = QueryAllAsync(others, QueryAgentAsync);
         return new JoinTurn(own, HostOf(Ordinal), declared)
         {
             Configurations = await configurations,
             Statuses = await statuses,
             Peers = await peers,
-            FormedSize = ZookeeperFiles.FormedSize,
-            WasAhead = _isAhead,
+            FormedSize = _files.FormedSize,
+            WasAhead = _state.IsAhead,
         };
     }
 
-    /// <summary>Asks all hosts at the same time, and returns the answers that arrive in time.</summary>
-    private static async Task<T[]> AskAllAsync<T>(List<string> hosts, Func<string, CancellationToken, Task<T?>> ask)
+    private string HostOf(int ordinal)
+    {
+        var statefulSet = Pod.Name[..Pod.Name.LastIndexOf('-')];
+        return Pod.Host.Replace($"{Pod.Name}.", $"{statefulSet}-{ordinal}.");
+    }
+
+    /// <summary>Sends one of ZooKeeper's four-letter commands.</summary>
+    private async Task<string?> QueryServerAsync(string host, string command, CancellationToken cancellationToken) =>
+        await Pod.Network.ExchangeAsync(new DnsEndPoint(host, JoinPlanner.ClientPort), command, cancellationToken);
+
+    private async Task<SavedState?> QueryAgentAsync(string host, CancellationToken cancellationToken)
+    {
+        var endPoint = new DnsEndPoint(host, PodLayout.PeerPort);
+        return (await Pod.QueryPeerAsync(endPoint, new(Pod.Host), cancellationToken))?.Zookeeper;
+    }
+
+    /// <summary>Queries all hosts at the same time, and returns the answers that arrive in time.</summary>
+    private async Task<T[]> QueryAllAsync<T>(List<string> hosts, Func<string, CancellationToken, Task<T?>> query)
         where T : class
     {
         var answers = await Task.WhenAll(
-            hosts.Select(host => Network.OrNullAsync(s_answerWithin, token => ask(host, token))));
+            hosts.Select(host => Requests.TryAsync(Pod.Time, s_answerTimeout, deadline => query(host, deadline))));
         return [.. answers.OfType<T>()];
     }
 
     /// <summary>ZooKeeper reads these files again when they change.</summary>
-    private void KeepCertificates()
+    private void UpdateCertificates()
     {
-        var files = AccessFolder.Now;
-        var next = files.Has("tls.crt")
-            ? CertificateRotation.Next(_certificates, files.Certificates, Time.GetUtcNow()) : null;
-        if (next is null || next == _certificates)
+        var access = Pod.Access;
+        if (!access.Has("tls.crt"))
             return;
-        Pod.Write(Pod.PathOf($"{PodLayout.TlsFolder}/trust.pem"), next.Used.Authority);
-        Pod.Write(Pod.PathOf($"{PodLayout.TlsFolder}/server.pem"), $"{next.Used.Key}\n{next.Used.Certificate}\n");
-        StateFile.Write(next, StateFile.Default.CertificateRotation);
-        if (_certificates is not null)
-            Log.Write("reload", "certificates have changed");
-        _certificates = next;
+        var next = CertificateRotation.Next(_state.Certificates, access.Certificates, Pod.Time.GetUtcNow());
+        if (next is null || next == _state.Certificates)
+            return;
+
+        var folder = Pod.PathOf(PodLayout.TlsFolder);
+        Pod.Files.Write($"{folder}/trust.pem", next.Used.Authority);
+        Pod.Files.Write($"{folder}/server.pem", $"{next.Used.Key}\n{next.Used.Certificate}\n");
+        StateFile.Write(Pod, next, StateFile.Default.CertificateRotation);
+        if (_state.Certificates is not null)
+            Pod.Log.Write("reload", "certificates have changed");
+        _state = _state with { Certificates = next };
     }
 
-    private void Report(string decision, string reason)
+    private void SetStatus(string decision, bool isReady, string reason)
     {
-        if (reason != _status.Reason)
-            Log.Write(decision, reason);
-        _status = new(decision == "serve", reason);
+        if (reason != _state.Status.Reason)
+            Pod.Log.Write(decision, reason);
+        _state = _state with { Status = new(isReady, reason) };
+    }
+
+    /// <param name="Status">What probes are told.</param>
+    /// <param name="StartedAt">The timestamp at which the server, or else the agent, was started.</param>
+    private sealed record State(AgentStatus Status, long StartedAt)
+    {
+        public CertificateRotation? Certificates { get; init; }
+
+        /// <summary>The timestamp of the first query without an answer; null while the server answers.</summary>
+        public long? UnreachableSince { get; init; }
+
+        /// <summary>
+        /// What the volumes held when the wait began. They aren't read again, so that the server doesn't start while
+        /// somebody copies the files of another server into them.
+        /// </summary>
+        public SavedState? FilesBeforeStart { get; init; }
+
+        /// <inheritdoc cref="JoinDecision.IsAhead"/>
+        public bool IsAhead { get; init; }
     }
 }

@@ -21,7 +21,7 @@ internal static class Features
             ["Storage", "Folders", "Persistence", "Repairs", "Standalone"]),
         new("changes", "restarts in order, checks of the data, and drift", ["Changes", "Files", "Previews", "Rollout"]),
         new("agents", "pods and their agents",
-            ["Agents", "Pods", "Servers", "RedisInfra.Agent", "RedisInfra.Agent.Loader"]),
+            ["Agents", "Adapters", "Peers", "Pods", "Servers", "RedisInfra.Agent", "RedisInfra.Agent.Loader"]),
         new("security", "TLS, users, passwords, and access over the network",
             ["Security", "Copies", "Network", "Secrets", "Services", "Tls", "Users"]),
         new("engine", "the command line, the Pulumi engine and its stand-ins",

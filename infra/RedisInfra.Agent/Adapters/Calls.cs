@@ -1,0 +1,71 @@
+using System.Net;
+using System.Text.Json;
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Answers the provider and the command line.</summary>
+internal sealed class Calls(Pod pod, Supervisor supervisor)
+{
+    private const int MaxRequestBytes = 256 * 1024;
+    private static readonly TimeSpan s_mountTimeout = TimeSpan.FromSeconds(5);
+
+    public Task ListenAsync() =>
+        new LineServer(MaxRequestBytes, "\n"u8.ToArray(), async (request, _) => Write(await ReplyAsync(request)))
+            .ListenAsync(pod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
+
+    private async Task<AgentReply> ReplyAsync(ReadOnlyMemory<byte> line)
+    {
+        try
+        {
+            if (Read(line.Span) is not { Credential: { } credential, Call: { } call })
+                return new(AgentOutcome.Unavailable, "its agent is from another version, and doesn't know this call");
+            if (!IsPassword(credential, pod.Access.AdminPassword))
+            {
+                return new(
+                    AgentOutcome.Unavailable, "its agent has another password: it may not have the new Secret yet");
+            }
+
+            if (call is AgentCall.Reload reload && !await IsMountedAsync(reload.Revision))
+                return new(AgentOutcome.Unavailable, "the kubelet hasn't written the new Secret yet");
+            return await supervisor.AnswerAsync(call);
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
+        {
+            return new(
+                exception is FormatException ? AgentOutcome.Refused : AgentOutcome.Unavailable, exception.Message);
+        }
+    }
+
+    private Task<bool> IsMountedAsync(string revision) =>
+        Poll.UntilAsync(pod.Time, () => pod.Access.Revision == revision, s_mountTimeout);
+
+    private static AgentRequest? Read(ReadOnlySpan<byte> line)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(line, AgentJson.Default.AgentRequest);
+        }
+        catch (Exception exception) when (exception is JsonException or NotSupportedException)
+        {
+            return null;
+        }
+    }
+
+    private static byte[] Write(AgentReply reply) =>
+        [.. JsonSerializer.SerializeToUtf8Bytes(reply, AgentJson.Default.AgentReply), (byte)'\n'];
+
+    /// <summary>
+    /// Takes the same time wherever the strings differ. FixedTimeEquals would load the cryptography library into the
+    /// agent of a standalone server, which has no other use for it.
+    /// </summary>
+    private static bool IsPassword(string given, string password)
+    {
+        if (password == "" || given.Length != password.Length)
+            return false;
+        var differences = 0;
+        for (var index = 0; index < password.Length; index++)
+            differences |= given[index] ^ password[index];
+        return differences == 0;
+    }
+}

@@ -1,0 +1,16 @@
+namespace RedisInfra.Agent;
+
+/// <summary>The real pod of this process.</summary>
+internal static class CurrentPod
+{
+    public static Pod Instance { get; } = Create();
+
+    private static Pod Create() => new(Environment.GetEnvironmentVariable)
+    {
+        Time = TimeProvider.System,
+        Files = new DiskFiles(),
+        Processes = new LinuxProcesses(),
+        Network = new SocketNetwork(),
+        Log = new JsonLog(),
+    };
+}

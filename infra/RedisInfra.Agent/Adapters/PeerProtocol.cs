@@ -1,0 +1,87 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// The protocol between agents. A connection carries one question and one answer. Each is one line: an HMAC with the
+/// password of the deployment's administrator, followed by JSON. Messages contain no secrets, so they aren't encrypted.
+/// </summary>
+internal static partial class PeerProtocol
+{
+    private const int MaxQuestionBytes = 16 * 1024;
+
+    /// <summary>An answer can contain CLUSTER NODES of a large cluster.</summary>
+    private const int MaxAnswerBytes = 1024 * 1024;
+
+    private const int SignatureBytes = 2 * HMACSHA256.HashSizeInBytes;
+
+    private static readonly byte[] s_endOfLine = [(byte)'\n'];
+
+    /// <inheritdoc cref="INetwork.QueryAgentAsync"/>
+    public static async Task<PeerMessage?> QueryAsync(
+        Socket socket, PeerMessage question, string password, CancellationToken cancellationToken)
+    {
+        var nonce = $"{Guid.NewGuid():N}";
+        await socket.SendAsync(Encode(new(nonce, question), password), cancellationToken);
+        if (await LineServer.ReadAsync(socket, MaxAnswerBytes, s_endOfLine, cancellationToken) is not { } line)
+            return null;
+        var answer = Decode(line.Span, password);
+        return answer?.Nonce == nonce ? answer.Message : null;
+    }
+
+    /// <inheritdoc cref="INetwork.ServeAgentsAsync"/>
+    public static Task ServeAsync(
+        IPAddress? address, Func<string> readPassword, Func<PeerMessage, Task<PeerMessage>> answer)
+    {
+        return new LineServer(MaxQuestionBytes, s_endOfLine, AnswerAsync).ListenAsync(address, PodLayout.PeerPort);
+
+        async Task<byte[]> AnswerAsync(ReadOnlyMemory<byte> line, CancellationToken cancellationToken)
+        {
+            try
+            {
+                var password = readPassword();
+                if (Decode(line.Span, password) is not { } question)
+                    return [];
+                return Encode(new(question.Nonce, await answer(question.Message)), password);
+            }
+            catch (Exception exception) when (Supervisor.IsExpected(exception))
+            {
+                // A server or a volume that can't be read must never look empty, so there is no answer at all.
+                return [];
+            }
+        }
+    }
+
+    private static byte[] Encode(Envelope envelope, string password)
+    {
+        byte[] json = [.. JsonSerializer.SerializeToUtf8Bytes(envelope, PeerJson.Default.Envelope), .. s_endOfLine];
+        return [.. Sign(json, password), .. json];
+    }
+
+    /// <summary>Null unless the line was signed with this password.</summary>
+    private static Envelope? Decode(ReadOnlySpan<byte> line, string password)
+    {
+        if (line.Length <= SignatureBytes)
+            return null;
+        var json = line[SignatureBytes..];
+        var isAuthentic = CryptographicOperations.FixedTimeEquals(line[..SignatureBytes], Sign(json, password));
+        return isAuthentic ? JsonSerializer.Deserialize(json, PeerJson.Default.Envelope) : null;
+    }
+
+    private static byte[] Sign(ReadOnlySpan<byte> json, string password) =>
+        Encoding.ASCII.GetBytes(Convert.ToHexString(HMACSHA256.HashData(Encoding.UTF8.GetBytes(password), json)));
+
+    /// <param name="Nonce">Random in a question. The answer repeats it, so an old answer can't be replayed.</param>
+    /// <param name="Message">The question or the answer.</param>
+    private sealed record Envelope(string Nonce, PeerMessage Message);
+
+    [JsonSourceGenerationOptions(UseStringEnumConverter = true, GenerationMode = JsonSourceGenerationMode.Metadata)]
+    [JsonSerializable(typeof(Envelope))]
+    private sealed partial class PeerJson : JsonSerializerContext;
+}

@@ -1,0 +1,38 @@
+using RedisInfra.Model.Cluster.Members;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Logs and executes the decisions for a cluster's member, and remembers the last failover order.</summary>
+internal sealed class ClusterActions(Pod pod, ClusterFiles files, ClusterPeers peers)
+{
+    private NodeDecision? _lastOrder;
+    private long _orderedAt;
+    private string? _lastReason;
+
+    public NodeOrder? LastOrder =>
+        _lastOrder is null ? null : new(_lastOrder.Step, _lastOrder.Replica!, pod.Time.GetElapsedTime(_orderedAt));
+
+    public void Reset()
+    {
+        _lastOrder = null;
+        _lastReason = null;
+    }
+
+    /// <param name="decision">What is done.</param>
+    /// <param name="isLogged">False if the caller logs the decision.</param>
+    /// <param name="self">The server's own line, if the server runs. A successor must know its open slots.</param>
+    public async Task ExecuteAsync(NodeDecision decision, bool isLogged = true, NodeLine? self = null)
+    {
+        if (isLogged && decision.Reason != _lastReason)
+            pod.Log.Write($"{decision.Step}", decision.Reason);
+        _lastReason = decision.Reason;
+        if (decision.Nodes is { } nodes)
+            files.WriteNodes(nodes);
+        if (decision.Replica is { } replica)
+        {
+            await peers.OrderFailoverAsync(replica, decision.Step, self?.Migrating ?? []);
+            _lastOrder = decision;
+            _orderedAt = pod.Time.GetTimestamp();
+        }
+    }
+}

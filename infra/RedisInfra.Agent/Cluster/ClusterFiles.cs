@@ -1,0 +1,113 @@
+using System.Globalization;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The files that only a member of a Redis Cluster has.</summary>
+internal sealed class ClusterFiles(ServerFiles server)
+{
+    private const string NodesFile = $"{PodLayout.DataFolder}/nodes.conf";
+    private const string ReplicationIdFile = $"{PodLayout.DataFolder}/redisinfra-replication-id";
+    private const string BusPortFile = $"{PodLayout.RunFolder}/bus";
+
+    private readonly Pod _pod = server.Pod;
+
+    /// <inheritdoc cref="StartTurn.ReplicationId"/>
+    public string? ReplicationId { get => field ??= ReadOptional(ReplicationIdFile); private set; }
+
+    public MemberNames Names => MemberNames.Parse(_pod.Host, _pod.ReadMountedList(PodLayout.Members)) with
+    {
+        Domain = _pod.Host[_pod.Name.Length..],
+        External = ExternalAddress.Parse(server.Access.External),
+    };
+
+    /// <summary>The IP of the member's Service. It changes if that Service is created again.</summary>
+    public string? StableIp => ReadOptional($"{PodLayout.IpsFolder}/{_pod.Name}")?.Trim() is [_, ..] ip ? ip : null;
+
+    public Announcement Announcement =>
+        new(_pod.Name, _pod.Variable(PodLayout.PodIp), StableIp, ReadOptional(BusPortFile) ?? "")
+        {
+            Before = server.State.Given,
+        };
+
+    public TimeSpan NodeTimeout => TimeSpan.FromMilliseconds(
+        long.Parse(server.Declared(ClusterSettings.NodeTimeout, "15000"), CultureInfo.InvariantCulture));
+
+    /// <exception cref="IOException">The file can't be read. That must never look like a new member.</exception>
+    public NodeTable ReadNodes() => NodeTable.Parse(_pod.Files.Read(_pod.PathOf(NodesFile)) ?? "");
+
+    public void WriteNodes(NodeTable nodes)
+    {
+        if (server.Access.IsInternalTls)
+            nodes = nodes with { Lines = [.. nodes.Lines.Select(Names.WithTlsPort)] };
+        _pod.Files.Write(_pod.PathOf(NodesFile), nodes.ToString());
+    }
+
+    public void ChooseBusPort(NodeTable known) =>
+        _pod.Files.Write(_pod.PathOf(BusPortFile), Announcement.NextBusPort(known));
+
+    /// <summary>Keeps <see cref="ReplicationId"/> for the next pod, unless the disk is full.</summary>
+    public void SaveReplicationId(string id)
+    {
+        if (id == ReplicationId)
+            return;
+        ReplicationId = id;
+        try
+        {
+            _pod.Files.Write(_pod.PathOf(ReplicationIdFile), id);
+        }
+        catch (IOException exception)
+        {
+            _pod.Log.Write("note", $"the replication id can't be saved: {exception.Message}");
+        }
+    }
+
+    /// <summary>What the next server would load.</summary>
+    public SavedData ReadSavedData()
+    {
+        var dataFiles = server.Data.List();
+        var isAofDeclared = server.Declared("appendonly", "no") == "yes";
+        var isPersistent = isAofDeclared || server.Declared("save", "") != "";
+        if (dataFiles is { HasLog: false, HasSnapshot: false } || !isPersistent)
+            return new SavedData.None();
+
+        // An AOF that is being converted to a snapshot may have been closed before the last writes.
+        if (dataFiles.HasLog)
+            return isAofDeclared ? MeasureAof() : new SavedData.Snapshot(0);
+
+        using var snapshot = _pod.Files.OpenRead(server.Data.SnapshotFile);
+        return SavedData.Of(SnapshotHead.Read(snapshot));
+    }
+
+    /// <summary>Empties the disk of a member that has left the cluster, so that a new member can use it.</summary>
+    public void Empty()
+    {
+        if (ReadNodes().Self is not { HasSlots: false })
+            return;
+        _pod.Files.Delete(server.Data.SnapshotFile);
+        _pod.Files.Delete(_pod.PathOf(ReplicationIdFile));
+        if (_pod.Files.Exists(server.Data.AofFolder))
+            server.Data.DeleteAof();
+
+        // With an empty file, Redis starts as a new node.
+        _pod.Files.WriteEmpty(_pod.PathOf(NodesFile));
+        _pod.Log.Write("empty", "this member has left the cluster");
+    }
+
+    private SavedData.Log MeasureAof()
+    {
+        var parts = _pod.Files.List(server.Data.AofFolder)
+            .Where(file => file.Name.StartsWith("appendonly.aof.", StringComparison.Ordinal)).ToList();
+        var baseBytes = BytesOf(".base.");
+        return new(baseBytes + BytesOf(".incr."), baseBytes);
+
+        long BytesOf(string kind) =>
+            parts.Where(part => part.Name.Contains(kind, StringComparison.Ordinal)).Sum(part => part.Length);
+    }
+
+    /// <summary>Checks first, because exceptions are too slow for a missing file that is read each second.</summary>
+    private string? ReadOptional(string path) =>
+        _pod.Files.Exists(_pod.PathOf(path)) ? _pod.Files.Read(_pod.PathOf(path)) : null;
+}

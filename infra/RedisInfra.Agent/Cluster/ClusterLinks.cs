@@ -1,0 +1,128 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Repairs the links of a running member of a Redis Cluster, as <see cref="RejoinPlanner"/> decides.</summary>
+internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
+{
+    private const int MaxQueriesPerRound = 16;
+
+    /// <summary>The member has rejoined when no other member was missing in this many rounds in a row.</summary>
+    private const int CompleteRounds = 5;
+
+    private const string ReplicationTimeout = "repl-timeout";
+
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_handshakeTimeout = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan s_relinkTimeout = TimeSpan.FromSeconds(8.5);
+    private static readonly TimeSpan s_relinkInterval = TimeSpan.FromSeconds(0.5);
+
+    private readonly Pod _pod = files.Pod;
+    private readonly HashSet<string> _queriedIds = [];
+    private readonly HashSet<string> _loggedIds = [];
+
+    public async Task<NodeTable> ReadNodesAsync() => NodeTable.Parse((await server.SendAsync("CLUSTER", "NODES")).Text);
+
+    /// <summary>Runs until all members have answered, even for hours, or until the server has ended.</summary>
+    /// <param name="peers">Queries the other members.</param>
+    /// <param name="hasJustStarted">The nodes.conf of a new server doesn't prove that any link works.</param>
+    public async Task RejoinAsync(ClusterPeers peers, bool hasJustStarted)
+    {
+        var process = files.State.Process;
+        var sinceMs = hasJustStarted ? _pod.Time.GetUtcNow().ToUnixTimeMilliseconds() : 0;
+        var completeRounds = 0;
+        for (var round = 0; completeRounds < CompleteRounds; round++)
+        {
+            await Task.Delay(RejoinPlanner.Pause(round), _pod.Time);
+            if (files.State.Process != process)
+                return;
+            try
+            {
+                // The next start needs the bus port that this member announces now.
+                if (round == 0 && hasJustStarted)
+                    await server.SendManyAsync([RespCommand.Of("CLUSTER", "SAVECONFIG")]);
+                var known = await ReadNodesAsync();
+                var lost = RejoinPlanner.Lost(known, sinceMs).ToList();
+                completeRounds = lost.Count == 0 ? completeRounds + 1 : 0;
+                await Task.WhenAll(ChooseNext(lost).Select(line => MeetAsync(peers, known, line)));
+            }
+            catch (Exception exception) when (Supervisor.IsExpected(exception))
+            {
+                completeRounds = 0;
+            }
+        }
+    }
+
+    /// <summary>After new ports or certificates. Waits for at most 10 s until a replica has its link.</summary>
+    /// <param name="busPort">The port of the cluster bus that the member announces.</param>
+    public async Task RelinkAsync(string busPort)
+    {
+        // Redis 7.0 only tells others its new port after this setting has changed.
+        await server.SetAsync(Announcement.BusDirective, "0");
+        await server.SetAsync(Announcement.BusDirective, busPort);
+        if (!await WaitForLinkAsync(s_handshakeTimeout))
+        {
+            // If the replica has connected with TLS while its master was turning TLS off, both wait for the other.
+            await server.SetAsync(ReplicationTimeout, "1");
+            await WaitForLinkAsync(s_relinkTimeout);
+        }
+
+        // The short timeout may also be left from an interrupted reload.
+        if ((await server.GetSettingsAsync(ReplicationTimeout))[ReplicationTimeout] == "1")
+            await server.SetAsync(ReplicationTimeout, files.Declared(ReplicationTimeout, "60"));
+    }
+
+    private async Task<bool> WaitForLinkAsync(TimeSpan timeout)
+    {
+        var start = _pod.Time.GetTimestamp();
+        while (await IsCutOffAsync())
+        {
+            if (_pod.Time.GetElapsedTime(start) >= timeout)
+                return false;
+            await Task.Delay(s_relinkInterval, _pod.Time);
+        }
+
+        return true;
+    }
+
+    private async Task<bool> IsCutOffAsync()
+    {
+        var info = await server.InfoAsync("replication");
+        return info.Text("master_link_status") == "down" && info.Number("master_sync_in_progress") == 0;
+    }
+
+    /// <summary>The lost members to query in this round. None is queried twice before all others.</summary>
+    private List<NodeLine> ChooseNext(List<NodeLine> lost)
+    {
+        if (lost.TrueForAll(line => _queriedIds.Contains(line.Id)))
+            _queriedIds.Clear();
+        var next = lost.Where(line => !_queriedIds.Contains(line.Id)).Take(MaxQueriesPerRound).ToList();
+        _queriedIds.UnionWith(next.Select(line => line.Id));
+        return next;
+    }
+
+    private async Task MeetAsync(ClusterPeers peers, NodeTable known, NodeLine lost)
+    {
+        var host = new ClusterFiles(files).Names.Of(lost);
+        if ((await peers.QueryAsync(host, s_answerTimeout))?.Nodes is not { } answer)
+            return;
+        if (RejoinPlanner.AddressOf(lost, known, answer) is { } ip)
+            await server.SendAsync("CLUSTER", "MEET", ip, $"{PodLayout.ServerPort}", Announcement.Bus);
+        else if (answer.Self?.Id == lost.Id)
+            LogOnce(lost, $"{host} does not know this node as a member of its cluster");
+    }
+
+    private void LogOnce(NodeLine member, string reason)
+    {
+        lock (_loggedIds)
+        {
+            if (!_loggedIds.Add(member.Id))
+                return;
+        }
+
+        _pod.Log.Write("stay-apart", reason);
+    }
+}

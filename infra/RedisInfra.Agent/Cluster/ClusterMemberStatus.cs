@@ -1,0 +1,64 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>What agents tell each other about a member of a Redis Cluster. Names in JSON never change.</summary>
+internal sealed record ClusterMemberStatus
+{
+    /// <summary>The member may have data, but its server doesn't answer, or is still loading.</summary>
+    public static ClusterMemberStatus Unknown { get; } = new();
+
+    /// <summary>The replies to CLUSTER INFO and INFO; null unless the server has answered.</summary>
+    public string? Info { get; init; }
+
+    /// <summary>The reply to CLUSTER NODES; null unless the server has answered.</summary>
+    public string? Nodes { get; init; }
+
+    /// <summary>Whether no server runs, and there is no data for a server.</summary>
+    public bool IsEmpty { get; init; }
+
+    /// <inheritdoc cref="NodeReport.IsNew"/>
+    public bool IsNew { get; init; }
+
+    /// <inheritdoc cref="NodeReport.Declines"/>
+    public bool Declines { get; init; }
+
+    /// <inheritdoc cref="NodeReport.HasDiskError"/>
+    public bool HasDiskError { get; init; }
+
+    /// <summary>Queries a server.</summary>
+    /// <param name="send">Sends commands in one pipeline. Errors are among the replies.</param>
+    public static async Task<ClusterMemberStatus> ReadAsync(Func<RespCommand[], Task<RespValue[]>> send)
+    {
+        var replies = await send(
+        [
+            RespCommand.Of("CLUSTER", "NODES"), RespCommand.Of("CLUSTER", "INFO"),
+            RespCommand.Of("INFO", "replication", "persistence", "memory", "keyspace"),
+            RespCommand.Of("CONFIG", "GET", ClusterSettings.NodeTimeout, ClusterSettings.NoFailover),
+            RespCommand.Of("PING"),
+        ]);
+        if (replies is not [var nodes, var clusterInfo, var info, var settings, var ping])
+            return Unknown;
+        var hasError = nodes.IsError || clusterInfo.IsError || info.IsError || settings.IsError;
+        if (hasError || InfoText.Parse(info.Text).Number("loading") == 1)
+            return Unknown;
+
+        return new()
+        {
+            Nodes = nodes.Text,
+            Info = $"{clusterInfo.Text}\n{info.Text}",
+            Declines = settings.Items.Any(value => value.Text is "yes" or ClusterSettings.RetiredTimeout),
+            HasDiskError = ping.ErrorCode == "MISCONF",
+        };
+    }
+
+    /// <summary>Null if the member may have data that this status doesn't describe.</summary>
+    public NodeReport? ToReport()
+    {
+        if (Info is not null && Nodes is not null)
+            return NodeReport.Of(InfoText.Parse(Info), Nodes) with { Declines = Declines, HasDiskError = HasDiskError };
+        return IsEmpty ? new(Nodes: null) { IsNew = IsNew } : null;
+    }
+}

@@ -1,0 +1,309 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// Supervises a member of a Redis Cluster. It holds the server back until <see cref="StartPlanner"/> allows the start.
+/// While all is well, it queries no other member.
+/// </summary>
+internal sealed class ClusterMemberSupervisor : ServerSupervisor
+{
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>A member without a disk waits longer, because only its peers can tell it who it is.</summary>
+    private static readonly TimeSpan s_answerTimeoutWithoutDisk = TimeSpan.FromSeconds(3);
+
+    private static readonly TimeSpan s_readyWithoutLink = TimeSpan.FromSeconds(5);
+
+    /// <summary>When the server has been unreachable for this time, the agent looks for another copy.</summary>
+    private static readonly TimeSpan s_suspectedHang = TimeSpan.FromSeconds(5);
+
+    private readonly ClusterFiles _clusterFiles;
+    private readonly ClusterPeers _peers;
+    private readonly ClusterActions _actions;
+    private readonly ClusterResponder _responder;
+    private readonly Switchover _switchover;
+    private State _state;
+
+    public ClusterMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Cluster, planner)
+    {
+        // A failed liveness probe also runs the preStop hook, but only restarts the agent.
+        pod.Files.Delete(pod.PathOf(PodLayout.Leaving));
+        _state = new()
+        {
+            InheritedProcess = Files.State.HasLoaded ? Files.State.Process : null,
+            CountsAsLinked = Files.State.HasJoined,
+        };
+        _clusterFiles = new ClusterFiles(Files);
+        _peers = new ClusterPeers(Files);
+        _actions = new ClusterActions(pod, _clusterFiles, _peers);
+        _responder = new ClusterResponder(Files, Server, () => _state.StatusWithoutServer, Wake);
+        _switchover = new Switchover(Files, Server, _peers, _actions);
+    }
+
+    public override AgentStatus Status
+    {
+        get
+        {
+            var status = base.Status;
+            var lacksLink = status.IsReady && !_state.CountsAsLinked;
+            return lacksLink ? status with { IsReady = false, Reason = "it has no link to its master" } : status;
+        }
+    }
+
+    public override Task MayStop => _switchover.MayStop;
+
+    public override TimeSpan StopTimeout => HandoverPlanner.StopWithin;
+
+    protected override string? OtherCopy => _state.OtherCopy;
+
+    public override async Task RunAsync() => await await Task.WhenAny(_responder.ListenAsync(), base.RunAsync());
+
+    /// <summary>A replica would copy the repaired files, and lose the writes that only the replica has.</summary>
+    protected override AgentReply Repair(bool discard)
+    {
+        if (discard || _state.PeerWithData is not { } peer)
+            return base.Repair(discard);
+        return new(
+            AgentOutcome.Refused,
+            $"nothing was changed, because {peer} has data, too. It may take over within a minute. Otherwise, either "
+            + $"its data or the damaged files have to go. {DestructiveAdvice.DiscardDamagedFiles(Pod.Name)}. "
+            + DestructiveAdvice.DeleteVolume(peer, Evidence.None));
+    }
+
+    protected override async Task<TimeSpan> StepAsync()
+    {
+        NoticeNewStableIp();
+        _state = _state with { Observed = null, HasQueriedPeers = false };
+
+        TimeSpan interval;
+        bool isBusy;
+        try
+        {
+            interval = await base.StepAsync();
+        }
+        finally
+        {
+            // The member's role must also be looked after while Redis refuses a setting.
+            isBusy = await SuperviseRoleAsync();
+        }
+
+        if (_state is { HasQueriedPeers: true, StoppedAt: { } stoppedAt })
+            return BackOff(stoppedAt);
+        return isBusy && interval > WaitingInterval ? WaitingInterval : interval;
+    }
+
+    protected override async Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerObservation server)
+    {
+        _state = _state with { Observed = server };
+        if (decision.Step == ServerStep.Start && _clusterFiles.ReadSavedData() is not SavedData.None)
+            Files.Save(Files.State with { HasJoined = true });
+
+        // Another copy permits discarding files or killing the server, so it is only trusted while it is fresh.
+        if (decision.Step != ServerStep.CheckFiles)
+            _state = _state with { OtherCopy = null };
+        if (decision.Step is not (ServerStep.Prepare or ServerStep.Wait))
+            return decision;
+
+        _state = _state with { PeerWithData = null };
+        try
+        {
+            if (server is ServerObservation.Silent silent && silent.For > s_suspectedHang)
+                await FindOtherCopyAsync();
+            var isStopped = server is ServerObservation.Waiting or ServerObservation.Absent;
+            if (isStopped && !Pod.IsLeaving)
+                return await ReviewStartAsync(decision);
+            return decision.Step == ServerStep.Prepare ? new(ServerStep.Wait, "the pod is about to stop") : decision;
+        }
+        catch (Exception exception) when (IsExpected(exception))
+        {
+            return new(ServerStep.Wait, exception.Message);
+        }
+    }
+
+    /// <summary>Requests a reload, so that the server announces the new IP of its Service.</summary>
+    private void NoticeNewStableIp()
+    {
+        var ip = _clusterFiles.StableIp;
+        var announcedIp = Files.State.Given?.GetValueOrDefault("cluster-announce-ip");
+        if (ip != _state.StableIp && ip != announcedIp)
+            Files.Save(Files.State with { Applied = null });
+        _state = _state with { StableIp = ip };
+    }
+
+    private async Task FindOtherCopyAsync()
+    {
+        var known = _clusterFiles.ReadNodes();
+        var answers = await _peers.QueryAsync([.. known.Mates.Select(_clusterFiles.Names.Of)], s_answerTimeout);
+        _state = _state with { OtherCopy = StartPlanner.CopyOf(known, answers) };
+    }
+
+    /// <summary>While no server runs: returns the decision if the server may start, and otherwise a wait.</summary>
+    private async Task<ServerDecision> ReviewStartAsync(ServerDecision decision)
+    {
+        var isDamaged = Damage is not null;
+        var input = ObserveStoppedMember(isDamaged);
+        var hosts = StartPlanner.Hosts(input);
+        var timeout = _state.StatusWithoutServer.IsNew ? s_answerTimeoutWithoutDisk : s_answerTimeout;
+        var answers = await _peers.QueryAsync(hosts, timeout);
+        _state = _state with { HasQueriedPeers = hosts.Count > 0 };
+        if (isDamaged)
+        {
+            _state = _state with
+            {
+                OtherCopy = StartPlanner.CopyOf(input.Known, answers),
+                PeerWithData = answers.FirstOrDefault(answer => answer.Value.HasData).Key,
+            };
+        }
+
+        var next = StartPlanner.Next(input, answers);
+        await _actions.ExecuteAsync(next, isLogged: next.Step is not (NodeStep.Wait or NodeStep.Start));
+        if (next.Step != NodeStep.Start && !isDamaged)
+            return new(ServerStep.Wait, next.Step == NodeStep.Wait ? next.Reason : "it finds its place in the cluster");
+        if (next.Step != NodeStep.Start || decision.Step != ServerStep.Prepare)
+            return decision;
+
+        _clusterFiles.ChooseBusPort(input.Known);
+        _state = _state with { StatusWithoutServer = ClusterMemberStatus.Unknown, StoppedAt = null };
+        return decision with { Reason = next.Reason };
+    }
+
+    private StartTurn ObserveStoppedMember(bool isDamaged)
+    {
+        if (_state.StoppedAt is null)
+            _actions.Reset();
+        var stoppedAt = _state.StoppedAt ?? Pod.Time.GetTimestamp();
+        _state = _state with { StoppedAt = stoppedAt, CountsAsLinked = false, LinkLostAt = null };
+
+        var known = _clusterFiles.ReadNodes();
+        var saved = isDamaged ? new SavedData.Damaged() : _clusterFiles.ReadSavedData();
+        var round = _state.Round;
+        _state = _state with
+        {
+            StatusWithoutServer = new() { IsEmpty = saved.IsEmpty, IsNew = saved is SavedData.None && !known.IsMember },
+            Round = round + 1,
+        };
+        return new(_clusterFiles.Names, known, saved, _clusterFiles.NodeTimeout, Pod.Time.GetElapsedTime(stoppedAt))
+        {
+            Round = round,
+            Mark = _state.Mark,
+            ReplicationId = _clusterFiles.ReplicationId,
+            Order = _actions.LastOrder,
+        };
+    }
+
+    /// <returns>Whether something is under way that needs quick steps.</returns>
+    private async Task<bool> SuperviseRoleAsync()
+    {
+        switch (_state.Observed)
+        {
+            case ServerObservation.Answering { Persistence: var info } when info.Number("loading") == 0:
+                return await WatchRunningMemberAsync();
+            case null or ServerObservation.Silent or ServerObservation.Refusing:
+                return false;
+            default:
+                _switchover.Skip();
+                return false;
+        }
+    }
+
+    private async Task<bool> WatchRunningMemberAsync()
+    {
+        var replies = await Server.SendManyAsync(
+            [RespCommand.Of("INFO", "replication", "persistence"), RespCommand.Of("PING")]);
+        if (replies[0].IsError)
+            return false;
+        var info = InfoText.Parse(replies[0].Text);
+        _state = _state with { Mark = MasterMark.Of(info) };
+        RejoinOnce();
+
+        var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
+        if (info.Text("master_link_status") == "down")
+            return await WatchLostLinkAsync(info) || isSwitchingOver;
+
+        Files.Save(Files.State with { HasJoined = true });
+        _clusterFiles.SaveReplicationId(info.Text("master_replid"));
+        _state = _state with { CountsAsLinked = true, LinkLostAt = null };
+        return isSwitchingOver;
+    }
+
+    /// <summary>Looks for the other members in the background, once for each server process.</summary>
+    private void RejoinOnce()
+    {
+        var process = Files.State.Process;
+        if (process == _state.RejoinedProcess)
+            return;
+        _state = _state with { RejoinedProcess = process };
+        _ = new ClusterLinks(Files, Server).RejoinAsync(_peers, hasJustStarted: process != _state.InheritedProcess);
+    }
+
+    /// <returns>Whether the link was lost only a moment ago.</returns>
+    private async Task<bool> WatchLostLinkAsync(InfoText replication)
+    {
+        var lostAt = _state.LinkLostAt ?? Pod.Time.GetTimestamp();
+        _state = _state with { LinkLostAt = lostAt };
+        var isInGracePeriod = _state.CountsAsLinked && Pod.Time.GetElapsedTime(lostAt) < s_readyWithoutLink;
+
+        // The repair of a failed cluster waits for ready pods. But an empty replica must not count as a copy.
+        var countsAsLinked = isInGracePeriod || (Files.State.HasJoined && await HasClusterFailedAsync());
+        _state = _state with { CountsAsLinked = countsAsLinked };
+
+        var known = await new ClusterLinks(Files, Server).ReadNodesAsync();
+        if (RejoinPlanner.MovedMaster(known, replication) is { } master)
+        {
+            Pod.Log.Write("follow", "its master has another address");
+            await Server.SendAsync("CLUSTER", "REPLICATE", master);
+        }
+
+        return Pod.Time.GetElapsedTime(lostAt) < ServingInterval;
+    }
+
+    private async Task<bool> HasClusterFailedAsync() =>
+        InfoText.Parse((await Server.SendAsync("CLUSTER", "INFO")).Text).Text("cluster_state") == "fail";
+
+    /// <summary>Only the supervisor's loop writes this state.</summary>
+    private sealed record State
+    {
+        /// <summary>The server that was running when this agent started.</summary>
+        public ServerProcess? InheritedProcess { get; init; }
+
+        /// <summary>The server for which the search for the other members was started.</summary>
+        public ServerProcess? RejoinedProcess { get; init; }
+
+        public string? StableIp { get; init; }
+
+        /// <summary>What the current step has found; null if the step has failed before that.</summary>
+        public ServerObservation? Observed { get; init; }
+
+        /// <summary>Whether the current step has queried other members.</summary>
+        public bool HasQueriedPeers { get; init; }
+
+        /// <inheritdoc cref="StartTurn.Mark"/>
+        public MasterMark? Mark { get; init; }
+
+        /// <inheritdoc cref="StartTurn.Round"/>
+        public int Round { get; init; }
+
+        /// <summary>The timestamp since which no server has run; null once a server may start.</summary>
+        public long? StoppedAt { get; init; }
+
+        /// <summary>What other agents are told while the server doesn't answer.</summary>
+        public ClusterMemberStatus StatusWithoutServer { get; init; } = ClusterMemberStatus.Unknown;
+
+        /// <inheritdoc cref="ServerSupervisor.OtherCopy"/>
+        public string? OtherCopy { get; init; }
+
+        /// <summary>While the files are damaged: another member of the shard that has any data.</summary>
+        public string? PeerWithData { get; init; }
+
+        /// <summary>Whether the replication link allows the pod to be ready.</summary>
+        public bool CountsAsLinked { get; init; }
+
+        /// <summary>The timestamp at which the replica lost its link; null while it has one.</summary>
+        public long? LinkLostAt { get; init; }
+    }
+}

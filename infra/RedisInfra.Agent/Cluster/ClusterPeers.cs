@@ -1,0 +1,100 @@
+using System.Collections.Concurrent;
+using System.Net;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Slots;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// Queries other members of the cluster. Their agents are asked first, because TLS to a server costs memory. A server
+/// is only asked while its agent is restarting, or has another password.
+/// </summary>
+internal sealed class ClusterPeers(ServerFiles files)
+{
+    private static readonly TimeSpan s_orderTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly Pod _pod = files.Pod;
+
+    /// <summary>The ticket of each host's last answer; null if its agent didn't give that answer.</summary>
+    private readonly ConcurrentDictionary<string, string?> _tickets = [];
+
+    /// <summary>Queries all hosts at the same time.</summary>
+    /// <param name="hosts">Names or addresses.</param>
+    /// <param name="timeout">The time for an agent, and then again for its server.</param>
+    /// <returns>The reports of the hosts that have answered.</returns>
+    public async Task<Dictionary<string, NodeReport>> QueryAsync(IReadOnlyList<string> hosts, TimeSpan timeout)
+    {
+        var answers = await Task.WhenAll(hosts.Select(host => QueryAsync(host, timeout)));
+        var reports = new Dictionary<string, NodeReport>();
+        foreach (var (host, report) in hosts.Zip(answers))
+        {
+            if (report is not null)
+                reports.TryAdd(host, report);
+        }
+
+        return reports;
+    }
+
+    /// <summary>Tells a replica that has just answered to start a failover. Its next report shows the result.</summary>
+    public async Task OrderFailoverAsync(string host, NodeStep step, IEnumerable<(int Slot, string To)> migrating)
+    {
+        if (_tickets.GetValueOrDefault(host) is not { } ticket)
+        {
+            await Requests.TryAsync(_pod.Time, s_orderTimeout, deadline => QueryServerAsync(host, step, deadline));
+            return;
+        }
+
+        var slots = migrating.GroupBy(move => move.To, move => move.Slot)
+            .ToDictionary(destination => destination.Key, destination => $"{SlotSet.OfSlots(destination)}");
+        var order = new FailoverOrder(step, ticket, slots);
+        await Requests.TryAsync(_pod.Time, s_orderTimeout, deadline => QueryAgentAsync(host, order, deadline));
+    }
+
+    public async Task<NodeReport?> QueryAsync(string host, TimeSpan timeout)
+    {
+        var answer = await Requests.TryAsync(_pod.Time, timeout, deadline => QueryAgentAsync(host, null, deadline));
+        _tickets[host] = answer?.Ticket;
+        var status = answer is not null
+            ? answer.ClusterMember
+            : await Requests.TryAsync(_pod.Time, timeout, deadline => QueryServerAsync(host, null, deadline));
+        return status?.ToReport();
+    }
+
+    private async Task<PeerMessage?> QueryAgentAsync(
+        string host, FailoverOrder? order, CancellationToken cancellationToken)
+    {
+        var answer = await _pod.QueryPeerAsync(
+            EndPointOf(host, PodLayout.PeerPort), new(_pod.Host) { Order = order }, cancellationToken);
+        if (answer is null)
+            return null;
+
+        // For a while, a name may lead to the pod of another member. A running server is identified by its node id.
+        var isIdentified = answer.Host == host || answer.ClusterMember?.Nodes is not null;
+        return isIdentified ? answer : new PeerMessage(answer.Host);
+    }
+
+    private async Task<ClusterMemberStatus?> QueryServerAsync(
+        string host, NodeStep? order, CancellationToken cancellationToken)
+    {
+        var endPoint = EndPointOf(host, files.Access.InternalPort(PodLayout.ServerPort));
+        await using var server = await _pod.Network.ConnectToRedisAsync(
+            endPoint, host, files.AdminLogin, files.InternalTls, cancellationToken);
+        if (order is { } step)
+            await server.ExecuteAsync(RespCommand.Of(FailoverOrder.CommandFor(step)), cancellationToken);
+        return await ClusterMemberStatus.ReadAsync(commands => server.ExecuteManyAsync(commands, cancellationToken));
+    }
+
+    /// <summary>The DNS search list completes "POD.SERVICE", so that name resolves even with a wrong domain.</summary>
+    private DnsEndPoint EndPointOf(string host, int port)
+    {
+        if (host.Split('.') is not [var name, var service, _, ..])
+            return new(host, port);
+        var isInOwnService = _pod.Host.Split('.').ElementAtOrDefault(1) == service;
+        return new(isInOwnService && HasSearchList() ? $"{name}.{service}" : host, port);
+    }
+
+    private bool HasSearchList() => _pod.Files.ReadRequired("/etc/resolv.conf").Split('\n').Any(line =>
+        line.StartsWith("search ", StringComparison.Ordinal) && line.Contains(".svc.", StringComparison.Ordinal));
+}

@@ -1,0 +1,106 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Slots;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Answers the agents of other members of the cluster, and executes their failover orders.</summary>
+/// <param name="files">The files of this pod's server.</param>
+/// <param name="server">This pod's server.</param>
+/// <param name="statusWithoutServer">What is reported while the server doesn't answer.</param>
+/// <param name="wake">Called after an order.</param>
+internal sealed class ClusterResponder(
+    ServerFiles files, LocalServer server, Func<ClusterMemberStatus> statusWithoutServer, Action wake)
+{
+    /// <summary>Other agents wait for one second.</summary>
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(800);
+
+    /// <summary>Until a new master has opened the slots again, it reports migrated keys as missing.</summary>
+    private static readonly TimeSpan s_promotionPollInterval = TimeSpan.FromMilliseconds(1);
+
+    /// <summary>An election that begins just before the order ends still has to collect its votes.</summary>
+    private static readonly TimeSpan s_promotionTimeout = NodeOrder.Lasts * 2;
+
+    private readonly Pod _pod = files.Pod;
+    private string _ticket = NewTicket();
+
+    public Task ListenAsync() => _pod.ServePeersAsync(AnswerAsync);
+
+    private static string NewTicket() => $"{Guid.NewGuid():N}";
+
+    private async Task<PeerMessage> AnswerAsync(PeerMessage question)
+    {
+        if (question.Order is { } order && order.Ticket == _ticket)
+        {
+            _ticket = NewTicket();
+            _pod.Log.Write($"{order.Step}", "the agent of its master asks for it");
+            await server.SendAsync(FailoverOrder.CommandFor(order.Step));
+            _ = ReopenSlotsAsync(order.Migrating);
+            wake();
+        }
+
+        return new(_pod.Host) { ClusterMember = await ReadStatusAsync(), Ticket = _ticket };
+    }
+
+    private async Task<ClusterMemberStatus> ReadStatusAsync()
+    {
+        try
+        {
+            var status = await ClusterMemberStatus.ReadAsync(server.SendManyAsync)
+                .WaitAsync(s_answerTimeout, _pod.Time);
+            return status with { Declines = status.Declines || _pod.IsLeaving };
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception) || exception is TimeoutException)
+        {
+            return statusWithoutServer();
+        }
+    }
+
+    /// <summary>As soon as this replica is promoted, opens the slots that its master was migrating.</summary>
+    private async Task ReopenSlotsAsync(Dictionary<string, string> migrating)
+    {
+        try
+        {
+            if (migrating.Count == 0 || await KnowsOpenSlotsAsync())
+                return;
+            var slots = string.Join(',', migrating.Values);
+            var commands = migrating.SelectMany(move => SetSlotCommands(move.Key, move.Value)).ToArray();
+            if (!await WaitForPromotionAsync())
+            {
+                _pod.Log.Write("open", $"the server wasn't promoted, so it doesn't open the slots {slots}");
+                return;
+            }
+
+            var replies = await server.SendManyAsync(commands);
+            var errors = replies.Where(reply => reply.IsError).Select(reply => reply.Text).ToList();
+            _pod.Log.Write("open", errors.Count == 0
+                ? $"its master was moving the slots {slots}"
+                : $"{errors.Count} of the slots {slots} that its master was moving can't be opened: {errors[0]}");
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
+        {
+            _pod.Log.Write("open", $"the slots that its master was moving can't be opened: {exception.Message}");
+        }
+    }
+
+    private static IEnumerable<RespCommand> SetSlotCommands(string destination, string slots) =>
+        SlotSet.Parse(slots).Select(slot => RespCommand.Of("CLUSTER", "SETSLOT", $"{slot}", "MIGRATING", destination));
+
+    /// <summary>Since Valkey 8, replicas know the open slots of their master.</summary>
+    private async Task<bool> KnowsOpenSlotsAsync() =>
+        (await new ClusterLinks(files, server).ReadNodesAsync()).Self is { HasOpenSlots: true };
+
+    /// <returns>Whether the server has become a master in time.</returns>
+    private async Task<bool> WaitForPromotionAsync()
+    {
+        var start = _pod.Time.GetTimestamp();
+        while ((await server.InfoAsync("replication")).Text("role") != "master")
+        {
+            if (_pod.Time.GetElapsedTime(start) > s_promotionTimeout)
+                return false;
+            await Task.Delay(s_promotionPollInterval, _pod.Time);
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,17 @@
+using RedisInfra.Model.Cluster.Members;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Tells the agent of a replica to run CLUSTER FAILOVER.</summary>
+/// <param name="Step">The kind of failover.</param>
+/// <param name="Ticket">From the replica's last answer. It is valid once, so an old order can't be replayed.</param>
+/// <param name="Migrating">The slots that the master is migrating, by the id of their destination.</param>
+internal sealed record FailoverOrder(NodeStep Step, string Ticket, Dictionary<string, string> Migrating)
+{
+    public static string[] CommandFor(NodeStep step) => step switch
+    {
+        NodeStep.Elect => ["CLUSTER", "FAILOVER", "FORCE"],
+        NodeStep.TakeOver => ["CLUSTER", "FAILOVER", "TAKEOVER"],
+        _ => ["CLUSTER", "FAILOVER"],
+    };
+}

@@ -1,0 +1,129 @@
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// Prepares the stop of a cluster's member, and executes the decisions of <see cref="HandoverPlanner"/>. A master that
+/// can't write its files also switches over.
+/// </summary>
+internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterPeers peers, ClusterActions actions)
+{
+    private const string TitleSetting = "proc-title-template";
+    private const string DefaultTitle = "{title} {listen-addr} {server-mode}";
+
+    /// <summary>This process title tells a running slot migration to open no more slots on this member.</summary>
+    private const string StoppingTitle = "{title} {listen-addr} redisinfra:stopping";
+
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_exitTimeout = TimeSpan.FromSeconds(15);
+
+    private readonly Pod _pod = files.Pod;
+    private readonly TaskCompletionSource _mayStop = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private IDisposable? _emptyingAtExit;
+    private State _state = new();
+
+    public Task MayStop => _mayStop.Task;
+
+    /// <summary>While no server runs or the server loads its data, there is nothing to switch over.</summary>
+    public void Skip()
+    {
+        _state = new();
+        if (_pod.IsLeaving)
+            _mayStop.TrySetResult();
+    }
+
+    /// <param name="replication">The server's answer to INFO replication.</param>
+    /// <param name="hasDiskError">Whether the server refuses writes because it can't write its files.</param>
+    /// <returns>Whether a switchover is under way.</returns>
+    public async Task<bool> StepAsync(InfoText replication, bool hasDiskError)
+    {
+        var isLeaving = _pod.IsLeaving;
+        if (_state.IsMarkedAsLeaving != isLeaving)
+            await MarkAsync(isLeaving);
+        var needsSuccessor = isLeaving || (hasDiskError && replication.Text("role") == "master");
+        if (MayStop.IsCompleted || !needsSuccessor)
+        {
+            _state = _state with { StartedAt = null };
+            return false;
+        }
+
+        if (_state.StartedAt is null)
+        {
+            _state = _state with { StartedAt = _pod.Time.GetTimestamp(), SlotsOpenAt = _pod.Time.GetTimestamp() };
+            actions.Reset();
+        }
+
+        if ((await new ClusterLinks(files, server).ReadNodesAsync()).Self is not { } self)
+            return false;
+        if (self.HasOpenSlots)
+            _state = _state with { SlotsOpenAt = _pod.Time.GetTimestamp() };
+        var replicas = replication.Replicas.Where(replica => replica.Text("state") == "online")
+            .Select(replica => replica.Text("ip")).ToList();
+        var input = new HandoverTurn(self, isLeaving, replicas, _pod.Time.GetElapsedTime(_state.StartedAt!.Value))
+        {
+            ClosedFor = _pod.Time.GetElapsedTime(_state.SlotsOpenAt),
+            Order = actions.LastOrder,
+        };
+        var decision = HandoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
+        await actions.ExecuteAsync(decision, self: self);
+        if (decision.Step == NodeStep.Stop)
+            _mayStop.TrySetResult();
+        return isLeaving || input.Waited < NodeOrder.Lasts;
+    }
+
+    /// <summary>
+    /// No master switches over to a server with these settings. A restart of the server clears them, and they are
+    /// reverted here if only the agent was restarted.
+    /// </summary>
+    private async Task MarkAsync(bool isLeaving)
+    {
+        var settings = await server.GetSettingsAsync(TitleSetting, ClusterSettings.NodeTimeout);
+        var hasLeftCluster = settings[ClusterSettings.NodeTimeout] == ClusterSettings.RetiredTimeout;
+        if (isLeaving && hasLeftCluster)
+        {
+            _emptyingAtExit ??= _pod.Processes.OnTermination(EmptyDisk, preventsExit: false);
+            _mayStop.TrySetResult();
+        }
+        else if (isLeaving)
+        {
+            await server.SetAsync([new(ClusterSettings.NoFailover, "yes"), new(TitleSetting, StoppingTitle)]);
+        }
+        else if (settings[TitleSetting] == StoppingTitle)
+        {
+            await server.SetAsync(
+            [
+                new(ClusterSettings.NoFailover, files.Declared(ClusterSettings.NoFailover, "no")),
+                new(TitleSetting, files.Declared(TitleSetting, DefaultTitle)),
+            ]);
+        }
+
+        _state = new() { IsMarkedAsLeaving = isLeaving };
+    }
+
+    /// <summary>The kubelet stops the agent after the server, and the server writes its files until then.</summary>
+    private void EmptyDisk()
+    {
+        try
+        {
+            if (_pod.Processes.WaitForExit(files.State.Process, s_exitTimeout))
+                new ClusterFiles(files).Empty();
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
+        {
+            _pod.Log.Write("keep", $"the files of this former member can't be deleted: {exception.Message}");
+        }
+    }
+
+    private sealed record State
+    {
+        /// <summary>What the server's settings say; null if they haven't been checked.</summary>
+        public bool? IsMarkedAsLeaving { get; init; }
+
+        /// <summary>The timestamp at which the switchover began; null if none is under way.</summary>
+        public long? StartedAt { get; init; }
+
+        /// <summary>The timestamp at which a slot may last have been open.</summary>
+        public long SlotsOpenAt { get; init; }
+    }
+}

@@ -1,0 +1,33 @@
+using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Model.Zookeeper.Members;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// A question from one agent to another, or the answer. Agents of the previous version still run during an update, so
+/// the names of properties never change.
+/// </summary>
+/// <param name="Host">The host name of the sender.</param>
+internal sealed record PeerMessage(string Host)
+{
+    /// <summary>In a question: the sender's state has changed, so the receiver should query the sender.</summary>
+    public bool HasNews { get; init; }
+
+    /// <summary>In a question: tells a replica of a Redis Cluster to start a failover.</summary>
+    public FailoverOrder? Order { get; init; }
+
+    /// <summary>In an answer: a random value that authorizes one <see cref="Order"/>.</summary>
+    public string? Ticket { get; init; }
+
+    /// <summary>The answer of a member of a Sentinel set.</summary>
+    public MemberReport? Member { get; init; }
+
+    /// <summary>The answer of a Sentinel.</summary>
+    public SentinelReport? Sentinel { get; init; }
+
+    /// <summary>The answer of a member of a Redis Cluster.</summary>
+    public ClusterMemberStatus? ClusterMember { get; init; }
+
+    /// <summary>The answer of a ZooKeeper server: what its volumes hold.</summary>
+    public SavedState? Zookeeper { get; init; }
+}

@@ -1,0 +1,56 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Creates the report about this pod's member. Other agents can ask for it at any time.</summary>
+internal sealed class MemberReporter(ServerFiles files, LocalServer server, TermFile terms)
+{
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(500);
+
+    private readonly ReportReader _reader = new(files.Pod.Host, server.SendManyAsync);
+
+    /// <summary>What the server last said while it was running. Reports repeat it while the server is down.</summary>
+    public MemberReport LastRunning { get; private set; } =
+        new(files.Pod.Host, MemberPhase.Silent, terms.History.Of(null));
+
+    public async Task<MemberReport> ReportAsync()
+    {
+        var phase = await QueryServerAsync();
+        var state = files.State;
+        return LastRunning with
+        {
+            Phase = phase,
+            PastTerms = terms.History.Numbers(),
+            IsFromLog = state.IsFromLog,
+            HasJoined = state.HasJoined,
+            IsLeaving = files.Pod.IsLeaving,
+        };
+    }
+
+    private async Task<MemberPhase> QueryServerAsync()
+    {
+        try
+        {
+            var report = await _reader.ReadMemberAsync().WaitAsync(s_answerTimeout, files.Pod.Time);
+            var state = files.State;
+            var hasAllData = state is { HasLoaded: true, Conversion: Conversion.None };
+            if (!hasAllData || report.Phase != MemberPhase.Running)
+                return MemberPhase.Loading;
+
+            // A server that has loaded an AOF has a new replication id, which belongs to no term.
+            LastRunning = report with { Term = terms.History.Of(state.IsFromLog ? null : report.ReplicationId) };
+            return MemberPhase.Running;
+        }
+        catch (RedisConnectionException failure) when (LocalServer.IsClosed(failure))
+        {
+            var mayStillServe = files.State.HasLoaded && files.IsServerRunning;
+            return mayStillServe ? MemberPhase.Silent : MemberPhase.Stopped;
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception) || exception is TimeoutException)
+        {
+            return MemberPhase.Silent;
+        }
+    }
+}

@@ -1,0 +1,247 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Supervises a member of a Sentinel set, and executes the decisions of <see cref="MemberPlanner"/>.</summary>
+internal sealed class SetMemberSupervisor : ServerSupervisor
+{
+    private const int DefaultPriority = 100;
+
+    /// <summary>Sentinels never promote a replica with this priority.</summary>
+    private const int NoPriority = 0;
+
+    private static readonly TimeSpan s_readyWithoutLink = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_minPollInterval = TimeSpan.FromMilliseconds(10);
+
+    /// <summary>The time for proxies and Sentinels to learn of a new master, so that clients find it.</summary>
+    private static readonly TimeSpan s_announcementTime = TimeSpan.FromMilliseconds(400);
+
+    private static readonly MemberDecision s_undecided = MemberDecision.Hold("it looks for its master");
+
+    private readonly TaskCompletionSource _mayStop = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TermFile _terms;
+    private readonly MemberReporter _reporter;
+    private readonly ProxyResponder _proxies;
+    private readonly SetPeers _peers;
+    private State _state;
+
+    public SetMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Member, planner)
+    {
+        // A failed liveness probe also runs the preStop hook, but only restarts the agent. The member then joins
+        // again, which restores its priority.
+        if (pod.IsLeaving)
+            Files.Save(Files.State with { HasJoined = false, Applied = null });
+        pod.Files.Delete(pod.PathOf(PodLayout.Leaving));
+
+        _state = new(s_undecided, DecidedAt: pod.Time.GetTimestamp(), LinkedAt: pod.Time.GetTimestamp());
+        _terms = new TermFile(pod);
+        _reporter = new MemberReporter(Files, Server, _terms);
+        _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning, () => _state.HasClientsOfMaster);
+        _peers = new SetPeers(Files, async () => new(pod.Host) { Member = await ReportAsync() }, Wake);
+    }
+
+    public override AgentStatus Status
+    {
+        get
+        {
+            var status = base.Status;
+            if (!status.IsReady)
+                return status;
+            var isLinked = Pod.Time.GetElapsedTime(_state.LinkedAt) < s_readyWithoutLink;
+            return status with { IsReady = Files.State.HasJoined && isLinked, Reason = _state.Decision.Reason };
+        }
+    }
+
+    public override Task MayStop => _mayStop.Task;
+
+    protected override string? OtherCopy => _state.OtherCopy;
+
+    private int Port => Files.Access.InternalPort(PodLayout.ServerPort);
+
+    public override async Task RunAsync() => await await Task.WhenAny(_peers.ListenAsync(), base.RunAsync());
+
+    public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken) =>
+        ProxyCheck.Parse(path) is { } check ? _proxies.RespondAsync(check, cancellationToken) : null;
+
+    protected override async Task<TimeSpan> StepAsync()
+    {
+        TimeSpan serverInterval, roleInterval;
+        try
+        {
+            serverInterval = await base.StepAsync();
+        }
+        finally
+        {
+            // The member's role must also be looked after while Redis refuses a setting.
+            roleInterval = await SuperviseRoleAsync();
+        }
+
+        return serverInterval < roleInterval ? serverInterval : roleInterval;
+    }
+
+    protected override void OnEmptyStart() => _terms.Delete();
+
+    /// <returns>The time until the next step.</returns>
+    private async Task<TimeSpan> SuperviseRoleAsync()
+    {
+        var startedAt = Pod.Time.GetTimestamp();
+        _terms.TrySave();
+        var self = await ReportAsync();
+        Record(self);
+
+        var news = MemberNews.From(self);
+        var hasNews = news != _state.Announced;
+        if (!hasNews && !_peers.IsQueryDue(QueryIntervalFor(self)))
+            return ServingInterval;
+
+        var set = await _peers.QueryAsync(new(Pod.Host) { Member = self, HasNews = hasNews });
+        _state = _state with { Announced = news, OtherCopy = MemberPlanner.CopyOf(self, set) };
+        if (MemberPlanner.IsAwaited(self, set))
+            await Server.AcknowledgeAsync();
+        var decision = Decide(self, set);
+        await ExecuteAsync(decision, self);
+
+        var isReplica = self is { Phase: MemberPhase.Running, IsMaster: false, IsHandingOver: false };
+        if (_state.HasClientsOfMaster && isReplica)
+            await DisconnectClientsAsync(delay: s_announcementTime - Pod.Time.GetElapsedTime(startedAt));
+        if (decision.Step is MemberStep.Stay or MemberStep.Stop)
+            return ServingInterval;
+
+        // Poll quickly right after a new decision, because most waits are short.
+        return Clamp(Pod.Time.GetElapsedTime(_state.DecidedAt) / 2, s_minPollInterval, ServingInterval);
+    }
+
+    /// <summary>Updates all that depends only on this member's own report.</summary>
+    private void Record(MemberReport self)
+    {
+        var isRunning = self.Phase == MemberPhase.Running;
+        var isDown = self.Phase is MemberPhase.Stopped or MemberPhase.Loading;
+        var isSteadyMaster = isRunning && self is { IsMaster: true, IsHandingOver: false };
+        if (isRunning && (self.IsMaster || self.IsLinkUp))
+            _state = _state with { LinkedAt = Pod.Time.GetTimestamp() };
+        if (isDown || isSteadyMaster)
+            _state = _state with { HasClientsOfMaster = false };
+        _proxies.Publish(self);
+        if (isDown && self.IsLeaving)
+            _mayStop.TrySetResult();
+    }
+
+    private TimeSpan QueryIntervalFor(MemberReport self)
+    {
+        if (self.Phase != MemberPhase.Running)
+            return ServingInterval;
+        var isSettled = _state.Decision.Step == MemberStep.Stay
+            && MemberPlanner.IsSettled(self, _peers.DeclaredMembers.Length, Port);
+        return isSettled ? SetPeers.SettledInterval : TimeSpan.Zero;
+    }
+
+    private MemberDecision Decide(MemberReport self, SentinelObservation set)
+    {
+        var decision = s_undecided;
+        if (self.Phase == MemberPhase.Running)
+        {
+            var unchangedFor = Pod.Time.GetElapsedTime(_state.DecidedAt);
+            decision = MemberPlanner.Next(new(self, set, Port, _state.Decision, unchangedFor, Pod.Time.GetUtcNow()));
+        }
+
+        if (decision == _state.Decision)
+            return decision;
+        _state = _state with { Decision = decision, DecidedAt = Pod.Time.GetTimestamp() };
+        if (decision != s_undecided)
+            Pod.Log.Write($"{decision.Step}", decision.Reason);
+        return decision;
+    }
+
+    private async Task ExecuteAsync(MemberDecision decision, MemberReport self)
+    {
+        if (self.IsMaster && decision.Step is MemberStep.HandOver or MemberStep.Detach)
+            _state = _state with { HasClientsOfMaster = true };
+        switch (decision.Step)
+        {
+            case MemberStep.Follow:
+                // Redis ignores REPLICAOF with its current master, and would keep a connection attempt that hangs.
+                await FollowNobodyAsync();
+                await Server.SendAsync("REPLICAOF", decision.Other!, $"{Port}");
+                break;
+            case MemberStep.Join:
+                await SetPriorityAsync(self.IsLeaving ? NoPriority : DefaultPriority, hasJoined: true);
+                break;
+            case MemberStep.Decline:
+                await SetPriorityAsync(NoPriority, self.HasJoined);
+                break;
+            case MemberStep.Detach:
+                await FollowNobodyAsync();
+                await SetPriorityAsync(NoPriority, hasJoined: false);
+                break;
+            case MemberStep.Promote:
+                await Server.SendAsync("REPLICAOF", "NO", "ONE");
+                var replicationId = (await Server.InfoAsync("replication")).Text("master_replid");
+                _terms.Add(decision.Term! with { ReplicationId = replicationId });
+                break;
+            case MemberStep.NoteTerm:
+                _terms.Add(decision.Term! with { ReplicationId = self.ReplicationId! });
+                break;
+            case MemberStep.HandOver:
+                var timeoutMs = $"{MemberPlanner.CatchUp.TotalMilliseconds}";
+                await Server.SendAsync("FAILOVER", "TO", decision.Other!, $"{Port}", "TIMEOUT", timeoutMs);
+                break;
+            case MemberStep.AbortHandover:
+                await Server.SendAsync("FAILOVER", "ABORT");
+                break;
+            case MemberStep.Stop:
+                _mayStop.TrySetResult();
+                break;
+        }
+
+        _terms.TrySave();
+    }
+
+    private Task<RespValue> FollowNobodyAsync() =>
+        Server.SendAsync(["REPLICAOF", .. ServerConfiguration.Nobody.Split(' ')]);
+
+    /// <param name="priority">The setting replica-priority.</param>
+    /// <param name="hasJoined">Only after a member has joined does its ACL let Sentinels change its role.</param>
+    private async Task SetPriorityAsync(int priority, bool hasJoined)
+    {
+        await Server.SetAsync("replica-priority", $"{priority}");
+        if (hasJoined == Files.State.HasJoined)
+            return;
+        Files.Save(Files.State with { HasJoined = hasJoined, Applied = null });
+        await ReloadAsync();
+    }
+
+    /// <summary>Sentinels do the same with a former master, so that its clients look for the new master.</summary>
+    private async Task DisconnectClientsAsync(TimeSpan delay)
+    {
+        if (delay > TimeSpan.Zero)
+            await Task.Delay(delay, Pod.Time);
+        _state = _state with { HasClientsOfMaster = false };
+        await Server.SendAsync("CLIENT", "KILL", "TYPE", "normal");
+        await Server.SendAsync("CLIENT", "KILL", "TYPE", "pubsub");
+    }
+
+    private async Task<MemberReport> ReportAsync()
+    {
+        var report = await _reporter.ReportAsync();
+        return report with { IsCandidate = _state.Decision.Step is MemberStep.Stand or MemberStep.Promote };
+    }
+
+    /// <summary>Only the supervisor's loop writes this state.</summary>
+    /// <param name="Decision">The latest decision.</param>
+    /// <param name="DecidedAt">The timestamp since which the decision has been the same.</param>
+    /// <param name="LinkedAt">The timestamp at which the member last was a master, or had a link to one.</param>
+    private sealed record State(MemberDecision Decision, long DecidedAt, long LinkedAt)
+    {
+        /// <summary>What the peers were last told; null before the first query.</summary>
+        public MemberNews? Announced { get; init; }
+
+        /// <inheritdoc cref="ServerSupervisor.OtherCopy"/>
+        public string? OtherCopy { get; init; }
+
+        /// <summary>Whether the member has given up the role of master, and still has its clients.</summary>
+        public bool HasClientsOfMaster { get; init; }
+    }
+}

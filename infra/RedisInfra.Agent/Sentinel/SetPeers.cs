@@ -1,0 +1,77 @@
+using System.Collections.Concurrent;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Sentinel.Failover;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Queries the other pods of a Sentinel set for their reports, and answers their questions.</summary>
+/// <param name="files">The files of this pod's server.</param>
+/// <param name="report">Creates this pod's answer.</param>
+/// <param name="wake">Called when another pod has news.</param>
+internal sealed class SetPeers(ServerFiles files, Func<Task<PeerMessage>> report, Action wake)
+{
+    /// <summary>While all is well, the peers are only queried in case their news was lost.</summary>
+    public static readonly TimeSpan SettledInterval = TimeSpan.FromSeconds(10);
+
+    private readonly Pod _pod = files.Pod;
+    private readonly Dictionary<string, SetPeer> _peers = [];
+
+    /// <summary>These hosts are queried even if the mounted list doesn't have a new member yet.</summary>
+    private readonly ConcurrentDictionary<string, bool> _hostsWithNews = [];
+
+    private long? _queriedAt;
+    private string _latestMaster = "";
+
+    public string[] DeclaredMembers => _pod.ReadMountedList(PodLayout.Members);
+
+    /// <summary>Whether a peer has news, or the last query is older than the interval.</summary>
+    public bool IsQueryDue(TimeSpan interval) =>
+        !_hostsWithNews.IsEmpty || _queriedAt is null || _pod.Time.GetElapsedTime(_queriedAt.Value) >= interval;
+
+    public Task ListenAsync() => _pod.ServePeersAsync(AnswerAsync);
+
+    /// <summary>Queries all peers at the same time.</summary>
+    /// <param name="own">This pod's report, and whether it is news for the peers.</param>
+    public async Task<SentinelObservation> QueryAsync(PeerMessage own)
+    {
+        var members = DeclaredMembers;
+        var sentinels = _pod.ReadMountedList(PodLayout.Sentinels);
+        var hosts = UpdatePeers([.. members, .. sentinels, .. TakeHostsWithNews(), _latestMaster]);
+        var answers = await Task.WhenAll(
+            hosts.Select(host => _peers[host].QueryAsync(sentinels.Contains(host), own.HasNews)));
+
+        var reports = answers.Append(own).ToList();
+        var set = new SentinelObservation(
+            members, sentinels, [.. reports.Select(message => message?.Member).OfType<MemberReport>()],
+            [.. reports.Select(message => message?.Sentinel).OfType<SentinelReport>()]);
+        _queriedAt = _pod.Time.GetTimestamp();
+        _latestMaster = set.Latest.Master;
+        return set;
+    }
+
+    private List<string> TakeHostsWithNews()
+    {
+        var hosts = _hostsWithNews.Keys.ToList();
+        foreach (var host in hosts)
+            _hostsWithNews.TryRemove(host, out _);
+        return hosts;
+    }
+
+    /// <returns>The hosts of the peers, each once.</returns>
+    private List<string> UpdatePeers(IEnumerable<string> candidates)
+    {
+        var hosts = candidates.Except([_pod.Host, ""]).ToList();
+        foreach (var gone in _peers.Keys.Except(hosts).ToList())
+            _peers.Remove(gone);
+        foreach (var host in hosts.Where(host => !_peers.ContainsKey(host)))
+            _peers[host] = new SetPeer(files, host);
+        return hosts;
+    }
+
+    private Task<PeerMessage> AnswerAsync(PeerMessage question)
+    {
+        if (question.HasNews && _hostsWithNews.TryAdd(question.Host, true))
+            wake();
+        return report();
+    }
+}

@@ -1,0 +1,174 @@
+using System.IO.Enumeration;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The server's files on the volume.</summary>
+internal sealed class DataFolder(Pod pod)
+{
+    /// <summary>What a killed server was writing. Redis only uses such a file after renaming it.</summary>
+    private static readonly string[] s_temporaryFiles =
+        ["temp-rewriteaof-*.aof", "temp-appendonly.aof.*", "nodes.conf.tmp-*"];
+
+    private readonly IFiles _files = pod.Files;
+    private readonly string _path = pod.PathOf(PodLayout.DataFolder);
+
+    public string SnapshotFile => $"{_path}/dump.rdb";
+
+    public string AofFolder => $"{_path}/appendonlydir";
+
+    /// <summary>Differs when a file has changed.</summary>
+    public string Fingerprint =>
+        string.Join('\n', ListAll().Select(file => $"{file.Name} {file.Length} {file.Modified.Ticks}").Order());
+
+    private string DeletedAofFolder => $"{AofFolder}.deleted";
+
+    private string AofManifest => $"{AofFolder}/appendonly.aof.manifest";
+
+    /// <summary>Exists while the first AOF is written. Until that AOF is complete, the snapshot has all data.</summary>
+    private string AofBegunMarker => $"{_path}/redisinfra-log-begun";
+
+    /// <summary>Its time says when the AOF was switched off by hand, on the clock of the volume.</summary>
+    private string AofEndedMarker => $"{_path}/redisinfra-log-ended";
+
+    private string FenceFile => $"{_path}/redisinfra-fence";
+
+    /// <summary>The fence of a takeover that the server last had; null if it had none.</summary>
+    public WriteFence? ReadFence() => WriteFence.In(ConfigText.Settings(_files.Read(FenceFile) ?? ""));
+
+    public void WriteFenceFile(WriteFence? fence)
+    {
+        if (fence is not null)
+            _files.Write(FenceFile, fence.Config);
+        else if (_files.Exists(FenceFile))
+            _files.Delete(FenceFile);
+    }
+
+    /// <exception cref="IOException">The folder can't be read. That must never look like an empty folder.</exception>
+    public DataFiles List()
+    {
+        var files = ListAll();
+        var aofParts = files.FindAll(file => IsInAofFolder(file) && file.Length > 0 && !IsTemporary(file.Name));
+        var snapshotTime = TimeOf(SnapshotFile);
+        var aofEnd = TimeOf(AofEndedMarker);
+        var hasManifest = TimeOf(AofManifest) is not null;
+        return new(HasSnapshot: snapshotTime is not null, hasManifest)
+        {
+            HasLooseParts = aofParts.Count > 0 && !hasManifest && TimeOf(AofBegunMarker) is null,
+            IsLogOutdated = aofParts.Count > 0 && snapshotTime >= aofEnd
+                && aofParts.TrueForAll(part => part.Modified <= aofEnd),
+        };
+
+        DateTime? TimeOf(string path) => files.Find(file => file.Path == path)?.Modified;
+    }
+
+    /// <summary>Records which conversion is under way, and deletes what an interrupted conversion has left.</summary>
+    public void MarkConversion(Conversion conversion)
+    {
+        _files.Delete(AofEndedMarker);
+        if (_files.Exists(AofBegunMarker))
+        {
+            if (!List().HasLog && _files.Exists(AofFolder))
+                DeleteAof();
+            _files.Delete(AofBegunMarker);
+        }
+
+        if (conversion == Conversion.ToLog)
+            _files.WriteEmpty(AofBegunMarker);
+    }
+
+    public void MarkEndOfAof()
+    {
+        _files.Delete(AofEndedMarker);
+        _files.WriteEmpty(AofEndedMarker);
+    }
+
+    public void SetAofAside() => AsideFolder.Move(pod, _path, "outdated", AofFolder);
+
+    /// <summary>Call it only while no server runs. It doesn't fail, because the volume may be read-only.</summary>
+    public void DeleteTemporaryFiles()
+    {
+        try
+        {
+            foreach (var file in ListAll().Where(file => IsTemporary(file.Name)))
+                _files.Delete(file.Path);
+            _files.DeleteFolder(DeletedAofFolder, recursive: true);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            pod.Log.Write("keep", $"temporary files can't be deleted: {exception.Message}");
+        }
+    }
+
+    /// <summary>Renames the folder first, so that no server finds a part of the AOF.</summary>
+    public void DeleteAof()
+    {
+        _files.Move(AofFolder, DeletedAofFolder);
+        _files.DeleteFolder(DeletedAofFolder, recursive: true);
+    }
+
+    /// <summary>Reads the files that a server would load.</summary>
+    /// <param name="loadsTruncated">The setting aof-load-truncated.</param>
+    public FileCheck Check(bool loadsTruncated)
+    {
+        var files = List();
+        if (files.HasLooseParts)
+            return new FileCheck("the manifest of the append-only file is missing");
+        if (files.HasLog)
+            return LogFormat.Check(_files.ReadRequired(AofManifest), OpenAofPart, loadsTruncated);
+        if (!files.HasSnapshot)
+            return FileCheck.Intact;
+
+        using var snapshot = _files.OpenRead(SnapshotFile);
+        return SnapshotFormat.IsIntact(snapshot) ? FileCheck.Intact : new FileCheck("the snapshot can't be read");
+    }
+
+    /// <summary>Copies all data files, and then truncates one part of the AOF.</summary>
+    /// <returns>The folder with the copy.</returns>
+    /// <exception cref="IOException">Nothing was changed.</exception>
+    public string TruncateAof(string part, long length)
+    {
+        var copy = AsideFolder.Create(pod, _path, "damaged");
+        try
+        {
+            _files.CreateFolder(InCopy(AofFolder));
+            foreach (var file in ListAll().Where(file => file.Path == SnapshotFile || IsInAofFolder(file)))
+                _files.Copy(file.Path, InCopy(file.Path));
+        }
+        catch (IOException)
+        {
+            _files.DeleteFolder(copy, recursive: true);
+            throw;
+        }
+
+        _files.Truncate($"{AofFolder}/{part}", length);
+        return copy;
+
+        string InCopy(string path) => copy + path[_path.Length..];
+    }
+
+    /// <summary>Moves all data away. The snapshot goes first, because a server without the AOF would load it.</summary>
+    /// <returns>The folder with the files.</returns>
+    public string SetAside() => AsideFolder.Move(pod, _path, "damaged", SnapshotFile, AofFolder);
+
+    private static bool IsTemporary(string name)
+    {
+        var isTemporarySnapshot = name is ['t', 'e', 'm', 'p', '-', >= '0' and <= '9', ..]
+            && name.EndsWith(".rdb", StringComparison.Ordinal);
+        return isTemporarySnapshot
+            || s_temporaryFiles.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name));
+    }
+
+    private bool IsInAofFolder(FileEntry file) => file.Path.StartsWith($"{AofFolder}/", StringComparison.Ordinal);
+
+    private Stream? OpenAofPart(string name) =>
+        _files.Exists($"{AofFolder}/{name}") ? _files.OpenRead($"{AofFolder}/{name}") : null;
+
+    private List<FileEntry> ListAll()
+    {
+        var entries = _files.List(_path);
+        var aofParts = entries.Any(entry => entry.IsFolder && entry.Path == AofFolder) ? _files.List(AofFolder) : [];
+        return [.. entries.Concat(aofParts).Where(entry => !entry.IsFolder)];
+    }
+}

@@ -1,0 +1,198 @@
+using System.Net.Sockets;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The agent's one connection to the server in its pod.</summary>
+internal sealed class LocalServer(ServerFiles files)
+{
+    private static readonly TimeSpan s_acknowledgeTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly Pod _pod = files.Pod;
+    private readonly SemaphoreSlim _connectLock = new(1, 1);
+    private IRedisConnection? _connection;
+    private long? _unreachableSince;
+
+    private UnixDomainSocketEndPoint Socket => new(_pod.PathOf(PodLayout.Socket));
+
+    /// <summary>Whether a failure to connect means that nothing listens.</summary>
+    public static bool IsClosed(RedisConnectionException failure) => failure.InnerException is SocketException
+    {
+        SocketErrorCode: SocketError.ConnectionRefused or SocketError.AddressNotAvailable,
+    };
+
+    public async Task<ServerObservation> ObserveAsync()
+    {
+        var wasConnected = _connection is { IsOpen: true };
+        var firstAttempt = _unreachableSince ?? _pod.Time.GetTimestamp();
+        _unreachableSince = null;
+        try
+        {
+            return new ServerObservation.Answering(await InfoAsync("persistence"));
+        }
+        catch (RedisErrorException refusal)
+        {
+            return new ServerObservation.Refusing(refusal.Error);
+        }
+        catch (RedisConnectionException failure) when (IsClosed(failure))
+        {
+            return ObserveProcess();
+        }
+        catch (RedisConnectionException failure)
+            when (failure.Failure is ConnectionFailure.TimedOut or ConnectionFailure.Connect)
+        {
+            _unreachableSince = firstAttempt;
+            return new ServerObservation.Silent(
+                _pod.Time.GetElapsedTime(firstAttempt), IsSaving: HasOpenFile(".rdb") ?? true,
+                HasLogOpen: HasOpenFile(".aof") ?? false);
+        }
+        catch (RedisConnectionException) when (wasConnected)
+        {
+            return await ObserveAsync();
+        }
+        catch (RedisConnectionException)
+        {
+            // A server with too many clients closes new connections, sometimes before its error can be read.
+            return files.IsServerRunning
+                ? new ServerObservation.Refusing(ServerPlanner.TooManyClients)
+                : new ServerObservation.Closed();
+        }
+    }
+
+    public async Task<InfoText> InfoAsync(params string[] sections) =>
+        InfoText.Parse((await SendAsync(["INFO", .. sections])).Text);
+
+    public async Task<ServerSetup> ReadSetupAsync()
+    {
+        var users = (await SendAsync("ACL", "LIST")).Items.Select(user => user.Text);
+        return new(users.ToDictionary(line => line.Split(' ')[1]), await GetSettingsAsync("*"));
+    }
+
+    public async Task<Dictionary<string, string>> GetSettingsAsync(params string[] names)
+    {
+        var settings = new Dictionary<string, string>();
+        if (files.Kind == ServerKind.Sentinel)
+            return settings; // A Sentinel has no CONFIG command.
+        foreach (var pair in (await SendAsync(["CONFIG", "GET", .. names])).Items.Chunk(2))
+            settings[pair[0].Text] = pair[1].Text;
+        return settings;
+    }
+
+    /// <summary>Changes all of these settings, or none.</summary>
+    public async Task SetAsync(IEnumerable<KeyValuePair<string, string>> settings)
+    {
+        var words = settings.SelectMany(setting => new[] { setting.Key, setting.Value }).ToList();
+        if (words.Count > 0)
+            await SendAsync(["CONFIG", "SET", .. words]);
+    }
+
+    public Task SetAsync(string name, string value) => SendAsync("CONFIG", "SET", name, value);
+
+    /// <exception cref="RedisErrorException">The server answered with an error.</exception>
+    /// <exception cref="RedisConnectionException">The server didn't answer.</exception>
+    public async Task<RespValue> SendAsync(params string[] words)
+    {
+        var connection = await ConnectAsync();
+        try
+        {
+            return await connection.ExecuteAsync(RespCommand.Of(words));
+        }
+        catch (RedisErrorException refusal) when (refusal.Code == "NOPERM")
+        {
+            await RestoreUserAsync();
+            return await (await ConnectAsync()).ExecuteAsync(RespCommand.Of(words));
+        }
+    }
+
+    /// <summary>
+    /// Sends commands in one pipeline. Errors are among the replies. If the agent's user has lost the permission for
+    /// some commands, the user is restored, and those commands are sent again after the others.
+    /// </summary>
+    public async Task<RespValue[]> SendManyAsync(RespCommand[] commands)
+    {
+        var replies = await (await ConnectAsync()).ExecuteManyAsync(commands);
+        var denied = Enumerable.Range(0, replies.Length).Where(index => replies[index].ErrorCode == "NOPERM").ToList();
+        if (denied.Count == 0)
+            return replies;
+
+        await RestoreUserAsync();
+        var repeated = await (await ConnectAsync()).ExecuteManyAsync([.. denied.Select(index => commands[index])]);
+        foreach (var (index, reply) in denied.Zip(repeated))
+            replies[index] = reply;
+        return replies;
+    }
+
+    /// <summary>
+    /// Makes a replica report its offset to its master now. By itself, a replica does that once a second. The command
+    /// has no reply, so it gets a connection of its own.
+    /// </summary>
+    public async Task AcknowledgeAsync()
+    {
+        var commands = $"AUTH {ServerConfiguration.AgentUser} {files.State.Password}\r\nREPLCONF GETACK *\r\nQUIT\r\n";
+        var replies = await Requests.TryAsync<string>(
+            _pod.Time, s_acknowledgeTimeout,
+            async deadline => await _pod.Network.ExchangeAsync(Socket, commands, deadline));
+        if (replies?.Contains("-NOPERM", StringComparison.Ordinal) is true)
+            await RestoreUserAsync();
+    }
+
+    private ServerObservation ObserveProcess()
+    {
+        // In this order, because a server that passes the gate meanwhile must not look absent.
+        if (FindWaitingServer() is { } waiting)
+            return new ServerObservation.Waiting(waiting);
+        return files.IsServerRunning ? new ServerObservation.Closed() : new ServerObservation.Absent();
+    }
+
+    /// <summary>A server keeps its command line until it has read its configuration, and then replaces it.</summary>
+    private ServerProcess? FindWaitingServer()
+    {
+        var config = _pod.PathOf(PodLayout.Config);
+        var waiting = _pod.Processes.List().FirstOrDefault(process => process.Arguments is [.., var program, var last]
+            && program.EndsWith("-server", StringComparison.Ordinal) && last == config);
+        return waiting is null ? null : _pod.Processes.Find(waiting.Id);
+    }
+
+    private bool? HasOpenFile(string extension) =>
+        files.State.Process is { } process ? _pod.Processes.HasOpenFile(process, extension) : null;
+
+    private async Task<IRedisConnection> ConnectAsync()
+    {
+        await _connectLock.WaitAsync();
+        try
+        {
+            if (_connection is { IsOpen: true })
+                return _connection;
+            var login = new Login(ServerConfiguration.AgentUser, files.State.Password);
+            try
+            {
+                _connection = await OpenAsync(login);
+            }
+            catch (RedisErrorException refusal) when (refusal.Code == "WRONGPASS")
+            {
+                await RestoreUserAsync();
+                _connection = await OpenAsync(login);
+            }
+
+            await _connection.ExecuteManyAsync([RespCommand.Of("CLIENT", "NO-EVICT", "on")]);
+            return _connection;
+        }
+        finally
+        {
+            _connectLock.Release();
+        }
+    }
+
+    /// <summary>Applications with all ACL permissions can also change or delete the agent's user.</summary>
+    private async Task RestoreUserAsync()
+    {
+        await using var admin = await OpenAsync(files.AdminLogin);
+        await admin.ExecuteAsync(RespCommand.Of(files.Configure(files.State).SetAgentUser));
+        _pod.Log.Write("restore-user", $"somebody has changed the user {ServerConfiguration.AgentUser}");
+    }
+
+    private Task<IRedisConnection> OpenAsync(Login login) =>
+        _pod.Network.ConnectToRedisAsync(Socket, "the server", login, tls: null, CancellationToken.None);
+}

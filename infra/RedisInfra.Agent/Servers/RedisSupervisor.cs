@@ -1,0 +1,83 @@
+using RedisInfra.Admin.Agents;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Supervises a Redis server or a Sentinel: it reloads what the pod mounts, and answers calls.</summary>
+internal abstract class RedisSupervisor : Supervisor
+{
+    private readonly Reloader _reloader;
+
+    protected RedisSupervisor(Pod pod, ServerKind kind) : base(pod)
+    {
+        Files = new ServerFiles(pod, kind);
+        Server = new LocalServer(Files);
+        _reloader = new Reloader(Files, Server);
+    }
+
+    protected ServerFiles Files { get; }
+
+    protected LocalServer Server { get; }
+
+    public override async Task<AgentReply> AnswerAsync(AgentCall call)
+    {
+        try
+        {
+            return call switch
+            {
+                AgentCall.Describe => await DescribeAsync(),
+                AgentCall.CheckUsers check => await ChangeAsync(() => _reloader.CheckUsersAsync(check.Lines)),
+                AgentCall.CheckSettings check => await _reloader.CheckSettingsAsync(check.Lines),
+                AgentCall.Reload reload => await ChangeAsync(() => ReloadForUpdateAsync(reload.Revision)),
+                AgentCall.FindDrift => await ChangeAsync(_reloader.FindDriftAsync),
+                AgentCall.RewriteLog rewrite => await RewriteAofAsync(rewrite.IsFirst),
+                AgentCall.Repair repair => await ChangeAsync(() => Task.FromResult(Repair(repair.Discard))),
+                _ => await base.AnswerAsync(call),
+            };
+        }
+        catch (RedisConnectionException failure) when (LocalServer.IsClosed(failure))
+        {
+            return new(AgentOutcome.NoServer, Status.Reason);
+        }
+        catch (RedisErrorException error) when (Reloader.IsRefusal(error))
+        {
+            return new(AgentOutcome.Refused, error.Error);
+        }
+    }
+
+    /// <summary>Repairs or discards files that are known to be damaged. No server runs then.</summary>
+    protected virtual AgentReply Repair(bool discard) =>
+        new(AgentOutcome.Refused, "no damage is known, so nothing was changed");
+
+    /// <summary>Gives the running server what the pod mounts, if the server lacks something.</summary>
+    protected async Task ReloadAsync()
+    {
+        if (!_reloader.IsOutdated)
+            return;
+        var isFirstReload = Files.State.Expected is null;
+        await _reloader.ReloadAsync(revertsManualChanges: false);
+        if (!isFirstReload)
+            Pod.Log.Write("reload", "users, settings, ports or certificates have changed");
+    }
+
+    private async Task<AgentReply> ReloadForUpdateAsync(string revision)
+    {
+        await _reloader.ReloadAsync(revertsManualChanges: true);
+        Pod.Log.Write("reload", $"an update asks for revision {revision}");
+        return AgentReply.Done;
+    }
+
+    private async Task<AgentReply> RewriteAofAsync(bool isFirstAof)
+    {
+        var reply = await Server.SendAsync(isFirstAof ? ["CONFIG", "SET", "appendonly", "yes"] : ["BGREWRITEAOF"]);
+        return new(AgentOutcome.Done, reply.Text);
+    }
+
+    private async Task<AgentReply> DescribeAsync()
+    {
+        var report = await ServerReportReader.ReadAsync(Files.Kind, Server.SendAsync, Server.SendManyAsync);
+        return AgentReply.Done with { Server = report };
+    }
+}

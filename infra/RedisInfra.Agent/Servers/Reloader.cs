@@ -1,0 +1,143 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Gives a running server the users, settings, ports and certificates that the pod mounts.</summary>
+internal sealed class Reloader(ServerFiles files, LocalServer server)
+{
+    private const string CheckedUser = "redisinfra-check";
+
+    /// <summary>A value that every version refuses. Redis then rolls back the settings before it.</summary>
+    private static readonly KeyValuePair<string, string> s_invalid = new("rdbcompression", "maybe");
+
+    /// <summary>Whether the server lacks something that the pod mounts.</summary>
+    public bool IsOutdated => files.State.Applied != files.Access.Version
+        || files.Configure(files.State).State.Certificates != files.State.Certificates;
+
+    /// <param name="revertsManualChanges">Only an update reverts changes that were made by hand, because its preview
+    /// has named them.</param>
+    /// <exception cref="RedisErrorException">Redis refuses something. The next call sets it again.</exception>
+    public async Task ReloadAsync(bool revertsManualChanges)
+    {
+        var current = await server.ReadSetupAsync();
+        var info = await server.InfoAsync("server");
+        var process = files.Pod.Processes.Find((int)info.Number("process_id"));
+        var wanted = files.Configure(files.State with { Process = process });
+        var hasNewCertificates = wanted.State.Certificates?.Used != files.State.Certificates?.Used;
+        var settings = wanted.SettingChanges(current, info.Text("valkey_version"));
+        var ports = wanted.PortChanges(hasNewCertificates);
+        if (files.Kind == ServerKind.Sentinel && settings.Count + ports.Count > 0)
+        {
+            files.Pod.Processes.Kill(process?.Id ?? throw new IOException("the Sentinel has ended"));
+            throw new IOException("the Sentinel restarts: only then it reads ports, certificates and its password");
+        }
+
+        var manualChanges = BeginReload(wanted, current, changing: settings.Keys.Concat(ports.Keys));
+        if (revertsManualChanges)
+        {
+            // A value that Redis refuses is still reported as drift.
+            foreach (var setting in manualChanges.Where(ServerSetup.IsSafe))
+                await TryAsync(() => server.SetAsync([setting]));
+        }
+
+        foreach (var command in wanted.UserCommands(current))
+            await server.SendAsync(command);
+        await server.SetAsync(settings);
+        files.WriteTlsFiles(wanted);
+        await server.SetAsync(ports);
+        if (ports.TryGetValue(Announcement.BusDirective, out var busPort))
+            await new ClusterLinks(files, server).RelinkAsync(busPort);
+        FinishReload(wanted, await server.ReadSetupAsync(), manualChanges);
+    }
+
+    public async Task<AgentReply> FindDriftAsync() => files.State is { Applied: not null, Expected: { } expected }
+        ? AgentReply.Done with { Drift = expected.Drift(await server.ReadSetupAsync()) }
+        : new AgentReply(AgentOutcome.Unavailable, "its server doesn't have the mounted users and settings yet");
+
+    public async Task<AgentReply> CheckUsersAsync(string lines)
+    {
+        var reply = await CheckAsync(
+            ConfigText.Lines(lines).Select(words => (words[1], words[2..])),
+            rules => server.SendAsync(["ACL", "SETUSER", CheckedUser, .. rules, "off"]));
+        await server.SendAsync("ACL", "DELUSER", CheckedUser);
+        return reply;
+    }
+
+    public Task<AgentReply> CheckSettingsAsync(string lines) => CheckAsync(
+        ConfigText.Settings(lines).Select(setting => ($"{setting.Key} {setting.Value}", setting)),
+        async setting =>
+        {
+            try
+            {
+                await server.SetAsync([setting, s_invalid]);
+            }
+            catch (RedisErrorException last) when (last.Error.Contains($"'{s_invalid.Key}'", StringComparison.Ordinal))
+            {
+                // Redis has accepted the first setting.
+            }
+        });
+
+    /// <summary>Whether Redis would refuse the same again, and isn't only busy.</summary>
+    public static bool IsRefusal(RedisErrorException error) =>
+        error.Code == "ERR" && error.Error != ServerPlanner.TooManyClients;
+
+    private static async Task<AgentReply> CheckAsync<T>(IEnumerable<(string Name, T Value)> all, Func<T, Task> check)
+    {
+        var refusals = new List<string>();
+        foreach (var (name, value) in all)
+        {
+            if (await TryAsync(() => check(value)) is { } refusal)
+                refusals.Add($"{name}: {refusal.Split("') - ", 2)[^1]}"); // Before that, Redis repeats the name.
+        }
+
+        return refusals.Count == 0 ? AgentReply.Done : new(AgentOutcome.Refused, string.Join("; ", refusals));
+    }
+
+    /// <returns>The error with which Redis has refused the command; null if Redis has accepted it.</returns>
+    private static async Task<string?> TryAsync(Func<Task> send)
+    {
+        try
+        {
+            await send();
+            return null;
+        }
+        catch (RedisErrorException error) when (IsRefusal(error))
+        {
+            return error.Error;
+        }
+    }
+
+    /// <summary>Saves which settings are about to change, so that an interrupted reload is repeated.</summary>
+    /// <returns>The settings that were changed by hand, with the values that they should have.</returns>
+    private Dictionary<string, string> BeginReload(
+        ServerConfiguration wanted, ServerSetup current, IEnumerable<string> changing)
+    {
+        var manualChanges = files.State is { Conversion: Conversion.None, Expected: { } expected }
+            ? expected.ChangedIn(current)
+            : [];
+        var given = files.State.Given?.ToDictionary() ?? [];
+        foreach (var name in changing)
+        {
+            manualChanges.Remove(name);
+            given[name] = null;
+        }
+
+        files.Save(wanted.State with { Applied = null, Given = given, Expected = new(current.Users, manualChanges) });
+        return manualChanges;
+    }
+
+    /// <summary>Saves what the server should report from now on, so that later changes by hand are found.</summary>
+    private void FinishReload(ServerConfiguration wanted, ServerSetup current, Dictionary<string, string> manualChanges)
+    {
+        var expectedSettings = current.Settings.ToDictionary(
+            setting => setting.Key, setting => manualChanges.GetValueOrDefault(setting.Key, setting.Value));
+        files.Save(files.State with
+        {
+            Applied = wanted.Access.Version,
+            Given = wanted.Wanted,
+            Expected = current with { Settings = expectedSettings },
+        });
+    }
+}

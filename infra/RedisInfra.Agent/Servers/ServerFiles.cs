@@ -1,0 +1,126 @@
+using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
+using RedisInfra.Model.Tls;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// The files of a Redis server or a Sentinel: its mounted configuration, its data folder, and the state that the agent
+/// saves about the server.
+/// </summary>
+internal sealed class ServerFiles
+{
+    private Dictionary<string, string>? _declared;
+    private MountedAccess? _access;
+
+    public ServerFiles(Pod pod, ServerKind kind)
+    {
+        Pod = pod;
+        Kind = kind;
+        Config = pod.ReadMounted(kind == ServerKind.Sentinel ? PodLayout.SentinelTemplate : PodLayout.Config);
+        Data = new DataFolder(pod);
+        // Guids come from the kernel's random source, and need no library for cryptography.
+        State = StateFile.Read(pod, StateFile.Default.ServerState)
+            ?? new ServerState($"{Guid.NewGuid():N}{Guid.NewGuid():N}");
+    }
+
+    public Pod Pod { get; }
+
+    public ServerKind Kind { get; }
+
+    /// <summary>The content of redis.conf or sentinel.conf.</summary>
+    public string Config { get; }
+
+    public DataFolder Data { get; }
+
+    public ServerState State { get; private set; }
+
+    /// <summary>Whether the server that <see cref="State"/> describes still runs.</summary>
+    public bool IsServerRunning => Pod.Processes.IsRunning(State.Process);
+
+    /// <summary>The users, settings, ports and certificates that are mounted now.</summary>
+    public MountedAccess Access
+    {
+        get
+        {
+            var folder = Pod.Access;
+            if (_access is { } known && known.Version == folder.Version)
+                return known;
+            return _access = ReadAccess(folder);
+        }
+    }
+
+    /// <summary>The TLS settings for connections to the servers of other pods; null if those don't use TLS.</summary>
+    public TlsSettings? InternalTls
+    {
+        get
+        {
+            if (!Access.IsInternalTls || Configure(State).State.Certificates?.Used is not { } used)
+                return null;
+            return new()
+            {
+                CaCertificate = used.Authority,
+                Own = (used.Certificate, used.Key),
+                // Certificates don't contain the addresses by which the master of a shard knows its replicas.
+                SkipNameCheck = Kind == ServerKind.Cluster,
+            };
+        }
+    }
+
+    public Login AdminLogin => new(PodLayout.AdminUser, Access.AdminPassword);
+
+    /// <summary>The value of a directive in redis.conf.</summary>
+    /// <exception cref="FormatException">The file can't be parsed.</exception>
+    public string Declared(string directive, string defaultValue)
+    {
+        _declared ??= ConfigText.Settings(Config);
+        return _declared.GetValueOrDefault(directive, defaultValue);
+    }
+
+    /// <summary>The configuration that a server in this state should have now.</summary>
+    public ServerConfiguration Configure(ServerState state)
+    {
+        var access = Access;
+        var certificates = CertificateRotation.Next(state.Certificates, access.Certificates, Pod.Time.GetUtcNow());
+        return new(Config, access, state with { Certificates = certificates })
+        {
+            Root = Pod.Root,
+            Kind = Kind,
+            Host = Pod.Host,
+            Announcement = Kind == ServerKind.Cluster ? new ClusterFiles(this).Announcement : null,
+        };
+    }
+
+    public void Save(ServerState state)
+    {
+        if (state != State)
+            StateFile.Write(Pod, state, StateFile.Default.ServerState);
+        State = state;
+    }
+
+    public void WriteTlsFiles(ServerConfiguration configuration)
+    {
+        foreach (var file in configuration.TlsFiles)
+            Pod.Files.Write(file.Path, file.Content);
+    }
+
+    private MountedAccess ReadAccess(AccessFolder folder)
+    {
+        var settings = Kind == ServerKind.Sentinel ? "" : folder.Read("settings");
+        var ports = folder.Read("ports").Split(' ');
+        return new(
+            folder.Version, folder.Revision, folder.Read("users"), settings, ports, folder.AdminPassword,
+            folder.Certificates)
+        {
+            IsInternalTls = folder.Read("internal") == "tls",
+            External = Kind == ServerKind.Cluster ? folder.Read("external") : "",
+            PeerPassword = Kind switch
+            {
+                ServerKind.Member or ServerKind.Cluster => folder.Read("replica"),
+                ServerKind.Sentinel => folder.Read("sentinel"),
+                _ => "",
+            },
+        };
+    }
+}

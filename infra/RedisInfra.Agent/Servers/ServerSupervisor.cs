@@ -1,0 +1,216 @@
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Folders;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Supervises a Redis server, and executes the decisions of <see cref="ServerPlanner"/>.</summary>
+internal class ServerSupervisor : RedisSupervisor
+{
+    private readonly ServerPlanner _planner;
+    private State _state;
+
+    public ServerSupervisor(Pod pod, ServerKind kind, ServerPlanner planner) : base(pod, kind)
+    {
+        _planner = planner;
+        // A server must not lose its clients only because its agent has restarted.
+        var isServing = Files.State is { HasLoaded: true, Conversion: Conversion.None } && Files.IsServerRunning;
+        _state = new(new ServerDecision(isServing ? ServerStep.Serve : ServerStep.Wait, "the agent has just started"));
+    }
+
+    public override AgentStatus Status => new(_state.Decision.IsReady, _state.Decision.Reason)
+    {
+        Damage = Damage,
+        LoadFailure = Files.State.FailedToLoad ? "it has ended while it loaded its files" : null,
+    };
+
+    /// <summary>What is wrong with the data files; null if no damage is known.</summary>
+    protected string? Damage => _state.Check?.Result.Damage;
+
+    /// <summary>Another server that is known to have the data, so that this server's files aren't needed.</summary>
+    protected virtual string? OtherCopy => null;
+
+    /// <summary>What the data needs now; null unless the server has loaded all of it.</summary>
+    public async Task<DataNeeds?> MeasureNeedsAsync()
+    {
+        if (!_state.Decision.IsReady)
+            return null;
+        var info = await Server.InfoAsync("server", "memory", "persistence", "keyspace");
+        return info.Number("loading") == 1 ? null : DataNeeds.From(info);
+    }
+
+    protected override AgentReply Repair(bool discard)
+    {
+        if (CurrentCheck() is not { Damage: not null } check)
+            return base.Repair(discard);
+        if (discard)
+            return FinishRepair($"discarded. The damaged files are in {Files.Data.SetAside()}");
+        if (check.Cut is var (part, length))
+            return FinishRepair($"repaired. The damaged files are in {Files.Data.TruncateAof(part, length)}");
+        return new(
+            AgentOutcome.Refused,
+            "these files can't be repaired, so nothing was changed. Restore a backup if you have one. "
+            + DestructiveAdvice.DiscardDamagedFiles(Pod.Name));
+    }
+
+    protected override async Task<TimeSpan> StepAsync()
+    {
+        var server = await Server.ObserveAsync();
+        if (server is ServerObservation.Answering { Persistence: var info })
+        {
+            if (ServerPlanner.HasEndedLog(Files.State, info))
+                Files.Data.MarkEndOfAof();
+            Files.Save(ServerPlanner.Seen(Files.State, info));
+        }
+
+        var planned = _planner.Next(server, Files.State, CurrentCheck(), Files.Data.List, OtherCopy);
+        var decision = await ReviewAsync(planned, server);
+        try
+        {
+            // The reload may open the server's ports, so it comes before the server counts as ready.
+            if (server is ServerObservation.Answering)
+                await ReloadAsync();
+        }
+        finally
+        {
+            if (decision != _state.Decision)
+                Pod.Log.Write($"{decision.Step}", decision.Reason);
+            _state = _state with { Decision = decision };
+            await ExecuteAsync(decision.Step, server);
+        }
+
+        if (decision.Step == ServerStep.Serve)
+            await SaveFenceAsync();
+        return decision.Step switch
+        {
+            ServerStep.Prepare or ServerStep.Open => TimeSpan.Zero,
+            ServerStep.Serve or ServerStep.Snapshot => ServingInterval,
+            _ => Damage is null ? WaitingInterval : ServingInterval,
+        };
+    }
+
+    /// <summary>Lets a topology hold the server back.</summary>
+    protected virtual Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerObservation server) =>
+        Task.FromResult(decision);
+
+    /// <summary>Called before a server starts without any data files.</summary>
+    protected virtual void OnEmptyStart()
+    {
+    }
+
+    private async Task ExecuteAsync(ServerStep step, ServerObservation server)
+    {
+        switch (step)
+        {
+            case ServerStep.CheckFiles:
+                CheckFiles();
+                break;
+            case ServerStep.SetLogAside:
+                Files.Data.SetAofAside();
+                break;
+            case ServerStep.Discard:
+                Repair(discard: true);
+                break;
+            case ServerStep.Prepare:
+                Prepare(((ServerObservation.Waiting)server).Process);
+                break;
+            case ServerStep.Start:
+                Pod.Processes.OpenGate()?.Dispose();
+                break;
+            case ServerStep.EnableLog:
+                await Server.SetAsync("appendonly", "yes");
+                break;
+            case ServerStep.DisableLog:
+                await Server.SetAsync("appendonly", "no");
+                break;
+            case ServerStep.Snapshot:
+                await Server.SendAsync("BGSAVE");
+                break;
+            case ServerStep.DeleteLog:
+                Files.Data.DeleteAof();
+                break;
+            case ServerStep.Open:
+                Files.Data.MarkConversion(Conversion.None);
+                Files.Save(Files.State with { Conversion = Conversion.None, Applied = null, Expected = null });
+                // Open the ports at once, because a replica would tell its master that it has no port.
+                await ReloadAsync();
+                break;
+            case ServerStep.Kill:
+                Pod.Processes.Kill(Files.State.Process!.Id);
+                break;
+        }
+    }
+
+    private void CheckFiles()
+    {
+        var fingerprint = Files.Data.Fingerprint;
+        var result = Files.Data.Check(loadsTruncated: !IsDeclared("aof-load-truncated", "no"));
+        _state = _state with { Check = new(result, fingerprint) };
+    }
+
+    private AgentReply FinishRepair(string outcome)
+    {
+        _state = _state with { Check = null };
+        Files.Save(Files.State with { Process = null });
+        Pod.Log.Write("repair", outcome);
+        return new(AgentOutcome.Done, outcome);
+    }
+
+    /// <summary>A server that a takeover has fenced must not accept writes after a restart.</summary>
+    private async Task SaveFenceAsync()
+    {
+        var fence = WriteFence.In(await Server.GetSettingsAsync(WriteFence.ReplicasSetting, WriteFence.LagSetting));
+        if (_state.IsFenceSaved && fence == _state.Fence)
+            return;
+        Files.Data.WriteFenceFile(fence);
+        _state = _state with { Fence = fence, IsFenceSaved = true };
+    }
+
+    /// <summary>Writes the configuration for a server that waits at the gate.</summary>
+    private void Prepare(ServerProcess process)
+    {
+        Files.Data.DeleteTemporaryFiles();
+        var dataFiles = Files.Data.List();
+        if (dataFiles is { HasLog: false, HasSnapshot: false })
+            OnEmptyStart();
+        var prepared = ServerPlanner.Prepared(Files.State, process, dataFiles, IsDeclared("appendonly", "yes"));
+        var configuration = Files.Configure(prepared);
+        Files.Data.MarkConversion(configuration.State.Conversion);
+        Files.WriteTlsFiles(configuration);
+        var config = configuration.Render(Pod.Processes.ListModules(process.Id));
+        if (Files.Data.ReadFence() is { } fence)
+        {
+            Pod.Log.Write("fence", "a takeover has fenced this server, so it takes no writes");
+            config += fence.Config;
+        }
+
+        Pod.Files.Write(Pod.PathOf(PodLayout.NodeConfig), config);
+        Files.Save(configuration.State with { Given = configuration.Wanted });
+        _state = _state with { Check = null };
+    }
+
+    /// <summary>Null if somebody has changed the files since the check, for example to restore a backup.</summary>
+    private FileCheck? CurrentCheck()
+    {
+        if (_state.Check is { } check && check.Fingerprint != Files.Data.Fingerprint)
+            _state = _state with { Check = null };
+        return _state.Check?.Result;
+    }
+
+    private bool IsDeclared(string directive, string value) =>
+        Files.Declared(directive, "").Equals(value, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>What a restart of the agent may forget. <see cref="ServerState"/> has what it must remember.</summary>
+    private sealed record State(ServerDecision Decision)
+    {
+        public CheckedFiles? Check { get; init; }
+
+        /// <summary>Whether the volume is known to have <see cref="Fence"/>.</summary>
+        public bool IsFenceSaved { get; init; }
+
+        public WriteFence? Fence { get; init; }
+    }
+
+    private sealed record CheckedFiles(FileCheck Result, string Fingerprint);
+}

@@ -1,0 +1,36 @@
+using System.Globalization;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Chooses the supervisor for a kind of server.</summary>
+internal static class Supervisors
+{
+    public static Supervisor Create(Pod pod, ServerKind kind)
+    {
+        // A test pod has the variables of the declared pod, but none of its volumes.
+        var folders = kind == ServerKind.Trial ? [] : OwnedFolder.FindAll(pod);
+        return folders.Count == 0
+            ? CreateForServer(pod, kind)
+            : new FolderSupervisor(pod, kind, folders, () => CreateForServer(pod, kind));
+    }
+
+    private static Supervisor CreateForServer(Pod pod, ServerKind kind)
+    {
+        var hangTimeout = ReadHangTimeout(pod);
+        return kind switch
+        {
+            ServerKind.Proxy => new ProxySupervisor(pod, hangTimeout ?? ServerPlanner.DefaultHangTimeout),
+            ServerKind.Zookeeper => new ZookeeperSupervisor(pod, hangTimeout ?? ServerPlanner.DefaultHangTimeout),
+            ServerKind.Sentinel => new SentinelSupervisor(pod),
+            ServerKind.Member => new SetMemberSupervisor(pod, new ServerPlanner(hangTimeout)),
+            ServerKind.Cluster => new ClusterMemberSupervisor(pod, new ServerPlanner(hangTimeout)),
+            _ => new ServerSupervisor(pod, kind, new ServerPlanner(hangTimeout)),
+        };
+    }
+
+    private static TimeSpan? ReadHangTimeout(Pod pod) => pod.Variable(PodLayout.HangTimeout) is [_, ..] seconds
+        ? TimeSpan.FromSeconds(int.Parse(seconds, CultureInfo.InvariantCulture))
+        : null;
+}
