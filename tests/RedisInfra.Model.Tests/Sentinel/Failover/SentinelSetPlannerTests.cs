@@ -2,7 +2,7 @@ using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Model.Tests.Sentinel.Failover;
 
-/// <summary>What <see cref="SetSimulationTests"/> can't reach, or only rarely.</summary>
+/// <summary>What the agent's SetSimulationTests can't reach, or only rarely.</summary>
 public sealed class SentinelSetPlannerTests
 {
     private const int Port = 6379;

@@ -1,0 +1,279 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Tests.Simulation.Commands;
+using RedisInfra.Agent.Tests.Harness;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent.Tests.Cluster;
+
+/// <summary>A member of the shard. A history is a number that stands for a replication id.</summary>
+internal sealed class ShardMember : SimulatedPod
+{
+    private const string NodesFile = $"{PodLayout.DataFolder}/nodes.conf";
+    private const int WritableAfter = 2_000;
+    private const int ManualFailoverTimeout = 5_000;
+    private const int NoHistory = -1;
+
+    private readonly ShardWorld _world;
+    private readonly int _index;
+    private long _offset;
+    private int _history;
+    private (int History, long Offset) _previous;
+    private long _loadedAt;
+    private long _heardAt;
+    private bool _hasHadLink;
+    private Failover _failover;
+    private long _failoverEndsAt;
+
+    public ShardMember(ShardWorld world, int index) : base(world, $"member-{index}", ServerKind.Cluster)
+    {
+        _world = world;
+        _index = index;
+        Volume = new(Files);
+    }
+
+    private enum Failover
+    {
+        None,
+        Coordinated,
+        Force,
+        Takeover,
+    }
+
+    public SimulatedVolume<SavedWrites> Volume { get; }
+
+    /// <summary>What the running server believes; null if it isn't part of the cluster.</summary>
+    public Claim? Claim { get; private set; }
+
+    public ImmutableList<int> Data { get; private set; } = [];
+
+    public bool IsLinked { get; private set; }
+
+    /// <summary>Whether the pod that replaces this one after a planned stop has a new disk.</summary>
+    public bool IsEphemeral { get; set; }
+
+    public long CutUntil { get; set; }
+
+    /// <summary>Until then, the member's replication is far behind.</summary>
+    public long SlowUntil { get; set; }
+
+    public int LoadingTime { get; set; }
+
+    public bool IsCut => Now < CutUntil;
+
+    public bool HasFault => IsCut || Files.IsFull || Now < SlowUntil || Now < _world.NoVotesUntil;
+
+    public bool IsRunning => IsStarted && Now >= _loadedAt;
+
+    public bool IsMaster => IsRunning && Claim?.Owner == _index;
+
+    private bool HasAof => _world.Persistence == Persistence.Aof;
+
+    private ShardMember Upstream => _world.Members[Claim?.Owner ?? _index];
+
+    public void SaveNodes(Claim claim) => Files.Put(NodesFile, _world.NodesOf(this, claim));
+
+    /// <summary>A client's write.</summary>
+    public bool Accept(int write)
+    {
+        var isInMinority = Now - _heardAt > _world.NodeTimeout;
+        if (!IsMaster || Files.IsFull || Now < _loadedAt + WritableAfter || isInMinority)
+            return false;
+        Data = Data.Add(write);
+        _offset++;
+        return true;
+    }
+
+    public void Tick()
+    {
+        if (!IsRunning)
+            return;
+
+        // A new member joins when somebody runs up.
+        Claim ??= Hears(_world.Others) ? _world.Others.Known : null;
+        if (Claim is null)
+            return;
+        Gossip();
+        if (!IsMaster)
+            Replicate();
+        if (_world.Persistence == Persistence.Snapshots && _world.OneIn(80))
+            Save();
+    }
+
+    /// <summary>SIGTERM without the preStop hook.</summary>
+    public void Terminate(int downFor, bool losesVolume)
+    {
+        if (IsRunning)
+            Save();
+        Replace(downFor, losesVolume);
+    }
+
+    public override string ToString() => $"{Host} runs: {IsRunning}, {Claim}, {Agent?.Supervisor.Status.Reason}";
+
+    protected override void OnStart()
+    {
+        var saved = HasAof ? Volume.Aof : Volume.Snapshot;
+        Claim = ReadClaim();
+        Data = saved?.Data ?? [];
+        _offset = HasAof ? 0 : saved?.Offset ?? 0;
+        // A replica continues the history of its snapshot. A master begins a new history.
+        var savedHistory = HasAof ? null : saved?.History;
+        var continuesHistory = savedHistory is not null && Claim?.Owner != _index;
+        _history = continuesHistory ? savedHistory!.Value : _world.NewHistory();
+        _previous = continuesHistory ? (NoHistory, 0) : (savedHistory ?? NoHistory, _offset);
+        _loadedAt = Now + (Data.IsEmpty ? 0 : LoadingTime);
+        _heardAt = Now;
+        _hasHadLink = false;
+        _failoverEndsAt = 0;
+        Settings["proc-title-template"] = "{title}";
+        if (!Volume.IsDamaged)
+            return;
+
+        _loadedAt = long.MaxValue;
+        Crash(_world.Between(500, 4_000));
+    }
+
+    protected override void OnExit()
+    {
+        if (IsRunning && HasAof)
+            Save();
+        if (Claim is not null)
+            SaveNodes(Claim);
+        IsLinked = false;
+    }
+
+    protected override void ShutDown() => Terminate(_world.Between(500, 4_000), losesVolume: IsEphemeral);
+
+    protected override string Info(string section) => section switch
+    {
+        "persistence" when !IsRunning => "loading:1\n",
+        "persistence" when HasAof => $"aof_enabled:1\naof_current_size:{Data.Count}\n",
+        "keyspace" when !Data.IsEmpty => "db0:keys=1\n",
+        "replication" => $"master_replid:{_history}\nmaster_replid2:{_previous.History}\n"
+            + $"second_repl_offset:{_previous.Offset + 1}\n" + (Upstream == this ? MasterInfo() : ReplicaInfo()),
+        _ => "",
+    };
+
+    protected override RespValue? ExecuteOwn(string[] words) => words switch
+    {
+        _ when !IsRunning => Replies.Error("LOADING Redis is loading the dataset in memory"),
+        ["PING"] => Files.IsFull ? Replies.Error("MISCONF Errors writing to the disk") : Replies.Ok,
+        ["CLUSTER", "NODES"] => RespValue.Bulk(Claim is null ? "" : _world.NodesOf(this, Claim)),
+        ["CLUSTER", "INFO"] => RespValue.Bulk($"cluster_current_epoch:{Claim?.Epoch}"),
+        ["CLUSTER", "SAVECONFIG"] => Replies.Ok,
+        ["CLUSTER", "FAILOVER", ..] when Upstream == this => Replies.Error("ERR You should send it to a replica"),
+        ["CLUSTER", "FAILOVER"] => Ok(() => BeginFailover(Failover.Coordinated)),
+        ["CLUSTER", "FAILOVER", var option] => Ok(() => BeginFailover(Enum.Parse<Failover>(option, ignoreCase: true))),
+        _ => null,
+    };
+
+    private string MasterInfo()
+    {
+        var replicas = _world.Members.Where(member => member.IsLinked && member.Upstream == this)
+            .Select((replica, index) => $"slave{index}:ip={replica.Ip},state=online\n");
+        return $"role:master\nmaster_repl_offset:{_offset}\n{string.Concat(replicas)}";
+    }
+
+    private string ReplicaInfo() => $"""
+        role:slave
+        master_host:{Upstream.Ip}
+        master_link_status:{(IsLinked && Upstream.IsMaster ? "up" : "down")}
+        master_link_down_since_seconds:{(_hasHadLink ? 0 : -1)}
+        slave_repl_offset:{_offset}
+
+        """;
+
+    private Claim? ReadClaim()
+    {
+        var nodes = NodeTable.Parse(Files.Find(NodesFile)?.Text ?? "");
+        if (nodes.Self is not { } self)
+            return null;
+        var owner = nodes.Find(self.MasterId ?? self.Id)!;
+        return new(((ShardMember)_world.FindPod(owner.Id)!)._index, owner.Epoch);
+    }
+
+    private void Save()
+    {
+        var saved = new SavedWrites(Data, _offset, _history);
+        if (HasAof)
+            Volume.SaveAof(saved, bytes: Data.Count);
+        else if (_world.Persistence == Persistence.Snapshots)
+            Volume.SaveSnapshot(saved, hasKeys: !Data.IsEmpty, $"{_history}", _offset);
+    }
+
+    private void BeginFailover(Failover kind)
+    {
+        _failover = kind;
+        _failoverEndsAt = Now + ManualFailoverTimeout;
+    }
+
+    private void Gossip()
+    {
+        var claims = _world.Members.Where(other => other.IsRunning && Hears(other)).Select(other => other.Claim);
+        foreach (var claim in claims.Append(Hears(_world.Others) ? _world.Others.Known : null))
+        {
+            if (claim is not null && claim.Beats(Claim!))
+                Believe(claim);
+        }
+
+        if (IsMaster ? Hears(_world.Others) : Upstream.IsStarted && Hears(Upstream))
+            _heardAt = Now;
+    }
+
+    private void Believe(Claim claim)
+    {
+        Claim = claim;
+        IsLinked = false;
+        _heardAt = Now;
+        _failoverEndsAt = 0;
+    }
+
+    private void Replicate()
+    {
+        var master = Upstream;
+        var failover = Now < _failoverEndsAt ? _failover : Failover.None;
+        var wasLinked = IsLinked && _history == master._history;
+        IsLinked = master.IsMaster && Hears(master);
+        var isSwitchover = failover == Failover.Coordinated && wasLinked && IsLinked;
+        if (IsLinked && (!wasLinked || isSwitchover || Now >= SlowUntil))
+            Copy(master);
+
+        var asksForVotes = isSwitchover || failover == Failover.Force || StartsElection();
+        var getsVotes = Hears(_world.Others) && !_world.Others.Known.Beats(Claim!);
+        if (failover != Failover.Takeover && !(asksForVotes && getsVotes))
+            return;
+
+        _world.Log($"{Host} is the master");
+        Believe(new(_index, Claim!.Epoch + 1));
+        _previous = (_history, _offset);
+        _history = _world.NewHistory();
+        if (isSwitchover)
+            master.Claim = Claim;
+    }
+
+    private bool StartsElection()
+    {
+        var unreachableFor = Now - _heardAt;
+        var isValid = _hasHadLink && unreachableFor < 10 * _world.NodeTimeout;
+        var isAllowed = Settings.GetValueOrDefault("cluster-replica-no-failover") != "yes";
+        return unreachableFor > _world.NodeTimeout && isValid && isAllowed && _world.OneIn(4);
+    }
+
+    private void Copy(ShardMember master)
+    {
+        if (Data is [0, ..] && master.Data is not [0, ..])
+            throw _world.Fail($"{Host} has the data, and copies {master.Host}, which has none");
+        var isBehindOnPreviousHistory = _history == master._previous.History && _offset <= master._previous.Offset;
+        var isFullSync = _history != master._history && !isBehindOnPreviousHistory;
+        Data = master.Data;
+        _offset = master._offset;
+        _history = master._history;
+        _hasHadLink = true;
+        if (isFullSync)
+            Save();
+    }
+}
+
+internal sealed record SavedWrites(ImmutableList<int> Data, long Offset, int History);

@@ -1,0 +1,94 @@
+using RedisInfra.Admin.Tests.Simulation.Engine;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent.Tests.Harness;
+
+/// <summary>
+/// One run of the real supervisor in a simulated pod. All that it awaits depends on its clock, so a killed agent, whose
+/// timers never fire, stops wherever it is.
+/// </summary>
+internal sealed class AgentProcess : IProcesses, IDecisionLog
+{
+    private readonly World _world;
+    private readonly SimulatedPod _pod;
+    private bool _isAlive = true;
+
+    public AgentProcess(World world, SimulatedPod pod)
+    {
+        _world = world;
+        _pod = pod;
+        var time = new SimulatedTime(world.Agenda, world.Pump, () => _isAlive);
+        Network = new SimulatedNetwork(world, pod, time);
+        var agentsPod = new Pod(ReadVariable)
+        {
+            Time = time,
+            Files = pod.Files,
+            Processes = this,
+            Network = Network,
+            Log = this,
+        };
+        Supervisor = Supervisors.Create(agentsPod, pod.Kind);
+        _ = RunAsync();
+    }
+
+    public Supervisor Supervisor { get; }
+
+    public SimulatedNetwork Network { get; }
+
+    public void Kill() => _isAlive = false;
+
+    public void Write(string decision, string reason) => _world.Log($"agent of {_pod.Host}: {decision}, {reason}");
+
+    public IEnumerable<ProcessEntry> List()
+    {
+        // A Sentinel's start script waits at the gate, and only then runs the Sentinel.
+        var isServerAtGate = _pod.IsAtGate && _pod.Kind != ServerKind.Sentinel;
+        return isServerAtGate ? [new(_pod.Process!.Id, ["redis-server", PodLayout.Config])] : [];
+    }
+
+    public ServerProcess? Find(int id) => _pod.Process?.Id == id ? _pod.Process : null;
+
+    public bool? HasOpenFile(ServerProcess process, string extension) =>
+        process == _pod.Process ? extension == ".aof" && _pod.HasAofOpen : null;
+
+    public IReadOnlyList<string> ListModules(int id) => [];
+
+    public void Kill(int id)
+    {
+        if (Find(id) is not null)
+            _pod.KillServer();
+    }
+
+    public bool WaitForExit(ServerProcess? process, TimeSpan timeout) => process != _pod.Process;
+
+    public Stream? OpenGate() => _pod.IsAtGate ? new GateStream(_pod) : null;
+
+    public IDisposable OnTermination(Action handler, bool preventsExit) =>
+        throw _world.Fail($"the agent of {_pod.Host} prepares to empty its disk");
+
+    private string? ReadVariable(string name) => name switch
+    {
+        "POD_NAME" or PodLayout.Host => _pod.Host,
+        PodLayout.PodIp => _pod.Ip,
+        PodLayout.MasterName => "main",
+        _ => null,
+    };
+
+    private async Task RunAsync()
+    {
+        try
+        {
+            await Supervisor.RunAsync();
+        }
+        catch (Exception exception)
+        {
+            _world.Fail($"the agent of {_pod.Host} has crashed: {exception}");
+        }
+    }
+
+    private sealed class GateStream(SimulatedPod pod) : MemoryStream
+    {
+        protected override void Dispose(bool disposing) => pod.PassGate();
+    }
+}

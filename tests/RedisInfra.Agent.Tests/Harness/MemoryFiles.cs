@@ -1,0 +1,106 @@
+using System.Text;
+using RedisInfra.Model.Agents;
+
+namespace RedisInfra.Agent.Tests.Harness;
+
+/// <summary>The files of a simulated pod. A folder exists for as long as it contains a file.</summary>
+internal sealed class MemoryFiles(World world) : IFiles
+{
+    private readonly Dictionary<string, MemoryFile> _files = [];
+
+    /// <summary>Until then, the agent can't write to the data volume.</summary>
+    public long FullUntil { get; set; }
+
+    public bool IsFull => world.Now < FullUntil;
+
+    public MemoryFile? Find(string path) => _files.GetValueOrDefault(path);
+
+    /// <summary>Writes a file as the server or the kubelet, for which the volume is never full.</summary>
+    public void Put(string path, MemoryFile file) => _files[path] = file with { ModifiedMs = world.Now };
+
+    public void Put(string path, string text) => Put(path, new MemoryFile(text));
+
+    public bool Exists(string path)
+    {
+        var isAofFolder = path.EndsWith("/appendonlydir", StringComparison.Ordinal);
+        return isAofFolder ? PathsIn(path).Count > 0 : EntryOf(path) is not null;
+    }
+
+    public string? Read(string path) => EntryOf(path) is null ? null : _files[path].Text;
+
+    public Stream OpenRead(string path) => new MemoryStream(Encoding.Latin1.GetBytes(_files[path].Text));
+
+    public string? ReadLink(string path) => Read(path);
+
+    public IReadOnlyList<FileEntry> List(string folder)
+    {
+        List<FileEntry> entries = [];
+        foreach (var path in PathsIn(folder))
+        {
+            var slash = path.IndexOf('/', folder.Length + 1);
+            var entry = slash < 0 ? EntryOf(path) : new FileEntry(path[..slash], IsFolder: true, 0, default);
+            if (entry is not null && !entries.Contains(entry))
+                entries.Add(entry);
+        }
+
+        return entries;
+    }
+
+    public IReadOnlyList<string> ListFileNames(string folder) =>
+        [.. List(folder).Where(entry => !entry.IsFolder).Select(entry => entry.Name)];
+
+    public void Write(string path, string text)
+    {
+        if (IsFull && path.StartsWith(PodLayout.DataFolder, StringComparison.Ordinal))
+            throw new IOException("No space left on device", ErrorNumbers.NoSpace);
+        Put(path, text);
+    }
+
+    public void WriteEmpty(string path) => Put(path, "");
+
+    public void Probe(string path)
+    {
+    }
+
+    public void Copy(string source, string destination) => Put(destination, _files[source]);
+
+    public void Truncate(string path, long length) => throw world.Fail($"the agent has truncated {path} by itself");
+
+    public void Move(string source, string destination)
+    {
+        foreach (var path in PathsIn(source).Append(source))
+        {
+            if (_files.Remove(path, out var file))
+                _files[destination + path[source.Length..]] = file;
+        }
+    }
+
+    public void Delete(string path) => _files.Remove(path);
+
+    public void CreateFolder(string path)
+    {
+    }
+
+    public void DeleteFolder(string path, bool recursive) => PathsIn(path).ForEach(Delete);
+
+    private List<string> PathsIn(string folder)
+    {
+        var prefix = $"{folder}/";
+        return [.. _files.Keys.Where(path => path.StartsWith(prefix, StringComparison.Ordinal))];
+    }
+
+    private FileEntry? EntryOf(string path) => Find(path) is { } file
+        ? world.Deception.File(new(path, false, file.Length, DateTime.UnixEpoch.AddMilliseconds(file.ModifiedMs)))
+        : null;
+}
+
+/// <param name="Text">The content that the agent reads, with one character for each byte.</param>
+internal sealed record MemoryFile(string Text)
+{
+    public long Length { get; init; } = Text.Length;
+
+    public long ModifiedMs { get; init; }
+
+    /// <summary>What a simulated server loads from this file.</summary>
+    public object? Data { get; init; }
+}

@@ -1,0 +1,79 @@
+using System.Net;
+using System.Net.Sockets;
+using RedisInfra.Admin.Resp;
+
+namespace RedisInfra.Agent.Tests.Harness;
+
+/// <summary>The network of one agent. Messages are delayed, held up by partitions, and sometimes lost.</summary>
+internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvider time) : INetwork
+{
+    private const int MaxLatencyMs = 25;
+
+    private Func<PeerMessage, Task<PeerMessage>>? _answer;
+
+    public bool SupportsIPv6 => false;
+
+    private static SocketException Refused => new((int)SocketError.ConnectionRefused);
+
+    public Task<IPAddress> ResolveAsync(string host, CancellationToken cancellationToken) =>
+        Task.FromResult(world.FindPod(host)!.Address);
+
+    /// <summary>Only used to make a replica confirm its offset, which simulated masters always know.</summary>
+    public Task<Stream> ConnectAsync(EndPoint endPoint, CancellationToken cancellationToken) =>
+        Task.FromException<Stream>(Refused);
+
+    public async Task<IRedisConnection> ConnectToRedisAsync(
+        EndPoint endPoint, string name, Login login, TlsSettings? tls, CancellationToken cancellationToken)
+    {
+        var target = PodAt(endPoint);
+        if (endPoint is not UnixDomainSocketEndPoint)
+            await SendAsync(target, cancellationToken);
+        if (!target.IsStarted)
+            throw new RedisConnectionException(ConnectionFailure.Connect, $"no connection to {name}", Refused);
+        return new SimulatedConnection(world, pod, target, time);
+    }
+
+    public async Task<PeerMessage?> QueryAgentAsync(
+        EndPoint endPoint, PeerMessage question, string password, CancellationToken cancellationToken)
+    {
+        var target = PodAt(endPoint);
+        if (world.Deception.UnreachableAgent is { } lie && (target.Agent is null || !pod.Hears(target)))
+            return lie(target.Host);
+
+        await SendAsync(target, cancellationToken);
+        if (target.Agent?.Network._answer is not { } answer)
+            return null;
+        var reply = await answer(question).WaitAsync(cancellationToken);
+        await TravelAsync(target, cancellationToken);
+        return reply;
+    }
+
+    public Task ServeAgentsAsync(Func<string> readPassword, Func<PeerMessage, Task<PeerMessage>> answer)
+    {
+        _answer = answer;
+        return new TaskCompletionSource().Task;
+    }
+
+    private SimulatedPod PodAt(EndPoint endPoint) => endPoint switch
+    {
+        IPEndPoint ip => world.FindPod(ip.Address),
+        DnsEndPoint dns => world.FindPod(dns.Host)!,
+        _ => pod,
+    };
+
+    /// <summary>The address of an absent pod either refuses a connection, or doesn't answer at all.</summary>
+    private Task SendAsync(SimulatedPod target, CancellationToken cancellationToken)
+    {
+        var isLost = world.Between(0, 100) < world.LossPercent || (target.IsAbsent && world.OneIn(4));
+        return isLost
+            ? Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken)
+            : TravelAsync(target, cancellationToken);
+    }
+
+    private async Task TravelAsync(SimulatedPod target, CancellationToken cancellationToken)
+    {
+        await Task.Delay(TimeSpan.FromMilliseconds(world.Between(1, MaxLatencyMs)), time, cancellationToken);
+        while (!pod.Hears(target))
+            await Task.Delay(TimeSpan.FromMilliseconds(300), time, cancellationToken);
+    }
+}
