@@ -61,7 +61,7 @@ internal sealed class SimulatedSentinel : SimulatedPod
         var voters = _knownSentinels.Where(other => Hears(other) && other.Term.Master == oldTerm.Master);
         var votes = 1 + voters.Count(other => other.Vote(epoch));
         var isLeader = isForced || (votes >= 2 && 2 * votes > _knownSentinels.Count + 1);
-        var candidates = _knownReplicas.Where(replica => CanSendTo(replica) && replica.HasPriority && !replica.IsMaster);
+        var candidates = _knownReplicas.Where(CanSendTo).Where(replica => replica.HasPriority && !replica.IsMaster);
         var best = isLeader ? candidates.MaxBy(replica => replica.Position.Offset) : null;
         yield return _world.Between(1, 200);
 
@@ -98,7 +98,7 @@ internal sealed class SimulatedSentinel : SimulatedPod
     protected override void OnExit()
     {
         Files.Put(PodLayout.SentinelConfig, $"sentinel current-epoch {_epoch}");
-        Monitor(Term.None);
+        Term = Term.None;
         Reset();
     }
 
@@ -133,6 +133,9 @@ internal sealed class SimulatedSentinel : SimulatedPod
     {
         _knownSentinels.Clear();
         _knownReplicas.Clear();
+        _master = new(Now);
+        // Monitoring the same term anew ends a failover that is under way.
+        Monitor(Term);
     }
 
     private bool Agrees(SimulatedSentinel other) =>

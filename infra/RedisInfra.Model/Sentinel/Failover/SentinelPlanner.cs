@@ -27,6 +27,10 @@ public static class SentinelPlanner
                 ? new(SentinelStep.Tell, reason, sender, term) : new(SentinelStep.Restart, reason);
         }
 
+        // A Sentinel only asks its master for the role every 10 seconds. Until then it would consider a master that has
+        // been promoted again to be down, and could replace that master while it takes writes.
+        if (self.HasSeenReplica && set.Master?.Host == self.Term.Master)
+            return new(SentinelStep.Reset, $"it still takes the master {self.Term.Master} for a replica");
         if (others.Except(known.Select(one => one.Address)).FirstOrDefault() is { } unknown)
             return new(SentinelStep.Tell, $"it doesn't know the Sentinel {unknown.Host}", unknown, self.Term);
         // They count for the majority. Only a master that answers can tell it the replicas again.

@@ -12,7 +12,10 @@ public enum SentinelStep
     /// </summary>
     Tell,
 
-    /// <summary>Has it forget the other Sentinels and the replicas. It learns again of those that exist.</summary>
+    /// <summary>
+    /// SENTINEL RESET: the Sentinel forgets the other Sentinels, the replicas, and what it has seen of the master. It
+    /// learns again of those that exist.
+    /// </summary>
     Reset,
 
     /// <summary>Ends it, so that it starts with a new configuration.</summary>

@@ -30,6 +30,17 @@ public sealed class SentinelSetPlannerTests
         Assert.Equal(step, SentinelPlanner.Next(s_sentinel, [(new(other, 26379, "id1"), isDown)], set).Step);
     }
 
+    [Theory]
+    [InlineData(true, SentinelStep.Reset)]
+    [InlineData(false, SentinelStep.Stay)]
+    public void Sentinel_ThatTakesItsMasterForAReplica_IsResetOnlyIfThatIsOutdated(bool isMaster, SentinelStep step)
+    {
+        var sentinel = s_sentinel with { HasSeenReplica = true };
+        var set = Set(sentinel, s_master with { IsMaster = isMaster });
+
+        Assert.Equal(step, SentinelPlanner.Next(sentinel, [], set).Step);
+    }
+
     [Fact]
     public void TermHistory_OfAnOldSnapshot_IsTheTermInWhichItWasSaved()
     {
