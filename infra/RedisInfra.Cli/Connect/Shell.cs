@@ -16,10 +16,10 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
     /// <summary>Runs the lines of the standard input. Unless a person types them, the first error ends it.</summary>
     public async Task<bool> ReadAsync(CancellationToken cancellationToken)
     {
-        var editor = Console.IsInputRedirected ? null : new LineEditor();
+        var isInteractive = !Console.IsInputRedirected;
         // Latin-1 keeps all bytes as they are.
-        using var piped = editor is null ? new StreamReader(Console.OpenStandardInput(), Encoding.Latin1) : null;
-        for (var number = 1; await Task.Run(Next).WaitAsync(cancellationToken) is { } line; number++)
+        using var input = new StreamReader(Console.OpenStandardInput(), Encoding.Latin1);
+        for (var number = 1; await ReadLineAsync(input, isInteractive, cancellationToken) is { } line; number++)
         {
             var words = CommandText.Split(line);
             if (words is [var only] && Encoding.UTF8.GetString(only).ToUpperInvariant() is "EXIT" or "QUIT")
@@ -32,7 +32,7 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
             }
 
             var isDone = words is [] || (words is not null && await RunAsync(words, cancellationToken));
-            if (!isDone && editor is null)
+            if (!isDone && !isInteractive)
                 return false;
         }
 
@@ -42,10 +42,6 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
             "RI6076", "the input", "it ends inside of MULTI", "queued commands only run with EXEC, so none has run",
             "Send them again, with EXEC at the end").ToString());
         return false;
-
-        byte[]? Next() => editor is null
-            ? piped!.ReadLine() is { } bytes ? Encoding.Latin1.GetBytes(bytes) : null
-            : editor.Read($"{session.Current.Pod}> ") is { } typed ? Encoding.UTF8.GetBytes(typed) : null;
     }
 
     public async Task<bool> RunAsync(IReadOnlyList<byte[]> words, CancellationToken cancellationToken)
@@ -62,5 +58,17 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
 
         await errors.WriteLineAsync($"(error) {reply.Text}");
         return false;
+    }
+
+    /// <summary>The next line; null at the end of the input.</summary>
+    private async Task<byte[]?> ReadLineAsync(
+        StreamReader input, bool isInteractive, CancellationToken cancellationToken)
+    {
+        if (isInteractive)
+            await errors.WriteAsync($"{session.Current.Pod}> ");
+
+        // A read of the standard input can't be cancelled, so Ctrl-C only ends the wait for it.
+        var line = await Task.Run(input.ReadLine).WaitAsync(cancellationToken);
+        return line is null ? null : Encoding.Latin1.GetBytes(line);
     }
 }

@@ -47,18 +47,4 @@ public class TextTests
         Assert.Equal("\"\\xff\\x00a\"\n", Encoding.UTF8.GetString(ReplyText.Readable(reply)));
         Assert.Equal([0xff, 0, (byte)'a', (byte)'\n'], ReplyText.Raw(reply));
     }
-
-    [Fact]
-    public void Editor_LineOfTheHistory_CanBeChanged()
-    {
-        var editor = new LineEditor();
-        foreach (var letter in "GET ab")
-            editor.Press(new(letter, ConsoleKey.None, false, false, false));
-        editor.Take();
-
-        foreach (var key in new[] { ConsoleKey.UpArrow, ConsoleKey.LeftArrow, ConsoleKey.Backspace })
-            editor.Press(new('\0', key, false, false, false));
-
-        Assert.Equal("GET b", editor.Take());
-    }
 }
