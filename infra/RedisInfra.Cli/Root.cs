@@ -7,9 +7,7 @@ using RedisInfra.Cli.Connect;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Inspect;
 using RedisInfra.Cli.Repairs;
-using RedisInfra.Cli.Sentinel;
 using RedisInfra.Cli.Status;
-using RedisInfra.Cli.Twemproxy;
 using Spectre.Console;
 
 namespace RedisInfra.Cli;
@@ -31,8 +29,6 @@ internal static class Root
         root.Add(new BackupCommands(console).Create());
         root.Add(RepairCommands.Create(console));
         root.Add(ClusterCommands.Create(console, Environment.GetEnvironmentVariable));
-        root.Add(RingCommands.Create(console, Environment.GetEnvironmentVariable));
-        root.Add(SentinelCommands.Create(console, Environment.GetEnvironmentVariable));
         CompletionCommand.AddTo(root);
         return root;
     }

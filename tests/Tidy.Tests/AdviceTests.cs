@@ -87,7 +87,7 @@ public partial class AdviceTests
 
     [GeneratedRegex(
         @"\bFLUSH(ALL|DB)?\b|CLUSTER RESET|[Rr]un SENTINEL RESET|CLUSTER (ADD|DEL)SLOTS|allowDataLoss|--discard"
-        + @"|--drop-strangers|kubectl\b[^.]* delete\b|\brm -|empty (data )?(director|folder|volume)")]
+        + @"|kubectl\b[^.]* delete\b|\brm -|empty (data )?(director|folder|volume)")]
     private static partial Regex DestructiveCommand();
 
     /// <summary>A verb that begins a clause is an instruction, unless the sentence says what would happen.</summary>

@@ -28,7 +28,6 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
             throw new DiagnosticException(refusals);
         var old = set.Master!;
         var candidates = HandoverRules.Candidates(set);
-        await CanFollowAsync(old, candidates, cancellationToken);
         var began = nodes.Time.GetTimestamp();
         var isAsked = false;
         string? promoted = null;
@@ -65,7 +64,7 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
                 + $"{_options.Pause.TotalSeconds:0} s.";
         var why = failed is OperationCanceledException ? "it was cancelled" : failed.Message;
         return new SentinelStoppedException($"RI3525 the handover stopped: {why} {state} Check the set with "
-            + "redisinfra sentinel check, and run it again.", failed);
+            + "redisinfra status, and run up again.", failed);
     }
 
     /// <summary>Pauses writes; needs Redis 6.2 or later. The longest pause applies: each call restarts it.</summary>
@@ -99,40 +98,6 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
         catch (RedisErrorException error) when (error.Code == "NOGOODSLAVE")
         {
             return false;
-        }
-    }
-
-    /// <summary>
-    /// Checks that the old master has a masterauth if servers have passwords; the first master often lacks it.
-    /// </summary>
-    private async Task CanFollowAsync(
-        ObservedServer old, ImmutableArray<ObservedServer> candidates, CancellationToken cancellationToken)
-    {
-        if (await HasNoMasterAuthAsync(old, cancellationToken) != true)
-            return;
-        foreach (var one in candidates)
-        {
-            if (await HasNoMasterAuthAsync(one, cancellationToken) != false)
-                continue;
-            throw new DiagnosticException(new Diagnostic("RI3527", $"server {old.Endpoint}",
-                $"its masterauth is empty, and that of {one.Endpoint} isn't",
-                "it couldn't connect to the new master as a replica", "Set masterauth there, too"));
-        }
-    }
-
-    /// <summary>
-    /// Whether a server has no masterauth; null if unknown, because CONFIG is forbidden or the server is gone.
-    /// </summary>
-    private async Task<bool?> HasNoMasterAuthAsync(ObservedServer server, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var reply = await nodes.AskServerAsync(server.Endpoint, cancellationToken, "CONFIG", "GET", "masterauth");
-            return reply.Items.Count == 2 ? reply.Items[1].Text.Length == 0 : null;
-        }
-        catch (Exception failed) when (failed is RedisConnectionException or RedisErrorException)
-        {
-            return null;
         }
     }
 

@@ -16,23 +16,14 @@ public sealed class SentinelPruner(SentinelNodes nodes, Action<string> say)
     /// <summary>The time limit for one Sentinel to find the others and the replicas again. 60 s by default.</summary>
     public TimeSpan Limit { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Forgets stale instances, and returns them.</summary>
-    /// <exception cref="DiagnosticException">It isn't safe now; nothing was changed.</exception>
-    /// <exception cref="SentinelStoppedException">A Sentinel didn't find the others again; the remaining ones weren't
-    /// reset.</exception>
-    public async Task<ImmutableArray<StaleInstance>> RunAsync(ObservedSet set, CancellationToken cancellationToken)
-    {
-        var stale = PruneRules.Stale(set);
-        await RunAsync(set, stale, [], cancellationToken);
-        return stale;
-    }
-
     /// <summary>Forgets the given instances, including Sentinels that have stopped watching.</summary>
     /// <param name="set">The observed set, without Sentinels that have stopped watching.</param>
     /// <param name="stale">All instances to forget.</param>
     /// <param name="letGo">Those of them that have stopped watching, but still answer.</param>
     /// <param name="cancellationToken">Cancels it.</param>
-    /// <inheritdoc cref="RunAsync(ObservedSet, CancellationToken)"/>
+    /// <exception cref="DiagnosticException">It isn't safe now; nothing was changed.</exception>
+    /// <exception cref="SentinelStoppedException">A Sentinel didn't find the others again; the remaining ones weren't
+    /// reset.</exception>
     public async Task RunAsync(ObservedSet set, ImmutableArray<StaleInstance> stale,
         ImmutableArray<StaleInstance> letGo, CancellationToken cancellationToken)
     {

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Servers;
 
@@ -14,14 +13,11 @@ public static class SentinelReader
     /// <summary>Reads the state of all Sentinels and servers.</summary>
     /// <param name="nodes">Connections.</param>
     /// <param name="seeds">Sentinels as "host:port"; one that answers is enough.</param>
-    /// <param name="masterName">The name of the master; null if they watch only one.</param>
+    /// <param name="name">The Sentinels' name for the master.</param>
     /// <param name="cancellationToken">Cancels reading.</param>
-    /// <exception cref="DiagnosticException">No Sentinel answers, or the master's name is ambiguous or
-    /// unknown.</exception>
     public static async Task<ObservedSet> ReadAsync(
-        SentinelNodes nodes, IReadOnlyList<string> seeds, string? masterName, CancellationToken cancellationToken)
+        SentinelNodes nodes, IReadOnlyList<string> seeds, string name, CancellationToken cancellationToken)
     {
-        var name = await ChooseAsync(nodes, seeds, masterName, cancellationToken);
         var found = new Dictionary<string, ObservedSentinel>(StringComparer.Ordinal);
         IReadOnlyList<string> next = [.. seeds];
         while (next.Count > 0 && found.Count < MostSentinels)
@@ -118,39 +114,6 @@ public static class SentinelReader
         catch (RedisErrorException error)
         {
             return error.Error;
-        }
-    }
-
-    private static async Task<string> ChooseAsync(
-        SentinelNodes nodes, IReadOnlyList<string> seeds, string? wanted, CancellationToken cancellationToken)
-    {
-        var answers = await Task.WhenAll(seeds.Select(seed => NamesAsync(nodes, seed, cancellationToken)));
-        if (answers.All(one => one.Problem is not null))
-            throw new DiagnosticException([.. answers.Select(one => one.Problem!)]);
-        var names = answers.SelectMany(one => one.Names).Distinct().Order(StringComparer.Ordinal).ToList();
-        if (wanted is not null && names.Contains(wanted))
-            return wanted;
-        if (wanted is null && names.Count == 1)
-            return names[0];
-        var known = names.Count == 0 ? "no master" : Amounts.List(names.Select(name => $"\"{name}\""), 20);
-        throw new DiagnosticException(new Diagnostic("RI3500", "the Sentinels", $"they watch {known}",
-            wanted is null ? "a single master is needed" : $"not \"{wanted}\"",
-            "Set --master to one that they watch"));
-    }
-
-    private static async Task<(IReadOnlyList<string> Names, Diagnostic? Problem)> NamesAsync(
-        SentinelNodes nodes, string seed, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var reply = await nodes.AskSentinelAsync(seed, cancellationToken, "SENTINEL", "MASTERS");
-            return ([.. reply.Items.Select(one => SentinelReplies.Fields(one).GetValueOrDefault("name", ""))], null);
-        }
-        catch (Exception failed) when (failed is RedisErrorException or RedisConnectionException)
-        {
-            return ([], new Diagnostic("RI3501", $"sentinel {seed}", failed.Message.TrimEnd('.'),
-                "a Sentinel is needed to find the others", "Give a running Sentinel, and its password in "
-                + "REDISINFRA_SENTINEL_PASSWORD or with --sentinel-password-file"));
         }
     }
 }

@@ -79,7 +79,7 @@ public static class RingReader
         {
             return (null, new Diagnostic("RI3432", where, $"it answers {exception.Error.TrimEnd('.')}",
                 "all servers of both rings must answer",
-                "Set the password in REDISINFRA_PASSWORD, or use a user that may run INFO and SCAN"));
+                "Check the log of its pod, and run up again"));
         }
         catch (RedisConnectionException exception)
         {
@@ -96,7 +96,7 @@ public static class RingReader
         where same.Count() > 1
         select new Diagnostic("RI3438", "servers " + string.Join(", ", same.Select(member => member.Endpoint)),
             "they are the same server", "its keys would be counted several times",
-            "Use the same address in both files");
+            "Check that the DNS name of each shard leads to its own pod");
 
     private static async Task<ServerCount> CountAsync(
         INodes nodes, RingChange change, Member member, int index, CancellationToken cancellationToken)

@@ -13,9 +13,6 @@ public sealed record RingServerReport(Member Member)
     /// <summary>Number of keys that the ring places elsewhere, so that clients don't find them here.</summary>
     public long Wrong { get; init; }
 
-    /// <summary>Number of these that the right server has, too.</summary>
-    public long Twice { get; init; }
-
-    /// <summary>Some of the misplaced keys.</summary>
-    public ImmutableArray<RingWrongKey> Samples { get; init; } = [];
+    /// <summary>Some of the misplaced keys, formatted for messages.</summary>
+    public ImmutableArray<string> Samples { get; init; } = [];
 }

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 
@@ -31,28 +30,15 @@ public sealed class RingVerifier(INodes nodes, RingChange change)
         while (!listing.IsDone)
         {
             var keys = await listing.NextAsync(cancellationToken);
-            var wrong = keys.Select(key => (Key: key, Owner: change.NewOwner(key.Span)))
-                .Where(key => key.Owner != index).ToList();
-            report = report with { Keys = report.Keys + keys.Count };
-            foreach (var owned in wrong.GroupBy(key => key.Owner, key => key.Key))
-                report = await AskAsync(report, change.Members[owned.Key], [.. owned], cancellationToken);
+            var misplaced = keys.Where(key => change.NewOwner(key.Span) != index).ToList();
+            var samples = misplaced.Take(MaxSamples - report.Samples.Length).Select(key => RingKeyText.Of(key.Span));
+            report = report with
+            {
+                Keys = report.Keys + keys.Count,
+                Wrong = report.Wrong + misplaced.Count,
+                Samples = report.Samples.AddRange(samples),
+            };
         }
         return report;
-    }
-
-    /// <summary>Checks which misplaced keys the right server has, too.</summary>
-    private async Task<RingServerReport> AskAsync(RingServerReport report, Member owner,
-        IReadOnlyList<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
-    {
-        var replies = await nodes.ExecuteAsync(
-            owner, [.. keys.Select(key => RespCommand.OfBinary(["EXISTS"], key))], cancellationToken);
-        var samples = keys.Zip(replies).Take(MaxSamples - Math.Min(MaxSamples, report.Samples.Length))
-            .Select(pair => new RingWrongKey(RingKeyText.Of(pair.First.Span), owner, pair.Second.Integer > 0));
-        return report with
-        {
-            Wrong = report.Wrong + keys.Count,
-            Twice = report.Twice + replies.Count(reply => reply.Integer > 0),
-            Samples = report.Samples.AddRange(samples),
-        };
     }
 }

@@ -80,8 +80,13 @@ public static class DestructiveAdvice
 
     /// <summary>Advice for keys that exist on two servers of a twemproxy pool.</summary>
     public static string DeleteKeysOfRing() =>
-        "Find out whether clients use the proxies of the old ring or those of the new one: see "
+        "Find out whether clients use the old ring or the new one: see "
         + $"{Guide}#delete-the-copies-of-a-ring-move";
+
+    /// <summary>Advice for keys on a shard of a twemproxy pool where the ring doesn't place them.</summary>
+    public static string DeleteMisplacedKeys() =>
+        "It isn't known whether these keys are outdated or the last copies. List them with SCAN on those shards, and "
+        + $"look them up through a proxy: see {Guide}#delete-misplaced-keys-of-a-pool";
 
     /// <summary>Advice for a Sentinel that counts others that don't exist.</summary>
     public static string ResetSentinels() =>
@@ -132,11 +137,6 @@ public static class DestructiveAdvice
     /// <param name="shards">The shards whose keys would be lost.</param>
     public static string RemapRing(string shards) =>
         $"To accept the loss of all keys of {shards}, set onRingChange to remap";
-
-    /// <summary>Offers to delete keys from servers on which the ring doesn't put them.</summary>
-    public static string DropMisplacedKeys() =>
-        "List them with `redisinfra ring verify --to` and the file of --from. To accept the loss of exactly these "
-        + "keys, add --drop-strangers";
 
     /// <summary>Offers to start a deployment over.</summary>
     public static string DestroyDeployment() =>

@@ -9,8 +9,6 @@ namespace RedisInfra.Model.Sentinel;
 /// </summary>
 public static class PruneRules
 {
-    private static readonly char[] s_pattern = ['*', '?', '[', ']', '\\'];
-
     /// <summary>
     /// Finds instances that don't answer and that every Sentinel considers down. If one Sentinel still reaches an
     /// instance, it is only unreachable from here, and stays.
@@ -61,13 +59,7 @@ public static class PruneRules
             found.Add(new Diagnostic("RI3522", $"sentinel {view.other.Endpoint}",
                 $"it doesn't answer here, and {view.one.Endpoint} considers it up",
                 "it may only be unreachable from here, and a majority without it could elect a second master",
-                "Run this where all can be reached; if it is gone, wait until the others consider it down"));
-        }
-        if (set.MasterName.IndexOfAny(s_pattern) >= 0)
-        {
-            found.Add(new Diagnostic("RI3524", $"master \"{set.MasterName}\"", "its name has *, ?, [, ] or \\",
-                "SENTINEL RESET expects a pattern, and could reset other masters as well",
-                "Give the master another name"));
+                "Check its pod. If it is gone, wait until the others consider it down"));
         }
         return [.. found.DistinctBy(one => (one.Code, one.Where))];
     }

@@ -29,7 +29,7 @@ public static class SentinelHealth
                 if (stale.Contains(sentinel.Endpoint))
                     continue;
                 yield return new Diagnostic("RI3501", Name(sentinel), problem.TrimEnd('.'), "all Sentinels must answer",
-                    "Start it, correct its address, or set its password in REDISINFRA_SENTINEL_PASSWORD");
+                    "Check its pod, and the log of its agent");
             }
             else if (!sentinel.IsWatching)
             {
@@ -129,7 +129,7 @@ public static class SentinelHealth
         foreach (var server in set.Servers.Where(one => one.Problem is not null && !gone.Contains(one.Endpoint)))
         {
             yield return new Diagnostic("RI3513", $"server {server.Endpoint}", server.Problem!.TrimEnd('.'),
-                "the Sentinels expect it", "Start it, or set its password in REDISINFRA_PASSWORD");
+                "the Sentinels expect it", "Check its pod, and the log of its agent");
         }
     }
 
@@ -157,7 +157,7 @@ public static class SentinelHealth
             $"it is gone, and {Amounts.List(one.KnownBy, 5)} still {(one.KnownBy.Length == 1 ? "expects" : "expect")} "
             + "it", one.IsSentinel ? "the majority is counted over all known Sentinels"
                 : "Sentinel would make any server at its address a replica",
-            "Start it again, or run redisinfra sentinel prune if it won't come back");
+            "If it is declared, check its pod. Otherwise run up, which makes the Sentinels forget it");
 
     private static string Name(ObservedSentinel sentinel) => $"sentinel {sentinel.Endpoint}";
 }

@@ -4,7 +4,6 @@ using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
-using RedisInfra.Model.Twemproxy.Ring.Reports;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Twemproxy;

@@ -230,6 +230,33 @@ public sealed class RingMoveTests : RingScene
     }
 
     [Fact]
+    public async Task RunAsync_TheProxiesDoNotStop_CanBeUndoneAndRunAgain()
+    {
+        await StopBeforeTheSwitchAsync();
+
+        await Mover(Servers.Nodes, new DirectConnector(), Six).UndoAsync(Token);
+        await AssertAllAsync();
+
+        await MoveAsync(Six);
+        await AssertAllAsync();
+    }
+
+    /// <summary>The remedy for RI3447 in docs/how-to/delete-data.md, while clients use the old ring.</summary>
+    [Fact]
+    public async Task RunAsync_AShardHasLostItsNote_ContinuesWhenTheNoteIsCopiedToIt()
+    {
+        await StopBeforeTheSwitchAsync();
+        await Servers.SendAsync(5, ServerNote.Move.Delete, Token);
+        await AssertRefusedAsync("RI3447");
+
+        var library = (await Servers.SendAsync(0, ServerNote.Move.Read, Token)).Items[0];
+        await Servers.SendAsync(5, Token, "FUNCTION", "LOAD", "REPLACE", library.Items[^1].Text);
+
+        await MoveAsync(Six);
+        await AssertAllAsync();
+    }
+
+    [Fact]
     public async Task RunAsync_DoneAlready_TouchesNothing()
     {
         await MoveAsync(Six);
@@ -251,7 +278,7 @@ public sealed class RingMoveTests : RingScene
     }
 
     [Fact]
-    public async Task RunAsync_Strangers_RefusesOrDropsThem()
+    public async Task RunAsync_MisplacedKeys_RefusesUntilTheyAreGone()
     {
         var key = Enumerable.Range(0, 100).Select(i => $"stranger:{i}")
             .First(key => new KeyRing(Four).Of(key).Name != "cache-0");
@@ -265,8 +292,10 @@ public sealed class RingMoveTests : RingScene
 
         await Servers.SendAsync(1, Token, "FLUSHALL", "ASYNC");
         await Servers.SendAsync(5, Token, "CONFIG", "SET", "maxmemory", "0");
+        await AssertRefusedAsync("RI3442");
+        Assert.Equal(1, (await Servers.SendAsync(0, Token, "DEL", key)).Integer);
         await Proxies.PrepareAsync(Six, Token);
-        await RunAsync(Six, new RingMoveOptions { DropStrangers = true });
+        await RunAsync(Six, new RingMoveOptions());
         await AssertPlacesAsync(Six);
     }
 
@@ -293,6 +322,13 @@ public sealed class RingMoveTests : RingScene
         Assert.Equal("RI3446", Assert.Single(refused.Diagnostics).Code);
     }
 
+    private async Task StopBeforeTheSwitchAsync()
+    {
+        await using var nodes = Servers.Connect();
+        var mover = new RingMover(nodes, nodes.Reach, Servers.Change(Four, Six), new StuckProxies());
+        await Assert.ThrowsAsync<RingMoveStoppedException>(() => mover.RunAsync(Token));
+    }
+
     /// <summary>Keys of clients at the servers that are in both rings.</summary>
     private async Task<long> OldKeysAsync()
     {
@@ -300,5 +336,13 @@ public sealed class RingMoveTests : RingScene
         for (var i = 0; i < 4; i++)
             keys += (await Servers.SendAsync(i, Token, "DBSIZE")).Integer;
         return keys;
+    }
+
+    private sealed class StuckProxies : IRingSwitch
+    {
+        public Task StopOldAsync(CancellationToken cancellationToken) => throw new IOException("they don't stop");
+
+        public Task StartNewAsync(CancellationToken cancellationToken) =>
+            throw new InvalidOperationException("the old proxies still run");
     }
 }

@@ -4,7 +4,7 @@ using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Ring;
 
-/// <summary>What <c>ring verify</c> and <c>ring plan</c> see at servers that a real nutcracker wrote to.</summary>
+/// <summary>What the verifier and the reader of a ring see at servers that a real nutcracker wrote to.</summary>
 public sealed class RingVerifyTests : IAsyncLifetime
 {
     private const int Keys = 400;
@@ -35,7 +35,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
         var reports = await VerifyAsync(_old, _old);
 
         Assert.Equal(Keys, reports.Sum(report => report.Keys));
-        Assert.All(reports, report => Assert.True(report is { Keys: > 0, Wrong: 0, Twice: 0 }));
+        Assert.All(reports, report => Assert.True(report is { Keys: > 0, Wrong: 0 }));
     }
 
     [Fact]
@@ -49,10 +49,8 @@ public sealed class RingVerifyTests : IAsyncLifetime
 
         var reports = await VerifyAsync(_old, _old);
 
-        Assert.Equal((0, 0), (reports[0].Wrong, reports[0].Twice));
-        Assert.Equal((2, 1), (reports[1].Wrong, reports[1].Twice));
-        Assert.Equal([(lost, "cache-0", false), (twice, "cache-0", true)], reports[1].Samples
-            .Select(key => (key.Key, key.Owner.Name, key.IsTwice)).OrderBy(key => key.IsTwice));
+        Assert.Equal((0, 2), (reports[0].Wrong, reports[1].Wrong));
+        Assert.Equal([lost, twice], reports[1].Samples.Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -62,8 +60,8 @@ public sealed class RingVerifyTests : IAsyncLifetime
 
         var reports = await VerifyAsync(_desired, _old);
 
-        Assert.Equal((1, 1, 0), (reports[2].Keys, reports[2].Wrong, reports[2].Twice));
-        Assert.Equal("left", Assert.Single(reports[2].Samples).Key);
+        Assert.Equal((1, 1), (reports[2].Keys, reports[2].Wrong));
+        Assert.Equal("left", Assert.Single(reports[2].Samples));
     }
 
     /// <summary>What is planned is what is then at a wrong server, by servers and in all.</summary>

@@ -11,20 +11,10 @@ public sealed class SentinelServers : IAsyncDisposable
 {
     public const string Name = "cache";
     public string Folder { get; } = ServerFolder.Create("redisinfra-sentinel-");
-    private readonly ClusterConnections _servers;
-    private readonly ClusterConnections _sentinels;
-    private readonly string? _password;
+    private readonly ClusterConnections _servers = new(new DirectConnector(), new ClusterAccess());
+    private readonly ClusterConnections _sentinels = new(new DirectConnector(), new ClusterAccess());
 
-    private SentinelServers(string? password)
-    {
-        _password = password;
-        _servers = new ClusterConnections(new DirectConnector(), new ClusterAccess { Password = password });
-        _sentinels = new ClusterConnections(new DirectConnector(), new ClusterAccess { Password = SentinelPassword });
-        Nodes = new SentinelNodes(_servers, _sentinels);
-    }
-
-    /// <summary>Another than the servers', so that none is taken for the other.</summary>
-    public string? SentinelPassword => _password is null ? null : $"{_password}-of-sentinels";
+    private SentinelServers() => Nodes = new SentinelNodes(_servers, _sentinels);
 
     public List<RedisServer> Servers { get; } = [];
 
@@ -34,10 +24,9 @@ public sealed class SentinelServers : IAsyncDisposable
 
     public string AnySentinel => At(Sentinels[0]);
 
-    public static async Task<SentinelServers> StartAsync(
-        CancellationToken cancellationToken, string? password = null)
+    public static async Task<SentinelServers> StartAsync(CancellationToken cancellationToken)
     {
-        var set = new SentinelServers(password);
+        var set = new SentinelServers();
         try
         {
             for (var i = 0; i < 3; i++)
@@ -107,20 +96,13 @@ public sealed class SentinelServers : IAsyncDisposable
             "--repl-diskless-sync-delay", "0",
         ];
         string[] following = Servers.Count == 0 ? [] : ["--replicaof", "127.0.0.1", $"{Servers[0].Port}"];
-        string[] secret = _password is null ? [] : ["--requirepass", _password, "--masterauth", _password];
-        Servers.Add(RedisServer.Start(
-            Path.Combine(Folder, $"{port}"), port, [.. arguments, .. following, .. secret]));
+        Servers.Add(RedisServer.Start(Path.Combine(Folder, $"{port}"), port, [.. arguments, .. following]));
     }
 
     private async Task StartSentinelAsync(CancellationToken cancellationToken)
     {
         var port = FreePorts.Next();
         var folder = Directory.CreateDirectory(Path.Combine(Folder, $"{port}")).FullName;
-        var secrets = _password is null ? "" : $"""
-            requirepass {SentinelPassword}
-            sentinel sentinel-pass {SentinelPassword}
-            sentinel auth-pass {Name} {_password}
-            """;
         await File.WriteAllTextAsync(Path.Combine(folder, "sentinel.conf"), $"""
             port {port}
             bind 127.0.0.1
@@ -128,7 +110,6 @@ public sealed class SentinelServers : IAsyncDisposable
             sentinel monitor {Name} 127.0.0.1 {Servers[0].Port} 2
             sentinel down-after-milliseconds {Name} 5000
             sentinel failover-timeout {Name} 20000
-            {secrets}
 
             """, cancellationToken);
         Sentinels.Add(RedisServer.Start(folder, port, "sentinel.conf", "--sentinel"));

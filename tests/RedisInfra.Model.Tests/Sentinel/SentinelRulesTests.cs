@@ -62,13 +62,12 @@ public class SentinelRulesTests
     }
 
     [Fact]
-    public void Prune_QuorumAboveWhoIsLeftOrAPatternAsName_IsRefused()
+    public void Prune_QuorumAboveWhoIsLeft_IsRefused()
     {
         var set = Gone(downFor: 2);
         var high = set with { Sentinels = [.. set.Sentinels.Select(one => one with { Quorum = 3 })] };
 
         Assert.Contains("RI3523", Codes(PruneRules.Refusals(high)));
-        Assert.Contains("RI3524", Codes(PruneRules.Refusals(set with { MasterName = "cache*" })));
     }
 
     [Fact]

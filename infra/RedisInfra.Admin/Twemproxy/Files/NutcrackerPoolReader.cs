@@ -50,7 +50,6 @@ internal sealed class NutcrackerPoolReader(string file, NutcrackerEntry pool, Li
             IsRedis = isRedis,
             HasPassword = Entry("redis_auth") is not null,
             Database = Number(Text("redis_db")) ?? 0,
-            EjectsServers = Text("auto_eject_hosts") == "true",
         };
     }
 

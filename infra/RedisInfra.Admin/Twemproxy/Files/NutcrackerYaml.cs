@@ -107,5 +107,5 @@ internal static class NutcrackerYaml
     }
 
     private static Diagnostic Wrong(string file, long line, string what, string why) => new("RI3420", $"{file}:{line}",
-        $"{what} was found", $"it {why}", "Write pools as in the example of docs/how-to/existing-twemproxy.md");
+        $"{what} was found", $"it {why}", "Name the file that the proxies use, and check it with nutcracker -t");
 }

@@ -23,11 +23,4 @@ internal sealed record RingContext(INodes Nodes, RingChange Change, RingMoveOpti
 
     /// <summary>Limits the number of servers that send at once.</summary>
     public SemaphoreSlim Sending { get; } = new(Math.Max(1, Options.MaxSources));
-
-    /// <summary>The target duration of a step.</summary>
-    public TimeSpan Budget => Options.Gentle ? Options.Budget / RingMoveOptions.GentleParts : Options.Budget;
-
-    /// <summary>Pauses after a step.</summary>
-    public Task RestAsync(TimeSpan took, CancellationToken cancellationToken) => Options.Gentle
-        ? Task.Delay(took * (RingMoveOptions.GentleParts - 1), Nodes.Time, cancellationToken) : Task.CompletedTask;
 }

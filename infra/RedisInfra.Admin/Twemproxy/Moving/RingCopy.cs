@@ -152,6 +152,5 @@ internal sealed class RingCopy : IAsyncDisposable
 
     private static DiagnosticException TooFast() => new(new Diagnostic("RI3451", "the move",
         "clients change keys faster than they are copied",
-        "writers would be paused for longer than allowed", "Run it again with fewer writes; without --gentle, "
-            + "or with a bigger --budget-ms it is faster"));
+        "writers would be paused for longer than allowed", "Run up again at a time when clients write less"));
 }

@@ -24,7 +24,7 @@ internal sealed class RingKeyMover
     public RingKeyMover(RingContext context, int source)
     {
         (_context, _source) = (context, source);
-        _pace = new MigratePace(context.Budget);
+        _pace = new MigratePace(context.Options.Budget);
         _copier = new(context.Nodes.At(Server), NewOwner, context.Options.MaxBatchBytes)
         {
             PartKeys = () => _pace.Keys,
@@ -118,14 +118,11 @@ internal sealed class RingKeyMover
             await _context.Lanes[high].WaitAsync(cancellationToken);
             try
             {
-                var start = _context.Nodes.Time.GetTimestamp();
                 var isDirect = !IsPaused && _context.Nodes.Access.Tls is null
                     && _failures.GetValueOrDefault(owner) < MaxFailures
                     && await MigrateAsync(owner, keys, bytes, cancellationToken);
                 if (!isDirect)
                     await ThroughAsync(owner, keys, cancellationToken);
-                var took = _context.Nodes.Time.GetElapsedTime(start);
-                await _context.RestAsync(took, cancellationToken);
             }
             finally
             {

@@ -5,9 +5,6 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 /// <summary>Options for moving a ring's keys.</summary>
 public sealed record RingMoveOptions
 {
-    /// <summary>The factor by which a gentle move is slower.</summary>
-    internal const int GentleParts = 4;
-
     /// <summary>Whether keys are moved or deleted. They are moved by default.</summary>
     public RingMoveMode Mode { get; init; } = RingMoveMode.Exact;
 
@@ -15,11 +12,6 @@ public sealed record RingMoveOptions
     /// The target duration of one MIGRATE: more keys at once are faster but block clients longer. 1 ms.
     /// </summary>
     public TimeSpan Budget { get; init; } = TimeSpan.FromMilliseconds(1);
-
-    /// <summary>
-    /// Whether to use a quarter of the budget, and to pause three times as long as each step took. Off.
-    /// </summary>
-    public bool Gentle { get; init; }
 
     /// <summary>Most servers that send at once. 2.</summary>
     public int MaxSources { get; init; } = 2;
@@ -46,12 +38,6 @@ public sealed record RingMoveOptions
     /// deleted. For a server that isn't listed, the replicas count that are connected at the start. Empty by default.
     /// </summary>
     public IReadOnlyDictionary<string, int> Replicas { get; init; } = ImmutableDictionary<string, int>.Empty;
-
-    /// <summary>
-    /// Whether to delete keys that are where the old ring doesn't place them, which no client can read, instead of
-    /// refusing. Off.
-    /// </summary>
-    public bool DropStrangers { get; init; }
 
     /// <summary>
     /// The fingerprint of the preview, for pools whose servers store the ring: nothing is changed if there is another

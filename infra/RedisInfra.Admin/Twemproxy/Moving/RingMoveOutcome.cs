@@ -24,9 +24,6 @@ public sealed record RingMoveOutcome(RingMoveResult Result)
     /// </summary>
     public TimeSpan Pause { get; init; }
 
-    /// <summary>The part of the pause before <see cref="IRingSwitch.StopOldAsync"/> was called.</summary>
-    public TimeSpan PauseBeforeStop { get; init; }
-
     /// <summary>Duration of the copy until the pause.</summary>
     public TimeSpan CopyTime { get; init; }
 

@@ -143,7 +143,7 @@ public sealed class RingMover(
         if (outcome.IsResumed)
             await EndCopiesAsync(run, cancellationToken);
         var isExact = _options.Mode == RingMoveMode.Exact;
-        if (outcome.IsResumed || _options.DropStrangers || !isExact)
+        if (outcome.IsResumed || !isExact)
             await EachAsync(context, server => RingSweeper.DropStrangersAsync(context, server, cancellationToken));
         await using var copy = new RingCopy(context, run.Claim);
         var start = time.GetTimestamp();
@@ -162,7 +162,6 @@ public sealed class RingMover(
         if (isExact)
             await copy.PauseAsync(cancellationToken);
         var waiting = copy.WaitingSince ?? time.GetTimestamp();
-        var before = time.GetElapsedTime(waiting);
         // Clients have no proxies from here on, so this part isn't cancelled.
         await StepAsync(proxies.StopOldAsync);
         using var late = new CancellationTokenSource(_options.SwitchTimeout, time);
@@ -172,7 +171,6 @@ public sealed class RingMover(
         return outcome with
         {
             Pause = time.GetElapsedTime(waiting),
-            PauseBeforeStop = before,
             CopyTime = copied,
         };
     }
@@ -183,11 +181,8 @@ public sealed class RingMover(
         var (begun, doubt) = await BeforeAsync(run, isUndo: true, cancellationToken);
         if (begun.Phase == RingMovePhase.None)
             return new RingMoveOutcome(RingMoveResult.Undone);
-        if (doubt is not null && !_options.DropStrangers)
-        {
-            await new RingPreflight(context).RefuseStraysAsync(
-            doubt, cancellationToken);
-        }
+        if (doubt is not null)
+            await new RingPreflight(context).RefuseStraysAsync(doubt, cancellationToken);
 
         run.HasBegun = true;
         await EndCopiesAsync(run, cancellationToken);
@@ -240,7 +235,7 @@ public sealed class RingMover(
             return;
         throw new DiagnosticException([.. wrong.Select(report => new Diagnostic("RI3453",
             $"server {report.Member.Name} at {report.Member.Endpoint}",
-            $"{Amounts.Count(report.Wrong, "key")} are there after the switch, {report.Samples[0].Key} for one",
+            $"{Amounts.Count(report.Wrong, "key")} are there after the switch, {report.Samples[0]} for one",
             "the new ring places them elsewhere", "Stop the client that bypasses the new proxies, and run again"))]);
     }
 

@@ -27,10 +27,10 @@ internal sealed class RingPreflight(RingContext context)
         }
         if (context.Options.Mode == RingMoveMode.Cache)
             return false;
-        if (doubt is not null && load.Strays.Sum() > 0 && !context.Options.DropStrangers)
+        if (doubt is not null && load.Strays.Sum() > 0)
             throw new DiagnosticException(doubt);
-        var refusals = RingMoveChecks.Refusals(context.Change, [.. context.Members.Zip(infos, Server)],
-            isResumed ? null : load, context.Options.DropStrangers);
+        var refusals = RingMoveChecks.Refusals(
+            context.Change, [.. context.Members.Zip(infos, Server)], isResumed ? null : load);
         if (!refusals.IsEmpty)
             throw new DiagnosticException(refusals);
         return false;

@@ -29,11 +29,9 @@ internal static class RingSweeper
             foreach (var chunk in wrong.GroupBy(key => key.Owner, key => key.Key)
                 .SelectMany(owned => owned.Chunk(KeysAtOnce).Select(keys => (owned.Key, Keys: keys))))
             {
-                var start = context.Nodes.Time.GetTimestamp();
                 var gone = await context.Nodes.ExecuteAsync(
                     member, [RingCommands.Delete(chunk.Keys)], cancellationToken);
                 deleted(chunk.Key, gone[0].Integer);
-                await context.RestAsync(context.Nodes.Time.GetElapsedTime(start), cancellationToken);
             }
         }
     }

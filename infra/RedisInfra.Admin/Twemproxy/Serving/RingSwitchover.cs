@@ -169,7 +169,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         throw new DiagnosticException(new Diagnostic("RI3466", where,
             $"this ring doesn't find {Amounts.Count(misplaced, "key")} that its shards have",
             "no shard stores the ring with which they were written",
-            "Declare the ring with which they were written, run up, and then change it. `ring verify` lists the keys"));
+            "Declare the ring with which they were written, run up, and then change it"));
     }
 
     private async Task RefuseDisputedRingAsync(

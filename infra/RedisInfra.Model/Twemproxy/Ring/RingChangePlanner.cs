@@ -63,5 +63,5 @@ public static class RingChangePlanner
     private static DiagnosticException Stranger(string where, string begun) => new(new Diagnostic(
         "RI3463", where, $"its shards have noted a move ({begun}) that this deployment didn't start",
         "its details aren't known here, and two moves at once would lose keys",
-        "Finish or undo that move with the command that started it, then run up again"));
+        $"Find out which shards have old files: see {RingMembership.Guide}"));
 }

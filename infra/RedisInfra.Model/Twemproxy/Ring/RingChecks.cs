@@ -8,26 +8,17 @@ public static class RingChecks
 {
     private const long MaxModulaWeights = 1_000_000;
 
-    /// <summary>
-    /// Lists the reasons why keys can't be moved from one pool to another. If both are the same pool, it is checked
-    /// once.
-    /// </summary>
-    public static ImmutableArray<Diagnostic> Refusals(RingPool from, RingPool to)
-    {
-        var found = ImmutableArray.CreateBuilder<Diagnostic>();
-        if (!ReferenceEquals(from, to))
-            found.AddRange(Refusals(from, "--from"));
-        found.AddRange(Refusals(to, "--to"));
-        found.AddRange(Contradictions(from, to));
-        return found.ToImmutable();
-    }
+    /// <summary>Lists the reasons why keys can't be moved from one pool to another.</summary>
+    public static ImmutableArray<Diagnostic> Refusals(RingPool from, RingPool to) =>
+    [
+        .. CheckRing(from, $"the current ring of pool \"{from.Name}\""),
+        .. CheckRing(to, $"the declared ring of pool \"{to.Name}\""),
+        .. Contradictions(from, to),
+    ];
 
     /// <summary>Lists the reasons why the places of a pool's keys can't be computed.</summary>
-    /// <param name="pool">The pool.</param>
-    /// <param name="file">The file of the pool, for messages.</param>
-    public static IEnumerable<Diagnostic> Refusals(RingPool pool, string file)
+    private static IEnumerable<Diagnostic> CheckRing(RingPool pool, string where)
     {
-        var where = Where(pool, file);
         if (!pool.IsCertain)
         {
             yield return new Diagnostic("RI3428", where, "distribution = random",
@@ -40,21 +31,6 @@ public static class RingChecks
             yield return new Diagnostic("RI3439", where, $"the sum of its weights is {Amounts.Count(weights)}",
                 $"with modula at most {Amounts.Count(MaxModulaWeights)} are supported",
                 "Divide all weights by a common factor");
-        }
-        if (!pool.IsRedis)
-        {
-            yield return new Diagnostic("RI3426", where, "redis isn't true",
-                "its servers use the memcached protocol, whose keys can't be listed", "Use a pool with redis: true");
-        }
-        if (pool.Database != 0)
-        {
-            yield return new Diagnostic("RI3429", where, $"redis_db = {pool.Database}",
-                "only keys of database 0 are counted and moved", "Use separate servers instead of databases");
-        }
-        foreach (var server in pool.Servers.Where(server => server.IsSocket))
-        {
-            yield return new Diagnostic("RI3423", where, $"the server {server.Name} is a Unix socket",
-                "it can only be reached from the proxy's machine", "Write it as host:port");
         }
     }
 
@@ -73,12 +49,10 @@ public static class RingChecks
                 ?? from.Servers.FirstOrDefault(server => server.Endpoint == same.Endpoint);
             if (other is null)
                 continue;
-            yield return new Diagnostic("RI3430", Where(to, "--to"),
+            yield return new Diagnostic("RI3430", $"pool \"{to.Name}\"",
                 $"{old.Name} is at {same.Endpoint} and was at {old.Endpoint}, one of which is {other.Name}'s as well",
                 "it isn't clear whether servers changed their addresses or their names",
                 "Change addresses and names in two steps, or keep the names");
         }
     }
-
-    private static string Where(RingPool pool, string file) => $"{file}: pool \"{pool.Name}\"";
 }

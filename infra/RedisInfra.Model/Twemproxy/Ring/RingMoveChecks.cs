@@ -16,9 +16,8 @@ public static class RingMoveChecks
     /// <param name="change">The change.</param>
     /// <param name="servers">Details of <see cref="RingChange.Members"/>, in order.</param>
     /// <param name="load">The servers' keys; null to skip the checks that an earlier run of this move has done.</param>
-    /// <param name="dropsStrangers">Whether keys that no client can read may be deleted.</param>
     public static ImmutableArray<Diagnostic> Refusals(
-        RingChange change, ImmutableArray<RingMoveServer> servers, RingLoad? load, bool dropsStrangers)
+        RingChange change, ImmutableArray<RingMoveServer> servers, RingLoad? load)
     {
         var found = ImmutableArray.CreateBuilder<Diagnostic>();
         var pairs = change.Shares();
@@ -31,7 +30,7 @@ public static class RingMoveChecks
                 found.AddRange(Room(servers[i], i, load));
         }
         found.AddRange(load?.Outsized ?? []);
-        if (load is not null && !dropsStrangers)
+        if (load is not null)
             found.AddRange(Strangers(change, load));
         return found.ToImmutable();
     }
@@ -71,7 +70,7 @@ public static class RingMoveChecks
         yield return new Diagnostic("RI3441", Where(server),
             $"it uses {Amounts.Bytes(server.UsedMemory)} of {Amounts.Bytes(server.MaxMemory)} (maxmemory) and would "
                 + $"get about {Amounts.Bytes((long)incoming)}",
-            "it would refuse or evict keys", "Give it more memory, or add servers to the ring of --to");
+            "it would refuse or evict keys", "Give it more memory, or declare more shards");
     }
 
     private static IEnumerable<Diagnostic> Strangers(RingChange change, RingLoad load)
@@ -82,8 +81,8 @@ public static class RingMoveChecks
             .Where(one => one.Count > 0).Select(one => $"{one.Name} ({Amounts.Count(one.Count)})");
         yield return new Diagnostic("RI3442", $"servers {string.Join(", ", where)}",
             $"{Amounts.Count(load.Strays.Sum(), "key")} are where the old ring doesn't place them",
-            "either --from isn't the proxies' configuration, or no client can read these keys",
-            DestructiveAdvice.DropMisplacedKeys());
+            "no client of the proxies can read them, and a move could overwrite or delete them",
+            DestructiveAdvice.DeleteMisplacedKeys());
     }
 
     private static Version Read(string text) =>

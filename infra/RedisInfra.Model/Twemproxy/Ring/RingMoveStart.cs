@@ -27,7 +27,7 @@ public static class RingMoveStart
                 "RI3444", "servers " + string.Join(", ", same.Select(one => one.Server.Name)),
                 $"another move is in progress there ({same.Key}, {Word(same.Max(one => one.Mark!.Phase))})",
                 "each of two moves would treat the other's keys as misplaced",
-                "Finish that one with its own --from and --to, or undo it with --undo")).ToList());
+                $"Find out which shards have old files: see {RingMembership.Guide}")).ToList());
         }
         var phase = marks.Max(one => one.Mark?.Phase ?? RingMovePhase.None);
         if (isUndo && phase == RingMovePhase.Switched)
@@ -36,7 +36,7 @@ public static class RingMoveStart
                 "RI3446", "servers " + string.Join(", ", marks
                     .Where(one => one.Mark is { Phase: RingMovePhase.Switched }).Select(one => one.Server.Name)),
                 "the new proxies may already be in use", "new writes through them would be lost",
-                "Finish it without --undo, then move back with --from and --to swapped"));
+                "Run up again: it finishes this move, and then moves the keys to the declared ring"));
         }
         var ids = marks.Select(one => one.Mark?.Id).Distinct().ToList();
         // Each receiver has noted "stopping" before any server notes "switched". A note is saved and replicated in

@@ -5,10 +5,9 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 
 /// <summary>The keys that move when a ring changes. The two rings determine them; none could be left out.</summary>
 /// <param name="Moves">The moves; one for each pair of servers.</param>
-/// <param name="TotalKeys">Number of keys of all servers; null if not counted, and then moves have no numbers,
-/// either.</param>
+/// <param name="TotalKeys">Number of keys of all servers.</param>
 /// <param name="Warnings">Findings that don't prevent the change.</param>
-public sealed record RingPlan(ImmutableArray<RingMove> Moves, long? TotalKeys, ImmutableArray<Diagnostic> Warnings)
+public sealed record RingPlan(ImmutableArray<RingMove> Moves, long TotalKeys, ImmutableArray<Diagnostic> Warnings)
 {
     /// <summary>The share of all hashes that moves: the least possible for this change.</summary>
     public double Share => Moves.Sum(move => move.Share);

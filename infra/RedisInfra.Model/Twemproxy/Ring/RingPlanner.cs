@@ -8,8 +8,8 @@ public static class RingPlanner
     /// <summary>The plan for a change.</summary>
     /// <param name="from">The present pool.</param>
     /// <param name="to">The declared pool.</param>
-    /// <param name="load">The servers' keys, counted for this change; null if not counted.</param>
-    public static RingResult Plan(RingPool from, RingPool to, RingLoad? load)
+    /// <param name="load">The servers' keys, counted for this change.</param>
+    public static RingResult Plan(RingPool from, RingPool to, RingLoad load)
     {
         var refusals = RingChecks.Refusals(from, to);
         if (!refusals.IsEmpty)
@@ -19,14 +19,14 @@ public static class RingPlanner
         var warnings = RingWarnings.Of(from, to, change, moves, load);
         return moves.IsEmpty
             ? new RingResult.Same(warnings)
-            : new RingResult.Steps(new RingPlan(moves, load?.TotalKeys, warnings));
+            : new RingResult.Steps(new RingPlan(moves, load.TotalKeys, warnings));
     }
 
-    private static RingMove Move(RingChange change, RingShare share, RingLoad? load)
+    private static RingMove Move(RingChange change, RingShare share, RingLoad load)
     {
         var (from, to) = (change.Members[share.Old], change.Members[share.Desired]);
-        var keys = load?.Moves.GetValueOrDefault((share.Old, share.Desired)) ?? 0;
-        var bytes = load is null ? 0 : (long)(load.BytesPerKey(share.Old) * keys);
+        var keys = load.Moves.GetValueOrDefault((share.Old, share.Desired));
+        var bytes = (long)(load.BytesPerKey(share.Old) * keys);
         var isLeaving = change.Staying.All(member => member != from);
         var isNew = change.Old.Servers.All(server => server.Name != to.Name && server.Endpoint != to.Endpoint);
         var reason = isLeaving ? $"{from.Name} leaves the ring"

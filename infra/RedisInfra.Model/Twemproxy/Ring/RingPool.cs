@@ -35,7 +35,4 @@ public sealed record RingPool(string Name, ImmutableArray<RingServer> Servers)
 
     /// <summary>The database that the proxy selects.</summary>
     public int Database { get; init; }
-
-    /// <summary>Whether keys of a server that doesn't answer temporarily go to others.</summary>
-    public bool EjectsServers { get; init; }
 }

@@ -11,36 +11,20 @@ public static class RingWarnings
 
     /// <summary>Lists all warnings.</summary>
     public static ImmutableArray<Diagnostic> Of(
-        RingPool from, RingPool to, RingChange change, ImmutableArray<RingMove> moves, RingLoad? load)
+        RingPool from, RingPool to, RingChange change, ImmutableArray<RingMove> moves, RingLoad load)
     {
         var found = ImmutableArray.CreateBuilder<Diagnostic>();
         var where = $"pool \"{to.Name}\"";
-        var share = Percent(moves.Sum(move => move.Share));
-        var moved = load is not null
-            ? $"{Amounts.Count(moves.Sum(move => move.Keys))} of {Amounts.Count(load.TotalKeys, "key")} move in all"
-            : from.HashTag == to.HashTag ? $"{share} of all hashes move in all"
-            : $"up to {share} of all keys move in all, fewer where keys have neither tag";
+        var movedKeys = moves.Sum(move => move.Keys);
+        var moved = $"{Amounts.Count(movedKeys)} of {Amounts.Count(load.TotalKeys, "key")} move in all";
         AddChanged(found, where, from, to, moved);
-        if (to.EjectsServers)
-        {
-            found.Add(Warning("RI3431", where, "auto_eject_hosts = true",
-                "while a server doesn't answer, its keys go to others; when it is back, they are stale or lost",
-                "Set it to false if data must be kept"));
-        }
-        // A ring that doesn't come from a file has no settings of proxies.
-        if (to.TimeoutMs is null && to.Listen.Length > 0)
-        {
-            found.Add(Warning("RI3435", where, "timeout isn't set",
-                "a client then waits forever if a server doesn't answer", "Set it, for example to 400"));
-        }
         if (to is { Hash: RingHash.Crc32, Distribution: RingDistribution.Ketama, Servers.Length: > 1 })
         {
             found.Add(Warning("RI3436", where, "hash = crc32 with ketama",
                 "it has only values up to 32767, so that one server gets nearly all keys",
                 "Use murmur for a new pool"));
         }
-        if (load is not null)
-            AddStrays(found, where, change, load);
+        AddStrays(found, where, change, load);
         return found.ToImmutable();
     }
 
@@ -75,7 +59,7 @@ public static class RingWarnings
             return;
         found.Add(Warning("RI3437", where, $"keys are where the old ring doesn't place them: {Amounts.List(strays, 6)}",
             "clients of a proxy with that ring can't read them, and they aren't moved",
-            "Check that --from is the proxies' present file; `redisinfra ring verify --to` with it lists some"));
+            DestructiveAdvice.DeleteMisplacedKeys()));
     }
 
     private static Diagnostic Warning(string code, string where, string what, string why, string fix) =>

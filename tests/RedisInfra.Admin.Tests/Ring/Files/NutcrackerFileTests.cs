@@ -47,7 +47,6 @@ public sealed class NutcrackerFileTests
             IsRedis = true,
             HasPassword = true,
             Database = 2,
-            EjectsServers = true,
         }, pool);
     }
 
@@ -56,8 +55,8 @@ public sealed class NutcrackerFileTests
     {
         var pool = Assert.Single(NutcrackerFile.Read("a:\n  listen: h:1\n  servers:\n   - h:2:1\n", "n.yml"));
 
-        Assert.Equal((RingHash.Fnv1aBits64, RingDistribution.Ketama, "", (int?)null, false, 0, false), (pool.Hash,
-            pool.Distribution, pool.HashTag, pool.TimeoutMs, pool.IsRedis, pool.Database, pool.EjectsServers));
+        Assert.Equal((RingHash.Fnv1aBits64, RingDistribution.Ketama, "", (int?)null, false, 0), (pool.Hash,
+            pool.Distribution, pool.HashTag, pool.TimeoutMs, pool.IsRedis, pool.Database));
     }
 
     [Fact]

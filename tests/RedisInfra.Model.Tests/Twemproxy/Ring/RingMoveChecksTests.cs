@@ -27,7 +27,6 @@ public sealed class RingMoveChecksTests
         var load = Load() with { Strays = [1, 0, 0] };
 
         Assert.Equal(["RI3443", "RI3441", "RI3442"], Codes(servers, load));
-        Assert.Equal(["RI3443", "RI3441"], Codes(servers, load, dropsStrangers: true));
         Assert.Equal(["RI3443"], Codes(servers, load: null));
     }
 
@@ -41,9 +40,8 @@ public sealed class RingMoveChecksTests
         Assert.NotEqual(RingMoveText.Of(Pool(2), Pool(3)), RingMoveText.Of(Pool(3), Pool(2)));
     }
 
-    private static IEnumerable<string> Codes(
-        ImmutableArray<RingMoveServer> servers, RingLoad? load, bool dropsStrangers = false) =>
-        RingMoveChecks.Refusals(s_change, servers, load, dropsStrangers).Select(found => found.Code);
+    private static IEnumerable<string> Codes(ImmutableArray<RingMoveServer> servers, RingLoad? load) =>
+        RingMoveChecks.Refusals(s_change, servers, load).Select(found => found.Code);
 
     private static ImmutableArray<RingMoveServer> Servers(params string[] versions) =>
         [.. s_change.Members.Zip(versions, (member, version) => new RingMoveServer(member, version))];

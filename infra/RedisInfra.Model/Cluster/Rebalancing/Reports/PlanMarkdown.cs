@@ -55,7 +55,7 @@ public static class PlanMarkdown
     private static string Item(Diagnostic found) => $"- {Escaped(found.ToString())}";
 
     /// <summary>Escapes a text, so that it is shown as it is.</summary>
-    internal static string Escaped(string text)
+    private static string Escaped(string text)
     {
         var escaped = new StringBuilder();
         foreach (var c in text)

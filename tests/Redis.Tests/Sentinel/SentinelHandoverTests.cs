@@ -1,14 +1,12 @@
 using System.Globalization;
-using Redis.Tests.Commands;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Sentinel;
-using RedisInfra.Model.Sentinel;
 
 namespace Redis.Tests.Sentinel;
 
-/// <summary><c>redisinfra sentinel …</c> as a user runs it, and a handover under writes.</summary>
-public sealed class SentinelCommandTests : IAsyncLifetime
+/// <summary>The switchover with which a drain gets the master off a member.</summary>
+public sealed class SentinelHandoverTests : IAsyncLifetime
 {
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(240));
     private SentinelServers _set = null!;
@@ -57,56 +55,6 @@ public sealed class SentinelCommandTests : IAsyncLifetime
         Assert.Equal("OK", written.Text);
     }
 
-    [Fact]
-    public async Task CheckFailoverAndPrune_ASentinelAndAReplicaAreGone_ForgetsThem()
-    {
-        var good = await RunAsync("check", "--json");
-        _set.Sentinels[2].Kill();
-        _set.Servers[2].Kill();
-        await _set.UntilAsync(seen => PruneRules.Stale(seen).Length == 2, _deadline.Token);
-        var bad = await RunAsync("check", "--json");
-        var unasked = await RunAsync("prune");
-        var pruned = await RunAsync("prune", "--yes", "--json");
-        var clean = await RunAsync("check", "--json");
-        var again = await RunAsync("prune", "--json");
-        var moved = await RunAsync("failover", "--yes", "--json");
-
-        Assert.Equal((0, 1, 2, 0, 0, 0, 0), (good.ExitCode, bad.ExitCode, unasked.ExitCode, pruned.ExitCode,
-            clean.ExitCode, again.ExitCode, moved.ExitCode));
-        Assert.True(good.Json.GetProperty("ok").GetBoolean(), good.Out);
-        Assert.Contains("RI3507", bad.Out);
-        Assert.Contains("RI3509", bad.Out);
-        Assert.Equal(2, pruned.Json.GetProperty("forgotten").GetArrayLength());
-        Assert.Equal(2, clean.Json.GetProperty("sentinels").GetArrayLength());
-        Assert.Equal(0, again.Json.GetProperty("forgotten").GetArrayLength());
-        Assert.Equal(SentinelServers.At(_set.Servers[1]), moved.Json.GetProperty("to").GetString());
-    }
-
-    [Fact]
-    public async Task Prune_AServerOnlyAnswersTheSentinels_Fails()
-    {
-        // Connections that are open stay logged in.
-        await _set.Nodes.AskServerAsync(
-            SentinelServers.At(_set.Servers[2]), _deadline.Token, "CONFIG", "SET", "requirepass", "another");
-
-        var pruned = await RunAsync("prune", "--yes");
-
-        Assert.NotEqual(0, pruned.ExitCode);
-        Assert.Contains("RI3513", pruned.Error);
-    }
-
-    [Fact]
-    public async Task Check_NoSentinelOrAnotherName_IsRefused()
-    {
-        var server = await CommandLine.RunAsync(
-            _deadline.Token, "sentinel", "check", "--nodes", SentinelServers.At(_set.Servers[0]));
-        var named = await RunAsync("check", "--master", "orders");
-
-        Assert.Equal((2, 2), (server.ExitCode, named.ExitCode));
-        Assert.Contains("RI3501 sentinel", server.Error);
-        Assert.Contains("RI3500 the Sentinels: they watch \"cache\", but not \"orders\"", named.Error);
-    }
-
     /// <summary>How many writes were acknowledged, until the server takes no more.</summary>
     private async Task<int> WriteAsync(string endpoint, CancellationToken cancellationToken)
     {
@@ -127,7 +75,4 @@ public sealed class SentinelCommandTests : IAsyncLifetime
             }
         }
     }
-
-    private Task<CommandLine> RunAsync(string verb, params string[] more) => CommandLine.RunAsync(
-        _deadline.Token, ["sentinel", verb, "--nodes", _set.AnySentinel, .. more]);
 }
