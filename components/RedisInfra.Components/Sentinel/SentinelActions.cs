@@ -23,8 +23,6 @@ internal static class SentinelActions
             MinReplicasMaxLagSeconds = SentinelDefaults.MaxLagSeconds,
             Username = SystemUser.Provider.Name,
             Password = scope.Credentials.PasswordOf(SystemUser.Provider),
-            WatchUsername = SystemUser.Sentinel.Name,
-            WatchPassword = scope.Credentials.PasswordOf(SystemUser.Sentinel),
             SentinelUsername = SystemUser.Provider.Name,
             SentinelPassword = scope.Credentials.PasswordOf(SystemUser.Provider),
             Kubernetes = VolumeBuilder.Access(

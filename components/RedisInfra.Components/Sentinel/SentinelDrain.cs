@@ -3,10 +3,9 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Removes members and Sentinels before their pods are deleted. A master that is removed first hands over without
-/// losing a write. Removed members can't be promoted any more, and the other Sentinels forget removed Sentinels. Use
-/// <see cref="MemberCount"/> and <see cref="SentinelCount"/> for the sizes of the StatefulSets, so that no pod is
-/// deleted too early.
+/// Prepares the removal of members and Sentinels. A master that is removed first hands over without losing a write, and
+/// removed members can't be promoted any more. Use <see cref="MemberCount"/> and <see cref="SentinelCount"/> for the
+/// sizes of the StatefulSets, so that no pod is deleted too early.
 /// </summary>
 internal sealed class SentinelDrain(string name, SentinelTopologyArgs args, CustomResourceOptions? options = null)
     : RedisInfraResource<SentinelDrain, SentinelTopologyArgs>(name, args, options)

@@ -4,8 +4,8 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Keeps running servers and their Sentinels as declared: it forms a new deployment, or adopts an existing one, applies
-/// the declared settings, verifies the result, and makes the Sentinels forget removed servers.
+/// Waits until the agents have formed the set as it is declared, and verifies it. It also reverts settings that differ
+/// from the declaration, and makes the Sentinels forget removed replicas.
 /// </summary>
 internal sealed class SentinelTopology(string name, SentinelTopologyArgs args, CustomResourceOptions? options = null)
     : RedisInfraResource<SentinelTopology, SentinelTopologyArgs>(name, args, options)

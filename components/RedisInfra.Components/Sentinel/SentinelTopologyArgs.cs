@@ -60,16 +60,6 @@ internal sealed class SentinelTopologyArgs : ResourceArgs
     [Input("username")]
     public Input<string>? Username { get; set; }
 
-    /// <summary>The password of the Sentinels' connections to the servers.</summary>
-    /// <value>A secret; <see cref="Password"/> unless set.</value>
-    [Input("watchPassword"), Secret]
-    public Input<string>? WatchPassword { get; set; }
-
-    /// <summary>The ACL user of the Sentinels' connections to the servers.</summary>
-    /// <value>A name; <see cref="Username"/> unless set.</value>
-    [Input("watchUsername")]
-    public Input<string>? WatchUsername { get; set; }
-
     /// <summary>The password of the Sentinels.</summary>
     /// <value>A secret; none unless set.</value>
     [Input("sentinelPassword"), Secret]

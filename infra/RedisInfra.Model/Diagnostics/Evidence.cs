@@ -24,4 +24,7 @@ public sealed record Evidence
 
     /// <summary>The pod runs no server, and so never has data.</summary>
     public static Evidence Proxy { get; } = new("a proxy stores no data");
+
+    /// <summary>The pod runs a Sentinel, which gets a new configuration from its agent at every start.</summary>
+    public static Evidence Sentinel { get; } = new("a Sentinel stores no data");
 }

@@ -6,6 +6,9 @@ namespace RedisInfra.Model.Sentinel;
 /// <summary>Checks the state of a set: its Sentinels, master and replicas.</summary>
 public static class SentinelHealth
 {
+    /// <summary>The code of the finding that Sentinels still know a replica that is gone.</summary>
+    internal const string StaleReplica = "RI3509";
+
     private const int FewestSentinels = 3;
 
     /// <summary>Lists all findings, warnings included; empty if there are none.</summary>
@@ -21,7 +24,7 @@ public static class SentinelHealth
 
     private static IEnumerable<Diagnostic> Sentinels(ObservedSet set)
     {
-        var stale = PruneRules.Stale(set).Select(one => one.Endpoint).ToHashSet();
+        var stale = StaleInstances.Find(set).Select(one => one.Endpoint).ToHashSet();
         foreach (var sentinel in set.Sentinels)
         {
             if (sentinel.Problem is { } problem)
@@ -34,7 +37,8 @@ public static class SentinelHealth
             else if (!sentinel.IsWatching)
             {
                 yield return new Diagnostic("RI3502", Name(sentinel), $"it doesn't watch \"{set.MasterName}\"",
-                    "the other Sentinels do", "Run SENTINEL MONITOR there, or leave it out");
+                    "its agent only gives it a master when it starts",
+                    DestructiveAdvice.DeletePod("its pod", Evidence.Sentinel));
             }
             else
             {
@@ -125,7 +129,7 @@ public static class SentinelHealth
                 $"{masters[0].Endpoint} is the master, and the Sentinels report another", "clients ask the Sentinels",
                 "Wait half a minute for Sentinel; otherwise check its log");
         }
-        var gone = PruneRules.Stale(set).Where(one => !one.IsSentinel).Select(one => one.Endpoint).ToHashSet();
+        var gone = StaleInstances.Find(set).Where(one => !one.IsSentinel).Select(one => one.Endpoint).ToHashSet();
         foreach (var server in set.Servers.Where(one => one.Problem is not null && !gone.Contains(one.Endpoint)))
         {
             yield return new Diagnostic("RI3513", $"server {server.Endpoint}", server.Problem!.TrimEnd('.'),
@@ -151,13 +155,21 @@ public static class SentinelHealth
         }
     }
 
-    private static IEnumerable<Diagnostic> Stale(ObservedSet set) =>
-        from one in PruneRules.Stale(set)
-        select new Diagnostic(one.IsSentinel ? "RI3507" : "RI3509", one.ToString(),
-            $"it is gone, and {Amounts.List(one.KnownBy, 5)} still {(one.KnownBy.Length == 1 ? "expects" : "expect")} "
-            + "it", one.IsSentinel ? "the majority is counted over all known Sentinels"
-                : "Sentinel would make any server at its address a replica",
-            "If it is declared, check its pod. Otherwise run up, which makes the Sentinels forget it");
+    private static IEnumerable<Diagnostic> Stale(ObservedSet set)
+    {
+        foreach (var gone in StaleInstances.Find(set))
+        {
+            var verb = gone.KnownBy.Length == 1 ? "expects" : "expect";
+            var what = $"it is gone, and {Amounts.List(gone.KnownBy, 5)} still {verb} it";
+            yield return gone.IsSentinel
+                ? new Diagnostic("RI3507", gone.ToString(), what, "the majority is counted over all known Sentinels",
+                    "If it is declared, check its pod. Otherwise wait 2 minutes, until the agents make their Sentinels "
+                    + "forget it")
+                : new Diagnostic(StaleReplica, gone.ToString(), what,
+                    "Sentinel would make any server at its address a replica",
+                    "If it is declared, check its pod. Otherwise run up, which makes the Sentinels forget it");
+        }
+    }
 
     private static string Name(ObservedSentinel sentinel) => $"sentinel {sentinel.Endpoint}";
 }

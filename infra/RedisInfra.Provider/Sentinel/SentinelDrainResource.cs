@@ -8,9 +8,8 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Sentinel;
 
 /// <summary>
-/// redisinfra:index:SentinelDrain: runs before the pods change. Members that leave aren't promoted any more, a master
-/// that leaves hands over, and Sentinels that leave are forgotten. Its outputs are the numbers of servers and Sentinels
-/// for the workloads.
+/// redisinfra:index:SentinelDrain: runs before the pods change. Members that leave aren't promoted any more, and a
+/// master that leaves hands over. Its outputs are the numbers of servers and Sentinels for the workloads.
 /// </summary>
 internal sealed class SentinelDrainResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.SentinelDrain, SentinelInputs>

@@ -11,13 +11,11 @@ namespace RedisInfra.Provider.Sentinel;
 /// <param name="Set">The declared set.</param>
 /// <param name="Servers">The credentials for servers.</param>
 /// <param name="Sentinels">The credentials for Sentinels.</param>
-/// <param name="WatchUser">The user with which Sentinels sign in to servers.</param>
-/// <param name="WatchPassword">The password with which they do.</param>
 /// <param name="Kubernetes">The cluster and the namespace of the pods; null when all are reached at their
 /// addresses.</param>
 internal sealed record SentinelInputs(
-    DeclaredSet Set, ClusterAccess Servers, ClusterAccess Sentinels, string? WatchUser, string? WatchPassword,
-    KubernetesSettings? Kubernetes) : IInputs<SentinelInputs>
+    DeclaredSet Set, ClusterAccess Servers, ClusterAccess Sentinels, KubernetesSettings? Kubernetes)
+    : IInputs<SentinelInputs>
 {
     private const int MostMembers = 64;
     private const int MostMilliseconds = 3_600_000;
@@ -40,8 +38,12 @@ internal sealed record SentinelInputs(
             MinReplicas = reader.Number("minReplicas", 0, MostMembers),
             MinReplicasMaxLagSeconds = reader.Number("minReplicasMaxLagSeconds", 1, MostMilliseconds / 1000),
         };
-        var (password, user) = (reader.Text("password"), reader.Text("username"));
-        var (watchPassword, watchUser) = (reader.Text("watchPassword"), reader.Text("watchUsername"));
+        var servers = new ClusterAccess
+        {
+            User = reader.Text("username"),
+            Password = reader.Text("password"),
+            Other = reader.OtherLogin("username", "password"),
+        };
         var own = new ClusterAccess
         {
             User = reader.Text("sentinelUsername"),
@@ -55,16 +57,7 @@ internal sealed record SentinelInputs(
                 reader.Fail(PropertyOf(found), found);
         }
 
-        return !reader.IsComplete ? null : new SentinelInputs(
-            set with { SignsIn = (watchPassword ?? password) is not null },
-            new ClusterAccess
-            {
-                User = user,
-                Password = password,
-                Other = reader.OtherLogin("username", "password"),
-            },
-            own,
-            watchUser ?? user, watchPassword ?? password, kubernetes);
+        return reader.IsComplete ? new SentinelInputs(set, servers, own, kubernetes) : null;
     }
 
     /// <summary>The servers and Sentinels of <paramref name="old"/> that aren't in these inputs.</summary>

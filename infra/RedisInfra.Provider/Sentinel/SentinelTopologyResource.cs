@@ -12,9 +12,9 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Sentinel;
 
 /// <summary>
-/// redisinfra:index:SentinelTopology: runs after the pods have changed and brings the set in line with its declaration.
-/// A set that formed by itself, or existed before, is verified. Every operation first observes the current state, so it
-/// continues where an interrupted one stopped.
+/// redisinfra:index:SentinelTopology: runs after the pods have changed, and waits until the agents have formed the set
+/// as it is declared. Every operation first observes the current state, so it continues where an interrupted one
+/// stopped.
 /// </summary>
 internal sealed class SentinelTopologyResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.SentinelTopology, SentinelInputs>
@@ -116,19 +116,14 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
         if (joining.Count > 0)
             parts.Add($"{Amounts.List(joining, 8)} join");
         if (leaving.Count > 0)
-        {
-            parts.Add($"when {Amounts.List(leaving, 8)} have left, the Sentinels forget them, one "
-            + "after the other");
-        }
+            parts.Add($"when {Amounts.List(leaving, 8)} have left, the Sentinels forget them");
 
         return $"{inputs.Set.Where}: {string.Join("; ", parts.Append("then the set is verified"))}";
     }
 
     private static string Summary(SentinelInputs inputs, SentinelSetOutcome outcome)
     {
-        var how = outcome.Done.IsEmpty ? "found as declared"
-            : outcome.Done.Count(step => step is SentinelSetStep.Monitor) == inputs.Set.Sentinels.Length ? "formed"
-            : "corrected";
+        var how = outcome.Done.IsEmpty ? "found as declared" : "corrected";
         var steps = outcome.Done.Length;
         var done = steps == 0 ? "" : $" in {Amounts.Time(outcome.Elapsed)} and {Amounts.Count(steps, "step")}";
         return $"{inputs.Set.Where} {how}{done}: master {inputs.NameOf(outcome.Seen.Master!.Endpoint)}, "

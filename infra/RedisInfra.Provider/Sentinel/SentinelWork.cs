@@ -11,9 +11,10 @@ namespace RedisInfra.Provider.Sentinel;
 internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>
-    /// The pods exist when this begins. Sentinel needs about 20 s for a failover whose first attempt fails.
+    /// The pods exist when this begins. Sentinel needs about 20 s for a failover whose first attempt fails. Agents
+    /// forget a removed Sentinel when the kubelet has updated their list of Sentinels, which can take 90 s.
     /// </summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(3);
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(15);
 
@@ -28,8 +29,6 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
             cancellationToken, environment.EngineGone, late.Token);
         var options = new SentinelSetOptions
         {
-            WatchUser = inputs.WatchUser,
-            WatchPassword = inputs.WatchPassword,
             Patience = s_patience,
             Step = step => log.Progress(urn, SentinelSetStepText.Of(
                 step, endpoint => inputs.NameOf(endpoint, before?.Members.Concat(before.Sentinels)))),

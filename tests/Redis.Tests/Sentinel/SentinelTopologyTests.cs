@@ -14,7 +14,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
     private static readonly Urn s_drain = new("urn:pulumi:dev::redis::redisinfra:index:SentinelDrain::cache");
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(400));
     private readonly Lines _engine = new();
-    private readonly LooseServers _set = new();
+    private readonly AgentlessSet _set = new();
     private readonly RedisInfraProvider _provider;
 
     public SentinelTopologyTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
@@ -32,26 +32,21 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Create_LooseServers_FormsThemAndTheNextOneFindsThemAsDeclared()
+    public async Task Create_ARunningSet_AppliesItsSettingsAndThenFindsItAsDeclared()
     {
-        await _set.AskAsync(_set.Servers[1], _deadline.Token, "SET", "key", "value");
-        await CreateAsync(_set.Inputs(2), preview: true);
-        var formed = await CreateAsync(_set.Inputs(2));
+        var created = await CreateAsync(_set.Inputs(2));
         var adopted = await CreateAsync(_set.Inputs(2));
         var read = await _provider.Read(
-            new ReadRequest(s_topology, formed.Id!, formed.Outputs!.ToImmutableDictionary(), _set.Inputs(2)),
+            new ReadRequest(s_topology, created.Id!, created.Outputs!.ToImmutableDictionary(), _set.Inputs(2)),
             _deadline.Token);
 
-        Assert.Contains(" steps [effect: data]\ndata-0 becomes a replica of data-1\n", _engine.Kept[0]);
-        Assert.Contains("sentinel-2 starts watching data-1, quorum 2", _engine.Kept[0]);
-        Assert.Contains("sentinel-0 gets the password of the servers", _engine.Kept[0]);
-        Assert.StartsWith("Sentinel set \"cache\" formed in ", _engine.Kept[1]);
-        Assert.Equal("Sentinel set \"cache\" found as declared: master data-1, 2 replicas, 3 Sentinels that agree, "
-            + "quorum 2", _engine.Kept[2]);
-        Assert.Equal("cache", formed.Id);
-        Assert.Equal(new PropertyValue("data-1"), adopted.Outputs!["master"]);
+        Assert.StartsWith("Sentinel set \"cache\" corrected in ", _engine.Kept[0]);
+        Assert.Equal("Sentinel set \"cache\" found as declared: master data-0, 2 replicas, 3 Sentinels that agree, "
+            + "quorum 2", _engine.Kept[1]);
+        Assert.Equal("cache", created.Id);
+        Assert.Equal(new PropertyValue("data-0"), adopted.Outputs!["master"]);
         Assert.Equal(new PropertyValue("ok"), read.Outputs!["state"]);
-        Assert.DoesNotContain(LooseServers.Password, string.Join('\n', _engine.Kept));
+        Assert.DoesNotContain(AgentlessSet.Password, string.Join('\n', _engine.Kept));
     }
 
     /// <summary>The master is among those who go, and so is one of the first Sentinels.</summary>
@@ -76,6 +71,9 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
             _set.Servers[gone].Kill();
             _set.Sentinels[gone].Kill();
         }
+        // In a pod, the agent of each Sentinel does this.
+        foreach (var staying in (int[])[1, 2, 3])
+            await _set.AskSentinelAsync(staying, _deadline.Token, "RESET", AgentlessSet.Name);
         await UpdateAsync(s_topology, big, smaller);
         await stop.CancelAsync();
         var (acknowledged, failed, slowest) = await writing;
@@ -87,7 +85,6 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
             one => Assert.Equal((3, 4, 4), (one.Quorum, one.Sentinels.Length, one.Replicas.Length)));
         var preview = _engine.Kept.First(line => line.Contains("data-0 hands its role over"));
         Assert.Contains("all Sentinels learn that data-4 must not be promoted", preview);
-        Assert.Contains("sentinel-0 stops watching", preview);
         var now = await _set.LookAsync(_deadline.Token);
         Assert.Equal((3, 3), (now.Answering.Count(), now.Watching.Count()));
         Assert.All(now.Watching,
@@ -97,40 +94,36 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
         TimeLimitException.ThrowIfOver(TimeSpan.FromSeconds(20), slowest, "a write");
     }
 
-    /// <summary>Pods that went without a drain: they are forgotten all the same.</summary>
+    /// <summary>A pod that went without a drain is forgotten all the same.</summary>
     [Fact]
-    public async Task Update_TheMasterAndASentinelDied_AFailoverIsWaitedForAndTheyAreForgotten()
+    public async Task Update_TheMasterDied_AFailoverIsWaitedForAndItIsForgotten()
     {
-        await _set.StartAsync(1, 2, _deadline.Token);
-        var before = _set.Inputs(3);
+        await _set.StartAsync(1, 0, _deadline.Token);
+        var before = _set.Inputs(2);
         await CreateAsync(before);
         _set.Servers[0].Kill();
-        _set.Sentinels[3].Kill();
-        _set.Sentinels[4].Kill();
 
-        await UpdateAsync(s_topology, before, _set.Inputs(2, withoutServers: [0], withoutSentinels: [3, 4]));
+        await UpdateAsync(s_topology, before, _set.Inputs(2, withoutServers: [0]));
 
         var now = await _set.LookAsync(_deadline.Token);
         Assert.All(now.Watching, one => Assert.Equal((2, 2), (one.Sentinels.Length, one.Replicas.Length)));
         Assert.Contains("corrected in", _engine.Kept[^1]);
     }
 
-    /// <summary>As one that has lost its disk.</summary>
     [Fact]
-    public async Task Diff_ASentinelWatchesNoMaster_UpdateSetsItRight()
+    public async Task Diff_ASettingOfASentinelWasChanged_UpdateRevertsIt()
     {
         var inputs = _set.Inputs(2);
         await CreateAsync(inputs);
         var before = await DiffersAsync(inputs);
-        await _set.Nodes.AskSentinelAsync(
-            LooseServers.At(_set.Sentinels[1]), _deadline.Token, "SENTINEL", "REMOVE", LooseServers.Name);
+        await _set.AskSentinelAsync(1, _deadline.Token, "SET", AgentlessSet.Name, "quorum", "1");
 
         var after = await DiffersAsync(inputs);
         await UpdateAsync(s_topology, inputs, inputs, preview: true);
         await UpdateAsync(s_topology, inputs, inputs);
 
         Assert.Equal((false, true), (before, after));
-        Assert.Contains("sentinel-1 starts watching data-0, quorum 2", _engine.Kept[^2]);
+        Assert.Contains("sentinel-1: quorum 1 -> 2", _engine.Kept[^2]);
         Assert.False(await DiffersAsync(inputs));
     }
 
@@ -138,29 +131,28 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
     public async Task Create_WhatMustNotBeTouched_IsRefusedAndNotTouched()
     {
         await _set.AskAsync(_set.Servers[0], _deadline.Token, "SET", "key", "0");
-        await _set.AskAsync(_set.Servers[1], _deadline.Token, "SET", "key", "1");
-        var two = await RefusedAsync(_set.Inputs(2));
-        await _set.AskAsync(_set.Servers[1], _deadline.Token, "FLUSHALL");
+        await CreateAsync(_set.Inputs(2));
+        var undeclared = await RefusedAsync(_set.Inputs(2, withoutServers: [2]));
         var password = await RefusedAsync(
             _set.Inputs(2).SetItem("password", new PropertyValue("not-the-password").WithSecret(true)));
-        await _set.StartAsync(1, 0, _deadline.Token);
-        await _set.Nodes.AskSentinelAsync(LooseServers.At(_set.Sentinels[1]), _deadline.Token, "SENTINEL", "MONITOR",
-            LooseServers.Name, "127.0.0.1", $"{_set.Servers[3].Port}", "2");
+        await _set.StartServerAsync(role: [], _deadline.Token);
+        await _set.AskAsync(_set.Servers[3], _deadline.Token, "SET", "key", "3");
+        var two = await RefusedAsync(_set.Inputs(2));
+        await _set.AskSentinelAsync(1, _deadline.Token, "REMOVE", AgentlessSet.Name);
+        await _set.AskSentinelAsync(
+            1, _deadline.Token, "MONITOR", AgentlessSet.Name, "127.0.0.1", $"{_set.Servers[3].Port}", "2");
         var foreign = await RefusedAsync(_set.Inputs(2, withoutServers: [3]));
-        await _set.Nodes.AskSentinelAsync(
-            LooseServers.At(_set.Sentinels[1]), _deadline.Token, "SENTINEL", "REMOVE", LooseServers.Name);
-        await CreateAsync(_set.Inputs(2));
-        var undeclared = await RefusedAsync(_set.Inputs(2, withoutServers: [3]));
 
         Assert.Contains("RI3534 Sentinel set \"cache\": ", two);
         Assert.Contains("RI3533 server ", password);
         Assert.DoesNotContain("not-the-password", password);
         Assert.Contains("RI3532 sentinel ", foreign);
         Assert.Contains("RI3536 server ", undeclared);
-        // The first one's key is still there, and those who follow it have it too.
-        var kept = await _set.Nodes.AskServerAsync(LooseServers.At(_set.Servers[1]), _deadline.Token, "GET", "key");
-        Assert.Equal("0", kept.Text);
+        Assert.Equal(("0", "3"), (await GetKeyAsync(server: 1), await GetKeyAsync(server: 3)));
     }
+
+    private async Task<string> GetKeyAsync(int server) =>
+        (await _set.Nodes.AskServerAsync(AgentlessSet.At(_set.Servers[server]), _deadline.Token, "GET", "key")).Text;
 
     private async Task<string> RefusedAsync(ImmutableDictionary<string, PropertyValue> inputs)
     {

@@ -9,7 +9,7 @@ namespace Redis.Tests.Sentinel;
 /// A client that finds the master through the Sentinels and writes numbered keys, trying each again for a time as
 /// clients do.
 /// </summary>
-internal sealed class SetWriter(LooseServers set)
+internal sealed class SetWriter(AgentlessSet set)
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(20);
 
@@ -18,9 +18,9 @@ internal sealed class SetWriter(LooseServers set)
     public async Task<(int Acknowledged, string? Failed, TimeSpan Slowest)> RunAsync(CancellationToken stop)
     {
         await using var servers = new ClusterConnections(
-            new DirectConnector(), new ClusterAccess { Password = LooseServers.Password });
+            new DirectConnector(), new ClusterAccess { Password = AgentlessSet.Password });
         await using var sentinels = new ClusterConnections(
-            new DirectConnector(), new ClusterAccess { Password = LooseServers.SentinelPassword });
+            new DirectConnector(), new ClusterAccess { Password = AgentlessSet.SentinelPassword });
         var nodes = new SentinelNodes(servers, sentinels);
         var slowest = TimeSpan.Zero;
         string? master = null;
@@ -60,8 +60,8 @@ internal sealed class SetWriter(LooseServers set)
         {
             try
             {
-                var reply = await nodes.AskSentinelAsync(LooseServers.At(sentinel), CancellationToken.None,
-                    "SENTINEL", "GET-MASTER-ADDR-BY-NAME", LooseServers.Name);
+                var reply = await nodes.AskSentinelAsync(AgentlessSet.At(sentinel), CancellationToken.None,
+                    "SENTINEL", "GET-MASTER-ADDR-BY-NAME", AgentlessSet.Name);
                 if (reply.Items.Count == 2)
                     return $"{reply.Items[0].Text}:{reply.Items[1].Text}";
             }

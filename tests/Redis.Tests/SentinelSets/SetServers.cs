@@ -16,20 +16,21 @@ internal sealed class SetServers : IAsyncDisposable
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(150));
 
     /// <param name="version">Of the servers; null for the machine's own.</param>
-    public SetServers(string? version = null)
+    /// <param name="sentinels">The number of Sentinels.</param>
+    public SetServers(string? version = null, int sentinels = Size)
     {
-        (Members, Sentinels) = (Pods(ServerKind.Member), Pods(ServerKind.Sentinel));
+        Members = Pods(ServerKind.Member, Size);
+        Sentinels = Pods(ServerKind.Sentinel, sentinels);
         foreach (var (index, pod) in All.Index())
         {
             (pod.Environment["POD_NAME"], pod.Environment[PodLayout.Host]) = ($"{Name}-{index}", pod.Address);
             (pod.Environment[PodLayout.MasterName], pod.Environment[PodLayout.SentinelId]) = (Name, new('a', 32));
-            var folder = Directory.CreateDirectory(pod.PathOf(PodLayout.SetFolder)).FullName;
-            File.WriteAllLines($"{folder}/{PodLayout.Members}", Members.Select(one => one.Address));
-            File.WriteAllLines($"{folder}/{PodLayout.Sentinels}", Sentinels.Select(one => one.Address));
         }
 
-        LocalPod[] Pods(ServerKind kind) =>
-            [.. Enumerable.Range(0, Size).Select(_ => new LocalPod(version) { Kind = kind })];
+        Declare(Members, Sentinels);
+
+        LocalPod[] Pods(ServerKind kind, int count) =>
+            [.. Enumerable.Range(0, count).Select(_ => new LocalPod(version) { Kind = kind })];
     }
 
     public IReadOnlyList<LocalPod> Members { get; }
@@ -43,6 +44,17 @@ internal sealed class SetServers : IAsyncDisposable
     public TimeSpan DownAfter { get; set; } = TimeSpan.FromSeconds(5);
 
     public CancellationToken Deadline => _deadline.Token;
+
+    /// <summary>Mounts the lists of members and Sentinels in all pods.</summary>
+    public void Declare(IReadOnlyList<LocalPod> members, IReadOnlyList<LocalPod> sentinels)
+    {
+        foreach (var pod in All)
+        {
+            var folder = Directory.CreateDirectory(pod.PathOf(PodLayout.SetFolder)).FullName;
+            File.WriteAllLines($"{folder}/{PodLayout.Members}", members.Select(member => member.Address));
+            File.WriteAllLines($"{folder}/{PodLayout.Sentinels}", sentinels.Select(sentinel => sentinel.Address));
+        }
+    }
 
     /// <summary>Starts a new pod on the files that are there.</summary>
     /// <param name="pod">A member or a Sentinel.</param>

@@ -51,39 +51,27 @@ public class SentinelDrainPlannerTests
         Assert.Equal(["RI3537"], Refusals(SentinelDrainPlanner.Plan(set, Declared(), Declared(members: 2))));
     }
 
-    /// <summary>Those who stay are always the majority of all who count: 4 of 7, then 3 of 4.</summary>
     [Fact]
-    public void Plan_SentinelsLeave_InPartsThatLeaveAMajority()
+    public void Plan_SentinelsLeave_OnlyLowersTheQuorum()
     {
+        var before = Declared(sentinels: 5, quorum: 3);
+
         Assert.Equal(
-        [
-            "s0:2: quorum 3 -> 2", "s1:2: quorum 3 -> 2", "s2:2: quorum 3 -> 2", "s3:2 stops watching",
-            "s4:2 stops watching", "the Sentinels forget sentinel s3:2, sentinel s4:2, one after the other",
-        ], Steps(SentinelDrainPlanner.Plan(
-            Running(sentinels: 5, quorum: 3), Declared(sentinels: 5, quorum: 3), Declared())));
-        Assert.Equal(
-        [
-            "s3:2 stops watching", "s4:2 stops watching", "s5:2 stops watching",
-            "the Sentinels forget sentinel s3:2, sentinel s4:2, sentinel s5:2, one after the other",
-            "s6:2 stops watching", "the Sentinels forget sentinel s6:2, one after the other",
-        ], Steps(SentinelDrainPlanner.Plan(Running(sentinels: 7), Declared(sentinels: 7), Declared())));
+            ["s0:2: quorum 3 -> 2", "s1:2: quorum 3 -> 2", "s2:2: quorum 3 -> 2"],
+            Steps(SentinelDrainPlanner.Plan(Running(sentinels: 5, quorum: 3), before, Declared())));
+        Assert.IsType<SentinelSetPlan.Settled>(SentinelDrainPlanner.Plan(Running(sentinels: 5), before, Declared()));
     }
 
     [Fact]
-    public void Plan_StoppedAfterTheyLetGo_TheyAreForgotten()
+    public void Plan_TheStayingSentinelsAreNoMajority_RefusesOrWaitsForThem()
     {
-        var set = Running(sentinels: 5);
-        foreach (var index in (int[])[3, 4])
-            set = set.With(new ObservedSentinel($"s{index}:2") { Id = $"s{index}" });
-        var forgotten = set.Each(one => one with
-        {
-            Sentinels = [.. one.Sentinels.Where(other => other.Id is not ("s3" or "s4"))],
-        });
+        var seven = Declared(sentinels: 7);
+        var five = Declared(sentinels: 5);
+        var oneIsDown = Running(sentinels: 5).With(new ObservedSentinel("s1:2") { Problem = "no" });
 
-        Assert.Equal(["the Sentinels forget sentinel s3:2, sentinel s4:2, one after the other"],
-            Steps(SentinelDrainPlanner.Plan(set, Declared(sentinels: 5), Declared())));
-        Assert.IsType<SentinelSetPlan.Settled>(
-            SentinelDrainPlanner.Plan(forgotten, Declared(sentinels: 5), Declared()));
+        Assert.Equal(["RI3541"], Refusals(SentinelDrainPlanner.Plan(Running(sentinels: 7), seven, Declared())));
+        Assert.IsType<SentinelSetPlan.Settled>(SentinelDrainPlanner.Plan(Running(sentinels: 7), seven, five));
+        Assert.Equal(["RI3540"], Waits(SentinelDrainPlanner.Plan(oneIsDown, five, Declared())));
     }
 
     [Fact]

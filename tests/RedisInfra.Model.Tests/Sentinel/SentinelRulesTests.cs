@@ -31,7 +31,6 @@ public class SentinelRulesTests
         Assert.Contains("RI3504", Codes(SentinelHealth.Check(two)));
         Assert.Contains("RI3503", Codes(SentinelHealth.Check(split)));
         Assert.Contains("RI3503", Codes(HandoverRules.Refusals(split)));
-        Assert.Contains("RI3503", Codes(PruneRules.Refusals(split)));
     }
 
     [Fact]
@@ -47,41 +46,17 @@ public class SentinelRulesTests
     }
 
     [Fact]
-    public void Prune_ASentinelIsGone_IsStaleOnlyWhenItIsDownForAll()
+    public void Find_ASentinelIsGone_IsStaleOnlyWhenItIsDownForAll()
     {
         var gone = Gone(downFor: 2);
         var cutOff = Gone(downFor: 1);
 
-        var stale = Assert.Single(PruneRules.Stale(gone));
+        var stale = Assert.Single(StaleInstances.Find(gone));
         Assert.Equal(("s2:2", true), (stale.Endpoint, stale.IsSentinel));
         Assert.Equal("s0:2 s1:2", string.Join(" ", stale.KnownBy));
         Assert.Contains("RI3507", Codes(SentinelHealth.Check(gone)));
-        Assert.Empty(PruneRules.Refusals(gone));
-        Assert.Empty(PruneRules.Stale(cutOff));
-        Assert.Contains("RI3522", Codes(PruneRules.Refusals(cutOff)));
-    }
-
-    [Fact]
-    public void Prune_QuorumAboveWhoIsLeft_IsRefused()
-    {
-        var set = Gone(downFor: 2);
-        var high = set with { Sentinels = [.. set.Sentinels.Select(one => one with { Quorum = 3 })] };
-
-        Assert.Contains("RI3523", Codes(PruneRules.Refusals(high)));
-    }
-
-    [Fact]
-    public void IsWhole_AfterAReset_NeedsAllOthersAndAllReplicasAndNoneThatIsGone()
-    {
-        var before = Gone(downFor: 2);
-        var stale = PruneRules.Stale(before);
-        var whole = before.Sentinels[0] with { Sentinels = [Known(1)] };
-
-        Assert.True(PruneRules.IsWhole(before, whole, stale));
-        Assert.False(PruneRules.IsWhole(before, before.Sentinels[0], stale));
-        Assert.False(PruneRules.IsWhole(before, whole with { Sentinels = [] }, stale));
-        Assert.False(PruneRules.IsWhole(before, whole with { Replicas = [whole.Replicas[0]] }, stale));
-        Assert.False(PruneRules.IsWhole(before, whole with { Master = "a:1" }, stale));
+        Assert.Empty(StaleInstances.Find(cutOff));
+        Assert.Contains("RI3501", Codes(SentinelHealth.Check(cutOff)));
     }
 
     private static ObservedSet Gone(int downFor)

@@ -35,35 +35,29 @@ public class SentinelSetPlannerTests
     }
 
     [Fact]
-    public void Plan_AllAreNew_TheFirstIsTheMasterAndAllWatchIt() => Assert.Equal(
-    [
-        "d1:1 becomes a replica of d0:1", "d2:1 becomes a replica of d0:1",
-        "s0:2 starts watching d0:1, quorum 2", "s0:2: down-after-milliseconds 5000",
-        "s1:2 starts watching d0:1, quorum 2", "s1:2: down-after-milliseconds 5000",
-        "s2:2 starts watching d0:1, quorum 2", "s2:2: down-after-milliseconds 5000",
-    ], Steps(Plan(Fresh(0, 0, 0), Declared() with { DownAfterMs = 5000 })));
+    public void Plan_NobodyWatches_WaitsForTheAgents()
+    {
+        Assert.Equal(["RI3502", "RI3502", "RI3502"], Waits(Plan(Fresh(0, 0, 0))));
+        Assert.Equal(["RI3502", "RI3502", "RI3502"], Waits(Plan(Fresh(0, 7, 0))));
+    }
 
     [Fact]
-    public void Plan_NobodyWatchesAndOneHasKeys_IsTheMaster()
-    {
-        Assert.Contains("d0:1 becomes a replica of d1:1", Steps(Plan(Fresh(0, 7, 0))));
-        Assert.Equal(["RI3534"], Refusals(Plan(Fresh(3, 7, 0))));
-    }
+    public void Plan_TwoMastersHaveKeys_Refused() => Assert.Equal(["RI3534"], Refusals(Plan(Fresh(3, 7, 0))));
 
     /// <summary>A restarted master without data must not get its replicas back.</summary>
     [Fact]
-    public void Plan_ReplicasHaveKeysAndTheirMasterNone_Refused()
+    public void Plan_ReplicasHaveKeysAndTheirMasterNone_TakesNoStep()
     {
         var set = Fresh(0, 0, 0).With(Follower(1, 0) with { IsLinkUp = false, ReplicationId = "old" });
 
-        Assert.Equal(["RI3542"], Refusals(Plan(set)));
+        Assert.IsType<SentinelSetPlan.NotReady>(Plan(set));
     }
 
     [Fact]
     public void Plan_NobodyWatchesAndNotAllAnswer_Waits()
     {
-        Assert.Equal(["RI3540"], Waits(Plan(Fresh(0, 0, 0).With(new ObservedServer("d2:1") { Problem = "no" }))));
-        Assert.Equal(["RI3540"], Waits(Plan(Fresh(0, 0, 0).With(Master(2) with { IsLoading = true }))));
+        Assert.Contains("RI3540", Waits(Plan(Fresh(0, 0, 0).With(new ObservedServer("d2:1") { Problem = "no" }))));
+        Assert.Contains("RI3540", Waits(Plan(Fresh(0, 0, 0).With(Master(2) with { IsLoading = true }))));
     }
 
     [Fact]
@@ -85,15 +79,14 @@ public class SentinelSetPlannerTests
     }
 
     [Fact]
-    public void Plan_Grown_NewOnesJoinAndTheQuorumRisesWhenAllAreThere()
+    public void Plan_Grown_WaitsForTheNewOnesAndTheQuorumRisesWhenAllAreThere()
     {
         var declared = Declared(members: 4, sentinels: 5, quorum: 3);
         var set = Running().With(Master(3) with { ReplicationId = "own" })
             .With(new ObservedSentinel("s3:2") { Id = "s3" });
         var all = set.With(new ObservedSentinel("s4:2") { Id = "s4" });
 
-        Assert.Equal(["d3:1 becomes a replica of d0:1", "s3:2 starts watching d0:1, quorum 3"],
-            Steps(Plan(set, declared)));
+        Assert.Contains("RI3540", Waits(Plan(set, declared)));
         Assert.Contains("s0:2: quorum 2 -> 3", Steps(Plan(all, declared)));
         Assert.Equal(["RI3534"], Refusals(Plan(set.With(Master(3, keys: 1)), declared)));
     }
@@ -117,23 +110,40 @@ public class SentinelSetPlannerTests
     }
 
     [Fact]
-    public void Plan_SomeAreGone_AreForgottenOnceTheyAreDownForAll()
+    public void Plan_SentinelsAreGone_WaitsUntilTheAgentsHaveForgottenThem()
     {
-        var down = Running(members: 4, sentinels: 5).Each(one => one with
+        var set = WithoutReplica3(sentinels: 4).With(new ObservedSentinel("s3:2") { Problem = "no" });
+        set = set.Each(sentinel => sentinel with
         {
-            Sentinels = [.. one.Sentinels.Select(other => Down(other, "s3", "s4"))],
-            Replicas = [.. one.Replicas.Select(other => Down(other, "d3"))],
-        });
-        down = down.With(new ObservedSentinel("s3:2") { Problem = "no" })
-            .With(new ObservedSentinel("s4:2") { Problem = "no" }).With(new ObservedServer("d3:1") { Problem = "no" });
-        var notYet = down.Each(one => one with
-        {
-            Sentinels = [.. one.Sentinels.Select(other => other with { Flags = ["sentinel"] })],
+            Sentinels = [.. sentinel.Sentinels.Select(other => Down(other, "s3"))],
         });
 
-        Assert.Equal(["the Sentinels forget sentinel s3:2, sentinel s4:2, replica d3:1, one after the other"],
-            Steps(Plan(down)));
-        Assert.Contains("RI3522", Waits(Plan(notYet)));
+        Assert.Equal(["RI3507", "RI3509"], Waits(Plan(set)));
+    }
+
+    [Fact]
+    public void Plan_AReplicaIsGone_ResetsTheNextSentinelOnlyWhenTheLastHasRecovered()
+    {
+        var set = WithoutReplica3();
+        var reset = set.Sentinels[0] with { Sentinels = [], Replicas = [] };
+        var withoutReplicas = reset with { Sentinels = [SetWorld.Sentinel(1), SetWorld.Sentinel(2)] };
+        var withoutSentinels = reset with { Replicas = [Replica(1), Replica(2)] };
+        var recovered = Running().Sentinels[0];
+
+        Assert.Equal(["s0:2 forgets the replicas that are gone"], Steps(Plan(set)));
+        Assert.Contains("RI3546", Waits(Plan(set.With(withoutReplicas))));
+        Assert.Contains("RI3508", Waits(Plan(set.With(withoutSentinels))));
+        Assert.Equal(["s1:2 forgets the replicas that are gone"], Steps(Plan(set.With(recovered))));
+    }
+
+    [Fact]
+    public void Plan_AReplicaIsUnreachable_IsKeptWhileItIsDeclaredOrASentinelReachesIt()
+    {
+        var set = WithoutReplica3();
+        var reachedByOne = set.With(Running(members: 4).Sentinels[1]);
+
+        Assert.Contains("RI3540", Waits(Plan(set, Declared(members: 4))));
+        Assert.Equal(["RI3513"], Waits(Plan(reachedByOne)));
     }
 
     [Fact]
@@ -180,26 +190,10 @@ public class SentinelSetPlannerTests
         Assert.Contains("RI3504", Waits(Plan(Running().With(Master(1, keys: 9)))));
 
     [Fact]
-    public void Plan_ASentinelCannotSignIn_IsGivenThePassword()
+    public void Plan_AReplicaIsGoneAndTheMasterIsDisconnected_ForgetsNobodyYet()
     {
-        var cut = Running().Each(one => one with { MasterFlags = ["s_down", "master", "disconnected"] });
+        var set = WithoutReplica3().Each(sentinel => sentinel with { MasterFlags = ["master", "disconnected"] });
 
-        Assert.Contains("s0:2 gets the password of the servers",
-            Steps(Plan(cut, Declared() with { SignsIn = true })));
-        Assert.Contains("RI3512", Waits(Plan(cut)));
-    }
-
-    [Fact]
-    public void Plan_SomeAreGoneAndASentinelIsCutOff_ForgetsNobodyYet()
-    {
-        var set = Running(members: 4).With(new ObservedServer("d3:1") { Problem = "no" }).Each(one => one with
-        {
-            MasterFlags = ["master", "disconnected"],
-            Replicas = [.. one.Replicas.Select(other => Down(other, "d3"))],
-        });
-
-        Assert.All(Assert.IsType<SentinelSetPlan.Steps>(Plan(set, Declared() with { SignsIn = true })).All,
-            step => Assert.IsType<SentinelSetStep.SignIn>(step));
         Assert.Contains("RI3512", Waits(Plan(set)));
     }
 
@@ -220,6 +214,11 @@ public class SentinelSetPlannerTests
         Assert.Equal(["RI3531"], Refusals(Plan(Running(), Declared() with { MinReplicas = 3 })));
         Assert.IsType<SentinelSetPlan.Steps>(Plan(Running(), Declared() with { MinReplicas = 2 }));
     }
+
+    /// <summary>A set whose fourth member is gone, and is down for every Sentinel.</summary>
+    private static ObservedSet WithoutReplica3(int sentinels = 3) =>
+        Running(members: 4, sentinels).With(new ObservedServer("d3:1") { Problem = "no" })
+            .Each(sentinel => sentinel with { Replicas = [.. sentinel.Replicas.Select(other => Down(other, "d3"))] });
 
     private static KnownInstance Down(KnownInstance one, params string[] ids) =>
         ids.Contains(one.Id) ? one with { Flags = [.. one.Flags, "s_down"] } : one;

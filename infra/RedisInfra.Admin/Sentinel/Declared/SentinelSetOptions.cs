@@ -2,15 +2,9 @@ using RedisInfra.Model.Sentinel.Declared;
 
 namespace RedisInfra.Admin.Sentinel.Declared;
 
-/// <summary>Options for forming or changing a declared set.</summary>
+/// <summary>Options for draining or verifying a declared set.</summary>
 public sealed record SentinelSetOptions
 {
-    /// <summary>The user that Sentinels use for servers; null for the default user.</summary>
-    public string? WatchUser { get; init; }
-
-    /// <summary>The password for it; null for none.</summary>
-    public string? WatchPassword { get; init; }
-
     /// <summary>The time limit for waiting for Sentinel or a pod. 2 min by default.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
 

@@ -4,7 +4,7 @@ using RedisInfra.Model.Sentinel.Declared;
 
 namespace RedisInfra.Admin.Sentinel.Declared;
 
-/// <summary>The result of forming or changing a set.</summary>
+/// <summary>The result of draining or verifying a set.</summary>
 /// <param name="Seen">The last observation.</param>
 /// <param name="Done">The steps that were taken.</param>
 /// <param name="Elapsed">The duration.</param>

@@ -72,18 +72,9 @@ public sealed class SentinelSetRunner(
     private async Task<bool> DoAsync(
         ObservedSet seen, ImmutableArray<SentinelSetStep> steps, CancellationToken cancellationToken)
     {
-        var (any, isNew) = (false, false);
+        var isNew = false;
         foreach (var step in steps)
         {
-            // A new login disconnects the Sentinel for a moment, so repeating it would never end.
-            if (step is SentinelSetStep.SignIn && _done.Contains(step))
-                continue;
-            if (step is SentinelSetStep.Forget && any
-                && steps.Any(one => one is not (SentinelSetStep.Retire or SentinelSetStep.Forget)))
-            {
-                return isNew;
-            }
-
             options.Step(step);
             try
             {
@@ -96,8 +87,7 @@ public sealed class SentinelSetRunner(
             }
             isNew |= !_done.Contains(step);
             _done.Add(step);
-            any = true;
-            if (step is SentinelSetStep.Heard or SentinelSetStep.HandOver or SentinelSetStep.Forget)
+            if (step is SentinelSetStep.Heard or SentinelSetStep.HandOver)
                 break;
         }
         return isNew;

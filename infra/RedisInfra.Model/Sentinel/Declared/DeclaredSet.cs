@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Sentinel.Declared;
 
 /// <summary>A declared set: servers, the Sentinels that watch them, and their settings.</summary>
 /// <param name="MasterName">The Sentinels' name for the master.</param>
-/// <param name="Members">The servers; the first becomes the master if the set has no keys.</param>
+/// <param name="Members">The servers.</param>
 /// <param name="Sentinels">The Sentinels.</param>
 /// <param name="Quorum">Number of Sentinels that must agree that the master is down.</param>
 public sealed record DeclaredSet(
@@ -27,9 +27,6 @@ public sealed record DeclaredSet(
 
     /// <summary>Longest lag in seconds with which a replica still counts; null for no change.</summary>
     public int? MinReplicasMaxLagSeconds { get; init; }
-
-    /// <summary>Whether Sentinels use a password for the servers.</summary>
-    public bool SignsIn { get; init; }
 
     /// <summary>The name of the set in messages.</summary>
     public string Where => $"Sentinel set \"{MasterName}\"";

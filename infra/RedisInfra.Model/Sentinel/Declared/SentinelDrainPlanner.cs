@@ -5,8 +5,8 @@ using RedisInfra.Model.Servers;
 namespace RedisInfra.Model.Sentinel.Declared;
 
 /// <summary>
-/// Plans the steps before pods are removed: leaving servers can't be promoted any more, a leaving master hands over,
-/// and leaving Sentinels stop watching and are forgotten, while the staying ones always keep the majority.
+/// Plans the steps before pods are removed: leaving servers can't be promoted any more, and a leaving master hands
+/// over. Leaving Sentinels need no step: when they are gone, the agents make the others forget them.
 /// </summary>
 public static class SentinelDrainPlanner
 {
@@ -29,18 +29,25 @@ public static class SentinelDrainPlanner
             return new SentinelSetPlan.NotReady([new Diagnostic("RI3540", declared.Where,
                 "none of its Sentinels answers", "the present master isn't known", "Start them")]);
         }
-        var unclear = SentinelHealth.Check(seen).Where(one => SentinelHealth.IsUnclear(one.Code)
-            && !(one.Code == "RI3502" && sentinels.Any(gone => one.Where == $"sentinel {gone.Endpoint}")))
+        var unclear = SentinelHealth.Check(seen).Where(finding => SentinelHealth.IsUnclear(finding.Code))
             .ToImmutableArray();
         if (seen.Master is not { } master || !unclear.IsEmpty)
             return new SentinelSetPlan.NotReady(unclear);
+        var staying = view.Watching.Count();
+        if (!sentinels.IsEmpty && staying < Majority(before))
+        {
+            return new SentinelSetPlan.NotReady([new Diagnostic("RI3540", declared.Where,
+                $"only {staying} of its staying Sentinels answer",
+                $"a failover needs {Majority(before)} until the leaving ones are forgotten",
+                "Check their pods, and run up again")]);
+        }
         if (view.IsLeaving(master.Endpoint) && !view.Members.Any(one => CanTakeOver(view, one, master)))
         {
             return new SentinelSetPlan.Refused([new Diagnostic("RI3537", declared.Where,
                 $"its master {master.Endpoint} leaves, and no staying replica is connected to it",
                 "no server could take over its keys", "Start a replica, and run up again")]);
         }
-        ImmutableArray<SentinelSetStep> steps = [.. Servers(view, master), .. Sentinels(view, sentinels)];
+        ImmutableArray<SentinelSetStep> steps = [.. Steps(view, master)];
         return steps.IsEmpty ? new SentinelSetPlan.Settled() : new SentinelSetPlan.Steps(steps);
     }
 
@@ -66,12 +73,21 @@ public static class SentinelDrainPlanner
                 "no failover could start before the new ones run",
                 "Declare old and new ones, run up, and then remove the old ones");
         }
+        else if (sentinels < Majority(before))
+        {
+            yield return new Diagnostic("RI3541", declared.Where,
+                $"{sentinels} of its {before.Sentinels.Length} Sentinels would stay",
+                $"a failover needs {Majority(before)} until the leaving ones are forgotten",
+                $"Remove them in steps: keep at least {Majority(before)}, run up, and then remove more");
+        }
     }
+
+    private static int Majority(DeclaredSet set) => (set.Sentinels.Length / 2) + 1;
 
     private static bool CanTakeOver(SentinelSetView view, ObservedServer one, ObservedServer master) =>
         one is { IsMaster: false, IsLinkUp: true, Priority: > 0 } && view.Follows(one, master);
 
-    private static IEnumerable<SentinelSetStep> Servers(SentinelSetView view, ObservedServer master)
+    private static IEnumerable<SentinelSetStep> Steps(SentinelSetView view, ObservedServer master)
     {
         var seen = view.Seen;
         // Settings that fewer members can't fulfil are lowered before members leave.
@@ -98,40 +114,4 @@ public static class SentinelDrainPlanner
         if (view.IsLeaving(master.Endpoint))
             yield return new SentinelSetStep.HandOver(master.Endpoint);
     }
-
-    /// <summary>
-    /// Removes Sentinels in groups, each so small that the others are a majority of all known Sentinels.
-    /// </summary>
-    private static IEnumerable<SentinelSetStep> Sentinels(SentinelSetView view, ImmutableArray<DeclaredMember> leaving)
-    {
-        var ids = view.LeavingSentinels.ToDictionary(one => one.Endpoint, one => one.Id);
-        var watching = view.LeavingSentinels.Where(one => one.IsWatching).Select(one => one.Endpoint)
-            .Where(endpoint => leaving.Any(one => one.Endpoint == endpoint)).ToList();
-        var staying = view.Watching.Count();
-        // A Sentinel that stopped watching in an interrupted run still counts until it is forgotten.
-        var gone = Known(view, [.. ids.Where(one => !watching.Contains(one.Key)).Select(one => one.Value)]);
-        if (!gone.IsEmpty)
-            yield return new SentinelSetStep.Forget(gone);
-        while (watching.Count > 0)
-        {
-            var count = staying + watching.Count;
-            var most = Math.Max(1, ((count + 1) / 2) - 1);
-            var now = watching.Take(most).ToList();
-            watching.RemoveRange(0, now.Count);
-            foreach (var endpoint in now)
-                yield return new SentinelSetStep.Retire(endpoint);
-            yield return new SentinelSetStep.Forget(Known(view, [.. now.Select(endpoint => ids[endpoint])]));
-        }
-    }
-
-    private static ImmutableArray<StaleInstance> Known(SentinelSetView view, ImmutableHashSet<string> ids) =>
-    [
-        .. from one in view.Seen.Watching
-           where !ids.Contains(one.Id)
-           from other in one.Sentinels
-           where ids.Contains(other.Id)
-           group one.Endpoint by other.Endpoint into same
-           orderby same.Key
-           select new StaleInstance(same.Key, true, [.. same]),
-    ];
 }

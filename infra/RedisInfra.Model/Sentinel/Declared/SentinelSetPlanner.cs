@@ -4,7 +4,11 @@ using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Sentinel.Declared;
 
-/// <summary>Plans the steps that form a declared set or correct differences; usually there are none.</summary>
+/// <summary>
+/// Verifies a set against its declaration. The agents form the set and assign all roles, so this mostly waits for them.
+/// It only plans what no agent does: reverting settings that a drain or a person has changed, and making Sentinels
+/// forget removed replicas.
+/// </summary>
 public static class SentinelSetPlanner
 {
     private const string Priority = "replica-priority";
@@ -27,67 +31,57 @@ public static class SentinelSetPlanner
         if (!refused.IsEmpty)
             return new SentinelSetPlan.Refused(refused);
         var missing = Missing(seen, declared).ToImmutableArray();
-        if (seen.Watching.Any())
-            return Settle(view, missing);
-        return missing.IsEmpty ? FormRules.Plan(view) : new SentinelSetPlan.NotReady(missing);
+        if (seen.Master is not { } master)
+            return new SentinelSetPlan.NotReady([.. missing, .. SentinelHealth.Check(seen).Where(IsError)]);
+
+        ImmutableArray<SentinelSetStep> settings =
+            [.. SentinelSettings(view, isComplete: missing.IsEmpty), .. ServerSettings(view)];
+        if (!settings.IsEmpty)
+            return new SentinelSetPlan.Steps(settings);
+
+        var pending = missing.AddRange(Unsettled(view, master));
+        if (pending.IsEmpty)
+            return new SentinelSetPlan.Settled();
+        if (pending.Any(finding => finding.Code != SentinelHealth.StaleReplica))
+            return new SentinelSetPlan.NotReady(pending);
+
+        // A Sentinel that was reset can't fail over until it knows all others and all replicas again. Until then the
+        // set has other findings, so only one Sentinel is reset at a time.
+        var sentinel = StaleInstances.Find(seen)[0].KnownBy[0];
+        return new SentinelSetPlan.Steps([new SentinelSetStep.ForgetReplicas(sentinel)]);
     }
 
-    /// <summary>Steps for options of servers and Sentinels that differ from the declaration.</summary>
-    internal static IEnumerable<SentinelSetStep> Options(SentinelSetView view, bool isWhole)
+    private static IEnumerable<SentinelSetStep> SentinelSettings(SentinelSetView view, bool isComplete)
     {
-        foreach (var one in view.Watching)
+        foreach (var sentinel in view.Watching)
         {
             foreach (var (option, value) in view.Declared.SentinelOptions)
             {
-                var was = one.Settings.GetValueOrDefault(option, "");
+                var current = sentinel.Settings.GetValueOrDefault(option, "");
                 // A higher quorum is set only when the new Sentinels are there to reach it.
-                var waits = option == "quorum" && !isWhole && view.Declared.Quorum > one.Quorum;
-                if (was != value && !waits)
-                    yield return new SentinelSetStep.Set(one.Endpoint, option, value, was);
+                var isTooEarly = option == "quorum" && !isComplete && view.Declared.Quorum > sentinel.Quorum;
+                if (current != value && !isTooEarly)
+                    yield return new SentinelSetStep.Set(sentinel.Endpoint, option, value, current);
             }
         }
-        foreach (var step in ServerOptions(view))
-            yield return step;
     }
 
-    /// <summary>
-    /// Steps for options of servers. A cancelled drain leaves a priority of 0, which is reset. A replica without a link
-    /// keeps it: it may be empty, and Sentinels must not promote it.
-    /// </summary>
-    internal static IEnumerable<SentinelSetStep> ServerOptions(SentinelSetView view) =>
-        from one in view.Members
-        from option in view.Declared.ServerOptions.Append((Option: Priority, Value: "100"))
-        let was = one.Settings.GetValueOrDefault(option.Option, "")
-        where option.Option == Priority ? was == "0" && (one.IsMaster || one.IsLinkUp)
-            : was.Length > 0 && was != option.Value
-        select (SentinelSetStep)new SentinelSetStep.Configure(one.Endpoint, option.Option, option.Value, was);
-
-    private static SentinelSetPlan Settle(SentinelSetView view, ImmutableArray<Diagnostic> missing)
+    private static IEnumerable<SentinelSetStep> ServerSettings(SentinelSetView view)
     {
-        var seen = view.Seen;
-        if (seen.Master is not { } master)
-            return new SentinelSetPlan.NotReady([.. missing, .. SentinelHealth.Check(seen).Where(IsError)]);
-        var at = seen.Watching.First().Master;
-        var steps = ImmutableArray.CreateBuilder<SentinelSetStep>();
-        // A server that no Sentinel knows has just been started alone; one with keys was refused before.
-        steps.AddRange(view.Members.Where(one => one.IsMaster && one.RunId != master.RunId && one.Keys == 0
-            && !one.IsLoading && !view.IsKnown(one)).Select(one => new SentinelSetStep.Follow(one.Endpoint, at)));
-        foreach (var one in view.Sentinels.Where(one => !one.IsWatching))
-            steps.AddRange(FormRules.Watch(view.Declared, one.Endpoint, at));
-        if (view.Declared.SignsIn)
-            steps.AddRange(view.Watching.Where(IsCutOff).Select(one => new SentinelSetStep.SignIn(one.Endpoint)));
-        steps.AddRange(Options(view, isWhole: missing.IsEmpty));
-        var stale = PruneRules.Stale(seen);
-        var why = stale.IsEmpty ? ImmutableArray<Diagnostic>.Empty : PruneRules.Refusals(seen);
-        if (steps.Count == 0 && !why.IsEmpty)
-            return new SentinelSetPlan.NotReady([.. missing, .. why]);
-        // Also beside other steps: a Sentinel that has just got its password is disconnected for a moment.
-        if (!stale.IsEmpty && why.IsEmpty)
-            steps.Add(new SentinelSetStep.Forget(stale));
-        if (steps.Count > 0)
-            return new SentinelSetPlan.Steps(steps.ToImmutable());
-        var left = missing.AddRange(Unsettled(view, master));
-        return left.IsEmpty ? new SentinelSetPlan.Settled() : new SentinelSetPlan.NotReady(left);
+        foreach (var member in view.Members)
+        {
+            foreach (var (option, value) in view.Declared.ServerOptions)
+            {
+                var current = member.Settings.GetValueOrDefault(option, "");
+                if (current.Length > 0 && current != value)
+                    yield return new SentinelSetStep.Configure(member.Endpoint, option, value, current);
+            }
+
+            // A cancelled drain leaves a priority of 0. A replica without a link keeps it, because it may be empty.
+            var hasTheData = member.IsMaster || member.IsLinkUp;
+            if (hasTheData && member.Settings.GetValueOrDefault(Priority) == "0")
+                yield return new SentinelSetStep.Configure(member.Endpoint, Priority, "100", "0");
+        }
     }
 
     private static IEnumerable<Diagnostic> Missing(ObservedSet seen, DeclaredSet declared)
@@ -135,13 +129,6 @@ public static class SentinelSetPlanner
             }
         }
     }
-
-    /// <summary>
-    /// Whether a Sentinel can't connect to a master that answers here. It gets the password again; other causes aren't
-    /// corrected.
-    /// </summary>
-    private static bool IsCutOff(ObservedSentinel one) =>
-        one.MasterFlags.Contains("disconnected") || one.MasterFlags.Contains("s_down");
 
     private static bool IsError(Diagnostic found) => found.Severity == Severity.Error;
 }

@@ -9,21 +9,6 @@ public abstract record SentinelSetStep
     {
     }
 
-    /// <summary>Make a server without keys a replica.</summary>
-    /// <param name="Server">The server: "host:port".</param>
-    /// <param name="Master">Its new master: "host:port".</param>
-    public sealed record Follow(string Server, string Master) : SentinelSetStep;
-
-    /// <summary>Make a Sentinel watch the master.</summary>
-    /// <param name="Sentinel">The Sentinel: "host:port".</param>
-    /// <param name="Master">The master: "host:port".</param>
-    /// <param name="Quorum">Number of Sentinels that must agree.</param>
-    public sealed record Monitor(string Sentinel, string Master, int Quorum) : SentinelSetStep;
-
-    /// <summary>Give a Sentinel the password for the servers.</summary>
-    /// <param name="Sentinel">The Sentinel: "host:port".</param>
-    public sealed record SignIn(string Sentinel) : SentinelSetStep;
-
     /// <summary>Set an option of a Sentinel.</summary>
     /// <param name="Sentinel">The Sentinel: "host:port".</param>
     /// <param name="Option">The option, named as in SENTINEL SET.</param>
@@ -46,11 +31,10 @@ public abstract record SentinelSetStep
     /// <param name="Master">The master: "host:port".</param>
     public sealed record HandOver(string Master) : SentinelSetStep;
 
-    /// <summary>Make a leaving Sentinel stop watching the master.</summary>
+    /// <summary>
+    /// Make a Sentinel forget the replicas that are gone, with SENTINEL RESET. Its agent only does that for Sentinels
+    /// that are gone.
+    /// </summary>
     /// <param name="Sentinel">The Sentinel: "host:port".</param>
-    public sealed record Retire(string Sentinel) : SentinelSetStep;
-
-    /// <summary>Make the Sentinels forget instances that are gone, one Sentinel after the other.</summary>
-    /// <param name="Gone">The instances.</param>
-    public sealed record Forget(ImmutableArray<StaleInstance> Gone) : SentinelSetStep;
+    public sealed record ForgetReplicas(string Sentinel) : SentinelSetStep;
 }

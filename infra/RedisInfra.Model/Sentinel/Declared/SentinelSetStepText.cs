@@ -12,19 +12,13 @@ public static class SentinelSetStepText
     /// <param name="names">Returns the name for an address, or the address if it has none.</param>
     public static string Of(SentinelSetStep step, Func<string, string> names) => step switch
     {
-        SentinelSetStep.Follow one => $"{names(one.Server)} becomes a replica of {names(one.Master)}",
-        SentinelSetStep.Monitor one =>
-            $"{names(one.Sentinel)} starts watching {names(one.Master)}, quorum {one.Quorum}",
-        SentinelSetStep.SignIn one => $"{names(one.Sentinel)} gets the password of the servers",
         SentinelSetStep.Set one => $"{names(one.Sentinel)}: {one.Option} {Change(one.Was, one.Value)}",
         SentinelSetStep.Configure one => $"{names(one.Server)}: {one.Option} {Change(one.Was, one.Value)}",
         SentinelSetStep.Heard one => $"all Sentinels learn that {Names(one.Servers.Select(names))} "
             + "must not be promoted",
         SentinelSetStep.HandOver one =>
             $"{names(one.Master)} hands its role over to a staying replica, with writes paused",
-        SentinelSetStep.Retire one => $"{names(one.Sentinel)} stops watching",
-        SentinelSetStep.Forget one => $"the Sentinels forget {Names(one.Gone.Select(gone => gone.ToString()))}, "
-            + "one after the other",
+        SentinelSetStep.ForgetReplicas forget => $"{names(forget.Sentinel)} forgets the replicas that are gone",
         _ => step.ToString(),
     };
 

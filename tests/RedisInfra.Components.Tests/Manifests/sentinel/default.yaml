@@ -632,8 +632,6 @@ sentinels:
 - {name: cache-sentinel-1, host: cache-sentinel-1.cache-sentinels.default.svc.cluster.local, port: 26379}
 - {name: cache-sentinel-2, host: cache-sentinel-2.cache-sentinels.default.svc.cluster.local, port: 26379}
 username: redisinfra-provider
-watchPassword: e61cb5c178866c284b11040b953dc6e869c2402203803e6b521183e65e4b6991
-watchUsername: redisinfra-sentinel
 workloads: []
 ---
 # SentinelTopology cache-topology
@@ -661,8 +659,6 @@ sentinels:
 - {name: cache-sentinel-1, host: cache-sentinel-1.cache-sentinels.default.svc.cluster.local, port: 26379}
 - {name: cache-sentinel-2, host: cache-sentinel-2.cache-sentinels.default.svc.cluster.local, port: 26379}
 username: redisinfra-provider
-watchPassword: e61cb5c178866c284b11040b953dc6e869c2402203803e6b521183e65e4b6991
-watchUsername: redisinfra-sentinel
 workloads: [cache@(digest), cache-sentinel@(digest)]
 ---
 # Service cache-nodes

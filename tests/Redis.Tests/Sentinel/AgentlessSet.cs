@@ -8,20 +8,20 @@ using RedisInfra.Model.Sentinel;
 
 namespace Redis.Tests.Sentinel;
 
-/// <summary>Servers and Sentinels on loopback that know nothing of one another yet.</summary>
-public sealed class LooseServers : IAsyncDisposable
+/// <summary>Servers and Sentinels on loopback that start with the first server as their master.</summary>
+public sealed class AgentlessSet : IAsyncDisposable
 {
     public const string Name = "cache";
     public const string Password = "for-this-test";
     public const string SentinelPassword = "for-these-sentinels";
 
-    public string Folder { get; } = ServerFolder.Create("redisinfra-loose-");
+    public string Folder { get; } = ServerFolder.Create("redisinfra-set-");
     private readonly ClusterConnections _servers =
         new(new DirectConnector(), new ClusterAccess { Password = Password });
     private readonly ClusterConnections _sentinels =
         new(new DirectConnector(), new ClusterAccess { Password = SentinelPassword });
 
-    public LooseServers() => Nodes = new SentinelNodes(_servers, _sentinels);
+    public AgentlessSet() => Nodes = new SentinelNodes(_servers, _sentinels);
 
     public SentinelNodes Nodes { get; }
 
@@ -31,14 +31,10 @@ public sealed class LooseServers : IAsyncDisposable
 
     public async Task StartAsync(int servers, int sentinels, CancellationToken cancellationToken)
     {
-        var desired = new List<RedisServer>();
         for (var i = 0; i < servers; i++)
         {
-            var port = FreePorts.Next();
-            desired.Add(RedisServer.Start(Path.Combine(Folder, $"{port}"), port, "--port", $"{port}", "--bind",
-                "127.0.0.1", "--save", "", "--logfile", "log", "--repl-diskless-sync-delay", "0", "--requirepass",
-                Password, "--masterauth", Password));
-            Servers.Add(desired[^1]);
+            string[] role = Servers.Count == 0 ? [] : ["--replicaof", "127.0.0.1", $"{Servers[0].Port}"];
+            await StartServerAsync(role, cancellationToken);
         }
         for (var i = 0; i < sentinels; i++)
         {
@@ -50,14 +46,30 @@ public sealed class LooseServers : IAsyncDisposable
                 logfile log
                 requirepass {SentinelPassword}
                 sentinel sentinel-pass {SentinelPassword}
+                sentinel monitor {Name} 127.0.0.1 {Servers[0].Port} 2
+                sentinel auth-pass {Name} {Password}
 
                 """, cancellationToken);
-            desired.Add(RedisServer.Start(folder, port, "sentinel.conf", "--sentinel"));
-            Sentinels.Add(desired[^1]);
+            Sentinels.Add(RedisServer.Start(folder, port, "sentinel.conf", "--sentinel"));
+            await Sentinels[^1].WaitUntilListeningAsync(cancellationToken);
         }
-        foreach (var server in desired)
-            await server.WaitUntilListeningAsync(cancellationToken);
     }
+
+    /// <summary>Without arguments for its role, the server is a master that no Sentinel knows.</summary>
+    public async Task StartServerAsync(string[] role, CancellationToken cancellationToken)
+    {
+        var port = FreePorts.Next();
+        string[] arguments =
+        [
+            "--port", $"{port}", "--bind", "127.0.0.1", "--save", "", "--logfile", "log",
+            "--repl-diskless-sync-delay", "0", "--requirepass", Password, "--masterauth", Password, .. role,
+        ];
+        Servers.Add(RedisServer.Start(Path.Combine(Folder, $"{port}"), port, arguments));
+        await Servers[^1].WaitUntilListeningAsync(cancellationToken);
+    }
+
+    public Task AskSentinelAsync(int index, CancellationToken cancellationToken, params string[] words) =>
+        Nodes.AskSentinelAsync(At(Sentinels[index]), cancellationToken, ["SENTINEL", .. words]);
 
     public static string At(RedisServer server) => $"127.0.0.1:{server.Port}";
 

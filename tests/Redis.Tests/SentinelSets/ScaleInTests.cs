@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using Redis.Tests.Agents;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Sentinel;
+using RedisInfra.Admin.Sentinel.Declared;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Sentinel.Declared;
+
+namespace Redis.Tests.SentinelSets;
+
+/// <summary>The provider's drain and verification, together with the real agents.</summary>
+public sealed class ScaleInTests : SetTest
+{
+    /// <summary>If Sentinels leave, the agents reset the others. If only a member leaves, the provider does.</summary>
+    [Theory]
+    [InlineData(3)]
+    [InlineData(5)]
+    public async Task ScaleIn_TheMasterLeavesAndThreeSentinelsStay_KeepsAllKeysAndForgetsTheRest(int sentinelsBefore)
+    {
+        await Set.DisposeAsync();
+        Set = new SetServers(sentinels: sentinelsBefore);
+        var master = await FillAsync();
+        LocalPod[] members = [.. Set.Members.Except([master])];
+        LocalPod[] sentinels = [.. Set.Sentinels.Take(3)];
+        var before = Declaration(Set.Members, Set.Sentinels);
+        var after = Declaration(members, sentinels);
+        await RunAsync(before, seen => SentinelSetPlanner.Plan(seen, before, []));
+
+        Set.Declare(members, sentinels);
+        var drained = await RunAsync(before, seen => SentinelDrainPlanner.Plan(seen, before, after));
+        foreach (var pod in Set.All.Except([.. members, .. sentinels]))
+            await Set.KillAsync(pod);
+        var verified = await RunAsync(after, seen => SentinelSetPlanner.Plan(seen, after, []));
+
+        Assert.Contains(drained.Done, step => step is SentinelSetStep.HandOver);
+        Assert.Equal([1000L, 1000L], verified.Seen.Servers.Select(server => server.Keys));
+        Assert.Equal([2, 2, 2], verified.Seen.Sentinels.Select(sentinel => sentinel.Sentinels.Length));
+        Assert.Equal([1, 1, 1], verified.Seen.Sentinels.Select(sentinel => sentinel.Replicas.Length));
+    }
+
+    private async Task<SentinelSetOutcome> RunAsync(DeclaredSet set, Func<ObservedSet, SentinelSetPlan> plan)
+    {
+        var access = new ClusterAccess { Password = LocalPod.Password };
+        await using var connections = new ClusterConnections(new DirectConnector(), access);
+        var nodes = new SentinelNodes(connections, connections);
+        return await new SentinelSetRunner(nodes, ObserveAsync, plan, new SentinelSetOptions()).RunAsync(Set.Deadline);
+
+        Task<ObservedSet> ObserveAsync(CancellationToken cancellationToken) =>
+            SentinelSetReader.ReadAsync(nodes, set.MasterName, set.Members, set.Sentinels, cancellationToken);
+    }
+
+    private static DeclaredSet Declaration(IEnumerable<LocalPod> members, IEnumerable<LocalPod> sentinels) =>
+        new(SetServers.Name, Named(members, PodLayout.ServerPort), Named(sentinels, PodLayout.SentinelPort), Quorum: 2);
+
+    private static ImmutableArray<DeclaredMember> Named(IEnumerable<LocalPod> pods, int port) =>
+        [.. pods.Select(pod => new DeclaredMember(pod.Address, $"{pod.Address}:{port}"))];
+}
