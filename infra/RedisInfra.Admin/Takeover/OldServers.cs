@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Resp;
@@ -18,6 +19,9 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     private static readonly TimeSpan s_reconnecting = TimeSpan.FromMilliseconds(100);
 
     private static readonly RespCommand s_unpause = Of("CLIENT", "UNPAUSE");
+
+    /// <summary>StackExchange.Redis listens to this channel, and refreshes its topology after each message.</summary>
+    private static readonly RespCommand s_requestRefresh = Of("PUBLISH", "__Booksleeve_MasterChanged", "*");
 
     private static readonly RespCommand[] s_kill =
         [Of("CLIENT", "KILL", "TYPE", "normal"), Of("CLIENT", "KILL", "TYPE", "pubsub")];
@@ -143,6 +147,32 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             ];
             return slots is [] || await SendAsync(member.Place, [Of(["CLUSTER", "DELSLOTS", .. slots])], token) is [_];
         }
+    }
+
+    /// <summary>Asks the clients of a cluster to read the slot map from their first address again.</summary>
+    public async Task RequestRefreshAsync(IEnumerable<OldServer> members, CancellationToken cancellationToken)
+    {
+        // One member is enough, because it passes the message on to the others.
+        foreach (var member in members)
+        {
+            var unreachable = await TryAsync([member], _ => [s_requestRefresh], cancellationToken);
+            if (unreachable.Count == 0)
+                return;
+        }
+    }
+
+    /// <returns>For each member that answers, how many commands it has refused with CLUSTERDOWN so far.</returns>
+    public async Task<IReadOnlyDictionary<OldServer, long>> CountRefusalsAsync(
+        IEnumerable<OldServer> members, CancellationToken cancellationToken)
+    {
+        var counts = new ConcurrentDictionary<OldServer, long>();
+        await FailedAsync(members, async member =>
+        {
+            var replies = await SendAsync(member.Place, [Of("INFO", "errorstats")], cancellationToken);
+            counts[member] = InfoText.Parse(replies[0].Text).Errors("CLUSTERDOWN");
+            return true;
+        });
+        return counts;
     }
 
     public async ValueTask DisposeAsync()

@@ -99,6 +99,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
             silent = await SendAwayAsync(record.Old, old, token);
             await noting;
             await Task.WhenAll(record.StatefulSets.Select(name => HoldAsync(name, token)));
+            await MoveClusterClientsAsync(record.Old.Except(silent), old, token);
             await site.WriteAsync(record with { Stage = TakeoverStage.Done }, token);
         }
         catch (Exception failure)
@@ -218,6 +219,19 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         return [.. silent, .. await old.CloseAsync([.. servers.Except(silent)], token)];
     }
 
+    private async Task MoveClusterClientsAsync(
+        IEnumerable<OldServer> servers, OldServers old, CancellationToken cancellationToken)
+    {
+        var inUse = await new OldClusterClients(old, time).MoveAsync(servers, cancellationToken);
+        if (inUse.Count == 0)
+            return;
+
+        await Warn(new(
+            "RI8026", request.Target.Name, "all clients should have left the old cluster",
+            $"some still send commands to {Names(inUse)}, and get CLUSTERDOWN",
+            "Restart these clients, with the address of this deployment or of one of its aliases", Severity.Warning));
+    }
+
     private async Task HoldAsync(string statefulSet, CancellationToken token)
     {
         try
@@ -238,12 +252,13 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         await using var old = new OldServers(access, record.Fence);
         if (await old.WritableAsync(StillThere(record, access), token) is not [_, ..] restarted)
             return;
-        await old.CloseAsync(StillThere(record, access), token);
+        var unreachable = await old.CloseAsync(StillThere(record, access), token);
         await Warn(new(
             "RI8018", request.Target.Name, $"the old server {Names(restarted)} should take no writes",
             "it had lost its fence, and has it again now. Clients that name its pod may have written there",
             "Copy these writes to this deployment before you remove the old servers. "
                 + DestructiveAdvice.EmptyServer(Names(restarted), Evidence.None),
             Severity.Warning));
+        await MoveClusterClientsAsync(StillThere(record, access).Except(unreachable), old, token);
     }
 }

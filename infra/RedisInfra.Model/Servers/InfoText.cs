@@ -82,6 +82,9 @@ public sealed class InfoText
     /// <summary>The same without the calls that ended with an error.</summary>
     public long SuccessfulCalls(string command) => Calls(command) - Part(Text(CommandPrefix + command), "failed_calls");
 
+    /// <summary>How many replies have had an error code since the start, from <c>INFO errorstats</c>.</summary>
+    public long Errors(string code) => Part(Text($"errorstat_{code}"), "count");
+
     private long InAllDatabases(string name) =>
         _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, name));
 
