@@ -81,7 +81,7 @@ internal static class NodeObserver
 
         var state = InfoText.Parse(replies[1].Text);
         var info = InfoText.Parse(replies[2].Text);
-        if (info.Number("loading") != 0)
+        if (info.IsLoading)
             return new NodeView.Silent(member, SilentReason.Loading, "INFO reports loading:1");
         var isReplica = info.Text("role") == "slave";
         var isRoleKept = SavedSetting.Has(SavedSetting.Template(replies[9]));

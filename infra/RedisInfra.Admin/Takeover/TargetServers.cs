@@ -77,11 +77,17 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
 
     /// <summary>Whether they have anything that must not be deleted.</summary>
     /// <param name="isCopy">Whether the record says that their keys are copies.</param>
-    /// <param name="token">Cancels it.</param>
-    public async Task<bool> HasDataAsync(bool isCopy, CancellationToken token) =>
-        target.Servers.Any(server => server.Note != "") || (!isCopy && (target.Keys > 0
-            || (await EachAsync(master => master.ExecuteAsync(FunctionLibrary.Question, token)))
-                .Any(reply => LibrariesIn(reply).Any())));
+    /// <param name="cancellationToken">Cancels it.</param>
+    public async Task<bool> HasDataAsync(bool isCopy, CancellationToken cancellationToken)
+    {
+        var hasFinishedTakeover = target.Servers.Any(server => server.Note != "");
+        if (hasFinishedTakeover)
+            return true;
+        if (isCopy)
+            return false;
+        var masters = await EachAsync(master => ReadContentsAsync(master, cancellationToken));
+        return masters.Any(contents => contents.HasData);
+    }
 
     /// <summary>Why they may have keys that aren't copies; null if they have no keys, or only copies.</summary>
     public async Task<string?> FindDoubtAsync(IReadOnlyList<WriteCounters> expected, CancellationToken token)
@@ -179,6 +185,14 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
     /// <summary>The libraries of a server's users.</summary>
     public static IEnumerable<FunctionLibrary> LibrariesIn(RespValue reply) =>
         FunctionLibrary.Read(reply).Where(library => !ServerNote.IsNote(library.Name.Text));
+
+    /// <summary>Notes don't count: they aren't deleted, and every shard of a new pool already has one.</summary>
+    private static async Task<ServerContents> ReadContentsAsync(KeyServer master, CancellationToken cancellationToken)
+    {
+        var info = await master.InfoAsync("default", cancellationToken);
+        var libraries = await master.ExecuteAsync(FunctionLibrary.Question, cancellationToken);
+        return info.Contents with { HasFunctions = LibrariesIn(libraries).Any() };
+    }
 
     private static async Task LoadAsync(
         KeyServer master, IReadOnlyList<FunctionLibrary> libraries, CancellationToken token) =>

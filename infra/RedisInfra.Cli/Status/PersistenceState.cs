@@ -11,7 +11,7 @@ internal readonly record struct PersistenceState(bool Ok, string Text)
     /// <param name="savePoints">The directive <c>save</c>; null when it isn't known.</param>
     public static PersistenceState Of(InfoText info, string? savePoints)
     {
-        if (info.Number("loading") == 1)
+        if (info.IsLoading)
             return new(false, $"loading, {info.Text("loading_loaded_perc")} %");
         var parts = new List<string>();
         var isLogged = info.Number("aof_enabled") == 1;

@@ -37,7 +37,7 @@ public sealed record ServerReading(BackupServer Server, string Text)
     public bool AreSlotsMoving => Node?.HasOpenSlots == true || s_ofMigrations.Any(name => Info.Number(name) > 0);
 
     /// <summary>Whether it is a master that has loaded its data. In a Redis Cluster, it must have slots.</summary>
-    public bool IsMaster => Info.Text("role") == "master" && Info.Number("loading") == 0 && Node?.HasSlots != false;
+    public bool IsMaster => Info.Text("role") == "master" && !Info.IsLoading && Node?.HasSlots != false;
 
     /// <summary>Whether it is a replica that gets the writes of its master.</summary>
     public bool IsLinked => Info.Text("master_link_status") == "up";

@@ -33,8 +33,8 @@ public abstract record ServerData
             IsMaster = isMaster,
             IsLinked = info.Text("master_link_status") == "up",
             FormerReplicationId = info.Text("master_replid2"),
-            IsLoading = info.Number("loading") == 1,
-            IsEmpty = info.KeyCount == 0 && info.Number("number_of_libraries") == 0,
+            IsLoading = info.IsLoading,
+            IsEmpty = !info.Contents.HasData,
             IsLogged = hasAof,
             LastSaveDuration = TimeSpan.FromSeconds(Math.Max(0, saveSeconds)),
             IsSaved = hasAof
@@ -75,7 +75,7 @@ public abstract record ServerData
         /// <summary>Whether it is loading files, so that it has more than it reports.</summary>
         public bool IsLoading { get; init; }
 
-        /// <summary>Whether it has neither keys nor functions.</summary>
+        /// <summary>The opposite of <see cref="ServerContents.HasData"/>.</summary>
         public bool IsEmpty { get; init; }
 
         /// <summary>Whether it writes an append-only file.</summary>

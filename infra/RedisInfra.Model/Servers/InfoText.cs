@@ -25,6 +25,13 @@ public sealed class InfoText
     /// <summary>Number of keys in all databases, from the lines <c>db0:keys=…</c>.</summary>
     public long KeyCount => InAllDatabases("keys");
 
+    /// <summary>Whether the server is loading its files, from the section persistence.</summary>
+    public bool IsLoading => Number("loading") != 0;
+
+    /// <summary>What the server holds. It needs the sections keyspace, memory and persistence.</summary>
+    public ServerContents Contents => new(
+        KeyCount, HasFunctions: Number("number_of_libraries") > 0 || Number("number_of_functions") > 0, IsLoading);
+
     /// <summary>Number of keys with an expiry in all databases.</summary>
     public long ExpiringKeyCount => InAllDatabases("expires");
 

@@ -36,7 +36,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
                 Wait("somebody has changed both users of RedisInfra in the server. Only a restart brings them back, "
                     + "and it loses what isn't saved"),
             ServerObservation.Refusing refusing => Wait($"the server answers {refusing.Error}"),
-            ServerObservation.Answering { Persistence: var info } when info.Number("loading") == 1 =>
+            ServerObservation.Answering { Persistence: var info } when info.IsLoading =>
                 Wait("the server loads its data"),
             ServerObservation.Answering { Persistence: var info } => state.Conversion switch
             {
@@ -59,7 +59,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
         };
 
     /// <summary>What is remembered of a server that has answered.</summary>
-    public static ServerState Seen(ServerState state, InfoText info) => info.Number("loading") == 1 ? state : state with
+    public static ServerState Seen(ServerState state, InfoText info) => info.IsLoading ? state : state with
     {
         HasLoaded = true,
         FailedToLoad = false,

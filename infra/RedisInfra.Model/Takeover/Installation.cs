@@ -49,7 +49,7 @@ public sealed record Installation(
     {
         foreach (var silent in Silent.Where(silent => silent.IsNeeded || Servers.Count == 0))
             yield return $"{silent}";
-        foreach (var master in Masters.Where(master => master.Info.Number("loading") == 1))
+        foreach (var master in Masters.Where(master => master.Info.IsLoading))
             yield return $"{master.Place} is loading its data";
         if (Servers.Count == 0 && Silent.Count == 0)
             yield return "it has no pods";

@@ -1,4 +1,6 @@
 using Redis.Tests.Backups;
+using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Takeover;
@@ -89,6 +91,24 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
         await scene.Run.ForgetAsync(Token);
 
         Assert.Equal((settings, "", null), (await SettingsAsync(old), await WriteAsync(old), scene.Site.Record));
+    }
+
+    [Fact]
+    public async Task TargetWithoutKeys_IsRefusedForALibraryOfAUser_ButNotForANote()
+    {
+        const string Library = "#!lua name=mine\nredis.register_function('mine', function() end)";
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await old.SendAsync(0, "SET a 1");
+        await desired.SendAsync(0, [RespCommand.Of("FUNCTION", "LOAD", Library), ServerNote.Move.Write("note")]);
+
+        Assert.Contains("RI8011", await scene.RefusalAsync());
+        await desired.SendAsync(0, "FUNCTION DELETE mine");
+        await desired.SendAsync(0, "PING");
+        await scene.Run.RunAsync(Token);
+
+        Assert.Equal("1", (await desired.SendAsync(0, "GET a")).Text);
     }
 
     [Theory]

@@ -110,6 +110,8 @@ public sealed class PodDeletionTests
     [InlineData("", true)]
     [InlineData("db7:keys=1,expires=0", false)]
     [InlineData("number_of_libraries:1", false)]
+    [InlineData("number_of_functions:1", false)]
+    [InlineData("loading:1", false)]
     public void Of_KeysOfAnyDatabaseAndFunctions_AreData(string field, bool isEmpty) =>
         Assert.Equal(isEmpty, Reported(field).IsEmpty);
 

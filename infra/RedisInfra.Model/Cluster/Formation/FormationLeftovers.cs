@@ -4,7 +4,7 @@ namespace RedisInfra.Model.Cluster.Formation;
 
 /// <summary>
 /// Finds members that join an existing cluster with an old nodes.conf, for example on a volume that was kept. A member
-/// that holds no key, owns no slot and knows only dead nodes has nothing to lose and is reset. Any other is refused.
+/// that has no data, owns no slot and knows only dead nodes has nothing to lose and is reset. Any other is refused.
 /// </summary>
 internal static class FormationLeftovers
 {
@@ -19,7 +19,7 @@ internal static class FormationLeftovers
     {
         var timeout = situation.Desired.NodeTimeoutMs ?? situation.Observed.Live.Min(view => view.NodeTimeoutMs);
         var retired = situation.Observed.Live.Where(view => view.IsRetired && situation.IsStanding
-            && (view.KeyCount == 0 || view.Self.IsReplica)
+            && (!situation.Observed.HasOwnData(view) || view.Self.IsReplica)
             && !situation.Owners.Any(owner => owner.Knows(view.Self.Id)));
         foreach (var view in retired)
         {
@@ -31,7 +31,7 @@ internal static class FormationLeftovers
 
     private static bool IsLeftover(ObservedCluster observed, NodeView.Live view)
     {
-        var isEmpty = view.KeyCount == 0 && view.Self.Slots.IsEmpty && view.Self.OpenSlots.IsEmpty;
+        var isEmpty = !observed.HasOwnData(view) && view.Self.Slots.IsEmpty && view.Self.OpenSlots.IsEmpty;
         if (!isEmpty || observed.Live.Any(other => other != view && other.Knows(view.Self.Id)))
             return false;
         var others = view.Peers.Where(record => observed.ById(record.Id) is null).ToList();

@@ -18,6 +18,7 @@ internal static class FormationRefusals
         found.AddRange(Data(situation));
         found.AddRange(Shards(situation));
         found.AddRange(Functions(situation));
+        found.AddRange(OverwrittenFunctions(situation));
         return [.. found];
     }
 
@@ -171,7 +172,7 @@ internal static class FormationRefusals
 
     private static string ResetAll(FormationSituation situation, List<NodeView.Live> owners)
     {
-        var isEmpty = situation.Observed.Live.All(view => view.KeyCount == 0);
+        var isEmpty = situation.Observed.Live.All(view => !view.Contents.HasData);
         return DestructiveAdvice.ResetMember(
             Names(owners), isEmpty ? Evidence.SeenEmpty("the cluster") : Evidence.None);
     }
@@ -186,6 +187,24 @@ internal static class FormationRefusals
             $"{Names(sets[0])} and {Names(sets[1])} have different functions loaded",
             "all masters of a cluster need the same ones, and it isn't known which are right",
             "Compare them with FUNCTION LIST WITHCODE, and load the same functions on all members");
+    }
+
+    /// <summary>
+    /// Reports members that would lose functions by becoming replicas. A new cluster gives them to all members first.
+    /// </summary>
+    private static IEnumerable<Diagnostic> OverwrittenFunctions(FormationSituation situation)
+    {
+        if (!situation.IsStanding)
+            yield break;
+        foreach (var view in situation.Observed.Live)
+        {
+            var becomesReplica = view.Self.IsMaster && view.Self.Slots.IsEmpty && !situation.IsNewMaster(view);
+            if (!becomesReplica || !situation.Observed.HasOwnFunctions(view))
+                continue;
+            yield return new Diagnostic("RI3017", $"{Where(situation)}, member {view.Member.Name}",
+                "it has other functions than the masters", "becoming a replica would delete them",
+                "Compare them with FUNCTION LIST WITHCODE, and load the same functions on this member and the masters");
+        }
     }
 
     private static string Where(FormationSituation situation) => $"Redis Cluster \"{situation.Desired.Name}\"";

@@ -9,7 +9,7 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <summary>Whether no server runs, and it has neither data nor a cluster.</summary>
     public bool IsNew { get; init; }
 
-    /// <summary>Whether it has keys or functions.</summary>
+    /// <inheritdoc cref="ServerContents.HasData"/>
     public bool HasData { get; init; }
 
     /// <summary>The history of its data.</summary>
@@ -34,12 +34,12 @@ public sealed record NodeReport(NodeTable? Nodes)
     public bool HasDiskError { get; init; }
 
     /// <summary>Reads the answers of a server.</summary>
-    /// <param name="info">CLUSTER INFO, and the sections replication, memory and keyspace of INFO.</param>
+    /// <param name="info">CLUSTER INFO and INFO of a server that isn't loading.</param>
     /// <param name="nodes">CLUSTER NODES.</param>
     public static NodeReport Of(InfoText info, string nodes) =>
         new(NodeTable.Parse(nodes, info.Number("cluster_current_epoch")))
         {
-            HasData = info.KeyCount > 0 || info.Number("number_of_functions") > 0,
+            HasData = info.Contents.HasData,
             ReplicationId = info.Text("master_replid"),
             Offset = info.Number(info.Text("role") == "master" ? "master_repl_offset" : "slave_repl_offset"),
             Previous = (info.Text("master_replid2"), info.Number("second_repl_offset") - 1),

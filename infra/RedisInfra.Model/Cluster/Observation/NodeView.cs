@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Cluster.Observation;
 
@@ -27,6 +28,9 @@ public abstract record NodeView(Member Member)
         /// failed nor meets them again, as Valkey would. The agent knows this number, too.
         /// </summary>
         public const int RetiredTimeoutMs = 1_000_000_000;
+
+        /// <summary>What it holds. A member that is loading is <see cref="Silent"/>.</summary>
+        public ServerContents Contents => new(KeyCount, HasFunctions: FunctionsDigest.Length > 0);
 
         /// <summary>Whether it has left its cluster, and only redirects clients until its pod is deleted.</summary>
         public bool IsRetired => NodeTimeoutMs == RetiredTimeoutMs;

@@ -24,6 +24,27 @@ public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
     public SlotSet ClaimedSlots =>
         Live.Aggregate(SlotSet.Empty, (slots, view) => slots.Union(view.Self.Slots));
 
+    /// <summary>
+    /// Whether data may be lost if the member is reset, removed or made a replica. Functions don't count if another
+    /// member that owns slots has the same ones: every member has them, and keeps them when it leaves the cluster.
+    /// </summary>
+    public bool HasOwnData(NodeView.Live member) =>
+        (member.Contents with { HasFunctions = HasOwnFunctions(member) }).HasData;
+
+    /// <summary>Whether the member has functions, and no other member that owns slots has the same ones.</summary>
+    public bool HasOwnFunctions(NodeView.Live member)
+    {
+        if (!member.Contents.HasFunctions)
+            return false;
+        var otherOwners = Live.Where(view => view.Self.Id != member.Self.Id && !view.Self.Slots.IsEmpty);
+        return !otherOwners.Any(owner => owner.FunctionsDigest == member.FunctionsDigest);
+    }
+
+    /// <summary>What <see cref="HasOwnData"/> has found, for messages: "7 key(s)".</summary>
+    public string DescribeOwnData(NodeView.Live member) => HasOwnFunctions(member)
+        ? $"{member.KeyCount} key(s) and functions of its own"
+        : $"{member.KeyCount} key(s)";
+
     /// <summary>The owners that other nodes report for slots that no member claims, as a part of a sentence.</summary>
     public string Hearsay(SlotSet slots)
     {

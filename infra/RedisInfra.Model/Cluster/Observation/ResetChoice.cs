@@ -2,7 +2,7 @@ using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Observation;
 
-/// <summary>Finds a member of a Redis Cluster that the user can reset without losing a key.</summary>
+/// <summary>Finds a member of a Redis Cluster that the user can reset without losing data.</summary>
 internal static class ResetChoice
 {
     private const int MostNamed = 4;
@@ -31,14 +31,15 @@ internal static class ResetChoice
         if (knowsUnreachableNode)
             return Evidence.None;
 
-        if (member.KeyCount == 0)
+        if (!observed.HasOwnData(member))
         {
             var hasReplicaWithKeys = observed.Live.Any(view => view.Self.Master == member.Self.Id && view.KeyCount > 0);
             return hasReplicaWithKeys ? Evidence.None : Evidence.SeenEmpty(member.Member.Name);
         }
 
         var master = member.Self.Master is { } id ? observed.ById(id) : null;
-        var isCopy = member.IsMasterLinkUp && master is { Self.IsMaster: true } && master.KeyCount >= member.KeyCount;
+        var isCopy = member.IsMasterLinkUp && master is { Self.IsMaster: true } && master.KeyCount >= member.KeyCount
+            && master.FunctionsDigest == member.FunctionsDigest;
         return isCopy ? Evidence.SeenCopy(master!.Member.Name) : Evidence.None;
     }
 }

@@ -89,9 +89,11 @@ internal static class RemovalChecks
 
     /// <summary>Reports servers at a leaving member's address that belong to another cluster and hold data.</summary>
     private static IEnumerable<Diagnostic> Outsiders(RemovalSituation situation) =>
-        situation.Leaving.Where(view => !situation.IsPart(view) && (view.KeyCount > 0 || !view.Self.Slots.IsEmpty))
+        situation.Leaving.Where(view => !situation.IsPart(view))
+            .Where(view => situation.Observed.HasOwnData(view) || !view.Self.Slots.IsEmpty)
             .Select(view => new Diagnostic("RI3304", $"{situation.Where}, member {view.Member.Name}",
-                $"it isn't part of the cluster and holds {view.KeyCount} key(s) and {view.Self.Slots.Count} slot(s)",
+                $"it isn't part of the cluster and holds {situation.Observed.DescribeOwnData(view)} "
+                    + $"and {view.Self.Slots.Count} slot(s)",
                 "removing it would delete them, and it isn't known to whom they belong",
                 $"Let it rejoin its cluster. {DestructiveAdvice.EmptyServer(view.Member.Name, Evidence.None)}"));
 

@@ -25,10 +25,11 @@ internal static class ReplicaChoice
             if (replica.Self.Master is { } id && observed.ById(id) is { Self.IsMaster: true })
                 continue;
             var to = Head(observed, replica);
-            if (to is null && replica.KeyCount > 0)
+            if (to is null && observed.HasOwnData(replica))
             {
                 left.Add(new Diagnostic("RI3406", $"{where}, node {replica.Member.Name}",
-                    $"it replicates {MasterOf(observed, replica)}, which is gone, and holds {replica.KeyCount} key(s)",
+                    $"it replicates {MasterOf(observed, replica)}, which is gone, and holds "
+                        + observed.DescribeOwnData(replica),
                     "following another master deletes them, and they may not exist anywhere else",
                     DestructiveAdvice.ResetMember(replica.Member.Name, Evidence.None)));
                 continue;

@@ -72,15 +72,14 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <param name="host">Its host name.</param>
     /// <param name="info">The sections replication, persistence, memory and keyspace of its INFO.</param>
     public static MemberReport Of(string host, InfoText info) =>
-        new(host, info.Number("loading") == 1 ? MemberPhase.Loading : MemberPhase.Running, Term.None)
+        new(host, info.IsLoading ? MemberPhase.Loading : MemberPhase.Running, Term.None)
         {
             IsMaster = info.Text("role") == "master",
             Upstream = info.Text("role") == "master" ? null : info.Text("master_host"),
             UpstreamPort = (int)info.Number("master_port"),
             IsLinkUp = info.Text("master_link_status") == "up",
             IsHandingOver = info.Text("master_failover_state") is not ("no-failover" or ""),
-            Contents = info.KeyCount > 0 ? Contents.Keys
-                : info.Number("number_of_functions") > 0 ? Contents.Functions : Contents.Nothing,
+            Contents = Rank(info.Contents),
             ReplicationId = info.Text("master_replid"),
             Offset = info.Number("master_repl_offset"),
             PreviousId = info.Text("master_replid2"),
@@ -93,4 +92,12 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             ],
             IsPromotable = info.Number("slave_priority") > 0,
         };
+
+    /// <summary>The rank also proves that a member is a copy, so loading is left to <see cref="Phase"/>.</summary>
+    private static Contents Rank(ServerContents contents) => contents switch
+    {
+        { Keys: > 0 } => Contents.Keys,
+        { HasFunctions: true } => Contents.Functions,
+        _ => Contents.Nothing,
+    };
 }

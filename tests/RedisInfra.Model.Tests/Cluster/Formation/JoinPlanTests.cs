@@ -74,6 +74,24 @@ public sealed class JoinPlanTests
         AssertRefused(cluster, "RI3013");
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("shared", false)]
+    [InlineData("own", true)]
+    public void Plan_ANewReplicaWithFunctions_RefusedOnlyIfTheMastersLackThem(string functions, bool isRefused)
+    {
+        var cluster = Grown(3, 4, 1);
+        var views = cluster.Observe().Live
+            .Select(view => view with { FunctionsDigest = view.Member.Name == "m-3-1" ? functions : "shared" });
+
+        var plan = FormationPlan.Plan(new ObservedCluster([.. views]), cluster.Desired);
+
+        if (isRefused)
+            Assert.Equal("RI3017", Assert.Single(Assert.IsType<FormationResult.Refused>(plan).Diagnostics).Code);
+        else
+            Assert.IsType<FormationResult.Steps>(plan);
+    }
+
     [Fact]
     public void Plan_MoreOwnersThanDeclared_RefusedAndSentToTheDrain()
     {

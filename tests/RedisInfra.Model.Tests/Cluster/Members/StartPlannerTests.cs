@@ -18,6 +18,7 @@ public sealed class StartPlannerTests
     [InlineData(NodeStep.Start, "number_of_functions:0")]
     [InlineData(NodeStep.Wait, null)]
     [InlineData(NodeStep.Elect, "number_of_functions:1")]
+    [InlineData(NodeStep.Elect, "number_of_libraries:1")]
     [InlineData(NodeStep.Elect, "db3:keys=1,expires=0,avg_ttl=0")]
     [InlineData(NodeStep.Wait, "db0:keys=1\nmaster_link_status:up")]
     public void EmptyMaster_StartsOnlyIfItsReplicaIsKnownToBeEmpty(NodeStep step, string? info) =>

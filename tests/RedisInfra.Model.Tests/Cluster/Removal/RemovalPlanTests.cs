@@ -147,6 +147,30 @@ public sealed class RemovalPlanTests
         AssertRefused("RI3304", Plan(cluster, "d-0", "d-1"));
     }
 
+    /// <summary>A member that was reset still has the functions of its cluster. The next run must go on.</summary>
+    [Theory]
+    [InlineData("shared", false)]
+    [InlineData("own", true)]
+    public void Plan_AServerThatIsNoPartAndHasFunctions_RefusedOnlyWithoutACopy(string functions, bool isRefused)
+    {
+        var cluster = Emptied();
+        cluster["d-0"].IsForgotten = true;
+        cluster["d-1"].IsForgotten = true;
+        foreach (var node in cluster.Nodes)
+        {
+            node.Functions = "shared";
+            cluster["d-0"].Unknown.Add(node.Member.Name);
+        }
+        cluster["d-0"].Functions = functions;
+
+        var plan = Plan(cluster, "d-0", "d-1");
+
+        if (isRefused)
+            AssertRefused("RI3304", plan);
+        else
+            Assert.IsNotType<RemovalResult.Refused>(plan);
+    }
+
     [Fact]
     public void Plan_AReplicaWasElectedWhileItWasForgotten_Refused()
     {

@@ -148,6 +148,24 @@ public class RepairPlannerTests
             Assert.Equal("RI3406", Plan(cluster).Left[0].Code);
     }
 
+    [Theory]
+    [InlineData("shared", true)]
+    [InlineData("own", false)]
+    public void Plan_AReplicaWhoseMasterIsGone_FollowsAnotherOnlyIfItsFunctionsHaveACopy(string functions, bool moves)
+    {
+        var cluster = StandingCluster.Even(3, 1);
+        foreach (var node in cluster.Nodes)
+            node.Functions = "shared";
+        cluster["b-1"].Master = s_gone;
+        cluster["b-1"].Keys = 0;
+        cluster["b-1"].Functions = functions;
+
+        if (moves)
+            AssertFollows(cluster, ("b-1", "b-0"));
+        else
+            Assert.Equal("RI3406", Plan(cluster).Left[0].Code);
+    }
+
     [Fact]
     public void Plan_AMasterWithoutReplica_GetsOneOfAMasterThatKeepsAnother()
     {
