@@ -1,4 +1,5 @@
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Observation;
 
 namespace RedisInfra.Agent;
 
@@ -21,7 +22,7 @@ internal sealed class ClusterActions(Pod pod, ClusterFiles files, ClusterPeers p
     /// <param name="decision">What is done.</param>
     /// <param name="isLogged">False if the caller logs the decision.</param>
     /// <param name="self">The server's own line, if the server runs. A successor must know its open slots.</param>
-    public async Task ExecuteAsync(NodeDecision decision, bool isLogged = true, NodeLine? self = null)
+    public async Task ExecuteAsync(NodeDecision decision, bool isLogged = true, NodeRecord? self = null)
     {
         if (isLogged && decision.Reason != _lastReason)
             pod.Log.Write($"{decision.Step}", decision.Reason);
@@ -30,7 +31,7 @@ internal sealed class ClusterActions(Pod pod, ClusterFiles files, ClusterPeers p
             files.WriteNodes(nodes);
         if (decision.Replica is { } replica)
         {
-            await peers.OrderFailoverAsync(replica, decision.Step, self?.Migrating ?? []);
+            await peers.OrderFailoverAsync(replica, decision.Step, self?.OpenSlots ?? []);
             _lastOrder = decision;
             _orderedAt = pod.Time.GetTimestamp();
         }

@@ -1,6 +1,8 @@
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
@@ -21,8 +23,8 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
     private static readonly TimeSpan s_relinkInterval = TimeSpan.FromSeconds(0.5);
 
     private readonly Pod _pod = files.Pod;
-    private readonly HashSet<string> _queriedIds = [];
-    private readonly HashSet<string> _loggedIds = [];
+    private readonly HashSet<NodeId> _queriedIds = [];
+    private readonly HashSet<NodeId> _loggedIds = [];
 
     public async Task<NodeTable> ReadNodesAsync() => NodeTable.Parse((await server.SendAsync("CLUSTER", "NODES")).Text);
 
@@ -95,7 +97,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
     }
 
     /// <summary>The lost members to query in this round. None is queried twice before all others.</summary>
-    private List<NodeLine> ChooseNext(List<NodeLine> lost)
+    private List<NodeRecord> ChooseNext(List<NodeRecord> lost)
     {
         if (lost.TrueForAll(line => _queriedIds.Contains(line.Id)))
             _queriedIds.Clear();
@@ -104,7 +106,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
         return next;
     }
 
-    private async Task MeetAsync(ClusterPeers peers, NodeTable known, NodeLine lost)
+    private async Task MeetAsync(ClusterPeers peers, NodeTable known, NodeRecord lost)
     {
         var host = new ClusterFiles(files).Names.Of(lost);
         if ((await peers.QueryAsync(host, s_answerTimeout))?.Nodes is not { } answer)
@@ -115,7 +117,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
             LogOnce(lost, $"{host} does not know this node as a member of its cluster");
     }
 
-    private void LogOnce(NodeLine member, string reason)
+    private void LogOnce(NodeRecord member, string reason)
     {
         lock (_loggedIds)
         {

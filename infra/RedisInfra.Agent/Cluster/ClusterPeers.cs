@@ -3,6 +3,7 @@ using System.Net;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Slots;
 
 namespace RedisInfra.Agent;
@@ -38,7 +39,7 @@ internal sealed class ClusterPeers(ServerFiles files)
     }
 
     /// <summary>Tells a replica that has just answered to start a failover. Its next report shows the result.</summary>
-    public async Task OrderFailoverAsync(string host, NodeStep step, IEnumerable<(int Slot, string To)> migrating)
+    public async Task OrderFailoverAsync(string host, NodeStep step, IEnumerable<OpenSlot> openSlots)
     {
         if (_tickets.GetValueOrDefault(host) is not { } ticket)
         {
@@ -46,7 +47,8 @@ internal sealed class ClusterPeers(ServerFiles files)
             return;
         }
 
-        var slots = migrating.GroupBy(move => move.To, move => move.Slot)
+        var slots = openSlots.Where(open => open.Direction == OpenSlotDirection.Migrating)
+            .GroupBy(open => open.Peer.Value, open => open.Slot)
             .ToDictionary(destination => destination.Key, destination => $"{SlotSet.OfSlots(destination)}");
         var order = new FailoverOrder(step, ticket, slots);
         await Requests.TryAsync(_pod.Time, s_orderTimeout, deadline => QueryAgentAsync(host, order, deadline));

@@ -94,7 +94,7 @@ public static class CutPlanner
         var found = SlotSet.Empty;
         foreach (var master in masters)
         {
-            var slots = SlotSet.Parse(master.Node!.Slots);
+            var slots = master.Node!.Slots;
             if (master.AreSlotsMoving)
                 yield return $"slots move from or to {master.Server}";
             if (found.Overlaps(slots))

@@ -12,7 +12,7 @@ public sealed record CutShard(ServerReading Master, ServerReading Source)
         new(name, snapshot.Length, SnapshotFormat.Sha256(snapshot), Master.Info.KeyCount)
         {
             Shard = Master.Server.Shard,
-            Slots = Master.Node?.Slots.Replace(' ', ','),
+            Slots = Master.Node?.Slots.ToString(),
             Server = Source.ValkeyVersion is [_, ..] version
                 ? $"valkey {version}" : $"redis {Source.Info.Text("redis_version")}",
             Signature = SnapshotHead.Read(snapshot).Signature,

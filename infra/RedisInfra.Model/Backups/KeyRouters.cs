@@ -20,7 +20,7 @@ public static class KeyRouters
     /// <param name="masters">All masters.</param>
     /// <param name="declared">As <see cref="RestoreRequest.Ring"/>. The ring that the masters have noted wins.</param>
     public static KeyRouter Of(IReadOnlyList<ServerReading> masters, string? declared) =>
-        masters[0].Node is not null ? OfSlots([.. masters.Select(master => master.Node!.Slots.Replace(' ', ','))])
+        masters[0].Node is not null ? OfSlots([.. masters.Select(master => master.Node!.Slots.ToString())])
         : (CutPlanner.RingOf(masters) ?? Read(declared)) is { IsCertain: true } pool
             ? OfRing(pool, [.. masters.Select(master => master.Server.Shard)])
             : key => KeySlot.Of(key) % masters.Count;

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Ring;
 
@@ -22,7 +22,7 @@ public sealed record ServerReading(BackupServer Server, string Text)
     public InfoText Info { get; } = InfoText.Parse(Text);
 
     /// <summary>Its own line of CLUSTER NODES; null outside of a Redis Cluster.</summary>
-    public NodeLine? Node { get; init; }
+    public NodeRecord? Node { get; init; }
 
     /// <summary>The ring that a shard of a pool has noted; null if it has none.</summary>
     public RingFence? Fence { get; init; }

@@ -1,5 +1,5 @@
 using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Rollout;
@@ -24,8 +24,8 @@ public sealed record RolloutPod(string Name, int Workload, bool IsReady, bool Is
     {
         var info = InfoText.Parse(report.Info);
         // Not the declared shards: those that the same update adds have no vote yet.
-        var voters = NodeTable.Parse(report.ClusterNodes).Lines.Where(line => line.HasSlots).ToList();
-        var failed = voters.Count(line => line.Flags.Split(',').Any(flag => flag is "fail" or "fail?"));
+        var voters = ClusterNodesText.Parse(report.ClusterNodes).Where(line => line.HasSlots).ToList();
+        var failed = voters.Count(line => line.IsFailing);
         return this with
         {
             IsMaster = info.Text("role") == "master" && info.Replicas.Any(),

@@ -20,8 +20,8 @@ public abstract record ServerData
 
         var info = InfoText.Parse(report.Info);
         var isMaster = info.Text("role") == "master";
-        var self = report.ClusterNodes.Split('\n').FirstOrDefault(
-            line => line.Contains(" myself,", StringComparison.Ordinal));
+        var self = ClusterNodesText.Find(report.ClusterNodes, "myself", node => node.IsMyself);
+        var isOnlyMaster = isMaster && info.Number("cluster_enabled") == 0;
         // Until its first rewrite has ended, an AOF that was just switched on can't be loaded.
         var isRewriting = info.Number("aof_rewrite_in_progress") == 1 || info.Number("aof_rewrite_scheduled") == 1;
         var isFirstRewrite = isRewriting && info.Number("aof_base_size") == 0;
@@ -40,8 +40,7 @@ public abstract record ServerData
             IsSaved = hasAof
                 ? info.Text("aof_last_write_status") == "ok"
                 : report.SavesSnapshots && info.Text("rdb_last_bgsave_status") == "ok",
-            Slots = self is not null ? ClusterNodesText.ParseLine(self).Slots
-                : isMaster && info.Number("cluster_enabled") == 0 ? SlotSet.All : SlotSet.Empty,
+            Slots = self?.Slots ?? (isOnlyMaster ? SlotSet.All : SlotSet.Empty),
         };
     }
 

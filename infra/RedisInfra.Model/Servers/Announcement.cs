@@ -24,7 +24,7 @@ public sealed record Announcement(string Pod, string PodIp, string? StableIp, st
     /// The port that it didn't report last time. Other members may still be connecting to the old pod, which can take
     /// minutes. They only start again when the address changes.
     /// </summary>
-    public static string NextBusPort(NodeTable known) => known.Self?.BusPort == Bus ? "16380" : Bus;
+    public static string NextBusPort(NodeTable known) => $"{known.Self?.BusPort}" == Bus ? "16380" : Bus;
 
     /// <summary>The directives.</summary>
     /// <param name="host">The DNS name of its pod.</param>

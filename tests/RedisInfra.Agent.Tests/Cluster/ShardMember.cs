@@ -190,8 +190,8 @@ internal sealed class ShardMember : SimulatedPod
         var nodes = NodeTable.Parse(Files.Find(NodesFile)?.Text ?? "");
         if (nodes.Self is not { } self)
             return null;
-        var owner = nodes.Find(self.MasterId ?? self.Id)!;
-        return new(((ShardMember)_world.FindPod(owner.Id)!)._index, owner.Epoch);
+        var owner = nodes.Find(self.Master ?? self.Id)!;
+        return new(((ShardMember)_world.FindPod(owner.Hostname)!)._index, owner.ConfigEpoch);
     }
 
     private void Save()

@@ -1,6 +1,7 @@
 using System.Text;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Agent.Tests.Cluster;
 
@@ -78,7 +79,7 @@ internal sealed class ShardWorld : World
         void AppendLine(SimulatedPod node, SimulatedPod? master, long epoch, string slots)
         {
             var flags = (node == self ? "myself," : "") + (master is null ? "master" : "slave");
-            text.Append($"{node.Host} {node.Ip}:6379@16379,{node.Host} {flags} {master?.Host ?? "-"} ");
+            text.Append($"{IdOf(node)} {node.Ip}:6379@16379,{node.Host} {flags} {IdOf(master)} ");
             text.Append($"0 {long.MaxValue} {epoch} connected{slots}\n");
         }
     }
@@ -110,6 +111,10 @@ internal sealed class ShardWorld : World
         if (lost > 0)
             throw Fail($"{lost} acknowledged writes are lost");
     }
+
+    /// <summary>A member keeps its node id even if it loses its disk.</summary>
+    private static string IdOf(SimulatedPod? node) =>
+        node is null ? "-" : Convert.ToHexStringLower(node.Address.GetAddressBytes()).PadLeft(NodeId.Length, '0');
 
     private IEnumerable<int> Run()
     {

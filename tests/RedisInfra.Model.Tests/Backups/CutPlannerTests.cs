@@ -1,5 +1,5 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Observation;
 
 namespace RedisInfra.Model.Tests.Backups;
 
@@ -28,14 +28,13 @@ public class CutPlannerTests
     [InlineData("", "0-99 101-16383", "100", "")]
     [InlineData("no master answers for 1 slot", "0-99 101-16383")]
     [InlineData("s:1 and another master claim the same slots", "0-16383", "100")]
-    [InlineData("slots move from or to s:1", "0-99", "100-16383 [7-<-a]")]
+    [InlineData("slots move from or to s:1", "0-99", "100-16383 [7-<-67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1]")]
     public void Plan_Cluster_NeedsEachSlotOnce(string obstacles, params string[] slots) => Assert.Equal(
         obstacles,
         string.Join("; ", Plan(
             BackupTopology.Cluster,
             [
-                .. slots.Select((own, i) =>
-                    Reading(Master, i) with { Node = NodeLine.Parse($"{i} a myself,master - 0 0 1 connected {own}") }),
+                .. slots.Select((own, i) => Reading(Master, i) with { Node = Owner(own) }),
             ]).Obstacles));
 
     [Theory]
@@ -45,8 +44,11 @@ public class CutPlannerTests
         ["slots move from or to s:0"],
         Plan(
             BackupTopology.Cluster,
-            [Reading($"{Master} {field}", 0) with { Node = NodeLine.Parse("0 a master - 0 0 1 connected 0-16383") }])
+            [Reading($"{Master} {field}", 0) with { Node = Owner("0-16383") }])
             .Obstacles);
+
+    private static NodeRecord Owner(string slots) =>
+        ClusterNodesText.ParseLine($"{new string('a', 40)} :6379@16379 myself,master - 0 0 1 connected {slots}");
 
     private static ServerReading Reading(string info, int port) => new(new("a", "s", port), info.Replace(' ', '\n'));
 

@@ -25,7 +25,8 @@ public sealed class RolloutSimulationTests
         {
             var failed = random.Next(4) == 0 ? random.Next(voters) : 0;
             var nodes = string.Join('\n', Enumerable.Range(0, shards).Select(shard =>
-                $"{shard} :1@2 master{(shard < failed ? ",fail?" : "")} - 0 0 1 up {(shard < voters ? shard : "")}"));
+                $"{shard:x40} :1@2 master{(shard < failed ? ",fail?" : "")} - 0 0 1 connected "
+                + $"{(shard < voters ? shard : "")}"));
             var spare = left[0].With(new ServerReport("", nodes, false, 1)).SpareVotes;
             var master = $"-{random.Next(members)}";
             var seen = RolloutPlan.Candidates(left, limit).Select(pod => !pod.IsReady || Rarely() ? pod : pod with

@@ -114,7 +114,7 @@ public sealed partial class RolloutTests
     private ImmutableDictionary<string, PropertyValue> Shards(int count)
     {
         var sets = Enumerable.Range(0, count).Select(shard => $"cache-{shard}").ToList();
-        var nodes = string.Join('\n', sets.Select((set, slot) => $"{set} :1@2 master - 0 0 1 connected {slot}"));
+        var nodes = string.Join('\n', sets.Select((set, slot) => $"{slot:x40} :1@2 master - 0 0 1 connected {slot}"));
         sets.ForEach(set => PutSet(set, "new"));
         _pods.Running.Clear();
         foreach (var pod in sets.SelectMany(set => new[] { $"{set}-0", $"{set}-1" }))

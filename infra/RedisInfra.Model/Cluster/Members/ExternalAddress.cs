@@ -1,3 +1,5 @@
+using RedisInfra.Model.Cluster.Observation;
+
 namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>What a member reports to clients outside of the Kubernetes cluster.</summary>
@@ -21,5 +23,9 @@ public sealed record ExternalAddress(
     ];
 
     /// <summary>Whether a node reports this address.</summary>
-    public bool IsOf(NodeLine node) => node.Name == Host && (Ip is null || node.Port == Port || node.Port == TlsPort);
+    public bool IsOf(NodeRecord node)
+    {
+        var port = $"{node.Port}";
+        return node.Hostname == Host && (Ip is null || port == Port || port == TlsPort);
+    }
 }

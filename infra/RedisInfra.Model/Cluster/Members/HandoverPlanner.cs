@@ -20,7 +20,7 @@ public static class HandoverPlanner
     /// <param name="answers">By address, of the replicas that have answered.</param>
     public static NodeDecision Next(HandoverTurn turn, IReadOnlyDictionary<string, NodeReport> answers)
     {
-        if (turn.Self.MasterId is not null)
+        if (turn.Self.Master is not null)
             return turn.Order?.Age < s_settled ? Wait("clients learn of the new master") : End(turn, "it is a replica");
 
         // A replica doesn't know of open slots, so clients wouldn't find the keys that have moved already.

@@ -1,4 +1,6 @@
+using System.Globalization;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Observation;
 
 namespace RedisInfra.Model.Cluster.Members;
 
@@ -25,11 +27,18 @@ public sealed record MemberNames(string Host, IReadOnlyList<string> Mates, IRead
     }
 
     /// <summary>The name of a node's pod, or its IP if it reports no name.</summary>
-    public string Of(NodeLine node) => External.FirstOrDefault(one => one.IsOf(node)) is { } external
-        ? external.Pod + Domain : node.Name != "" ? node.Name : node.Ip;
+    public string Of(NodeRecord node)
+    {
+        var external = External.FirstOrDefault(address => address.IsOf(node));
+        return external is null ? node.Hostname ?? node.Ip : external.Pod + Domain;
+    }
 
     /// <summary>A node with its port for TLS. Redis lists the other port for a client without TLS.</summary>
-    public NodeLine WithTlsPort(NodeLine node) =>
-        External.FirstOrDefault(one => one.Ip is not null && one.IsOf(node)) is { } external ? node.At(external.TlsPort)
-        : node.Port == "0" || node.Port == $"{PodLayout.ServerPort}" ? node.At($"{PodLayout.ServerPort + 1}") : node;
+    public NodeRecord WithTlsPort(NodeRecord node)
+    {
+        var nodePorts = External.FirstOrDefault(address => address.Ip is not null && address.IsOf(node));
+        if (nodePorts is not null)
+            return node with { Port = int.Parse(nodePorts.TlsPort, CultureInfo.InvariantCulture) };
+        return node.Port is 0 or PodLayout.ServerPort ? node with { Port = PodLayout.ServerPort + 1 } : node;
+    }
 }

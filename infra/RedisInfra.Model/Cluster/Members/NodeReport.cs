@@ -1,3 +1,4 @@
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Cluster.Members;
@@ -51,5 +52,5 @@ public sealed record NodeReport(NodeTable? Nodes)
     public long OffsetIn(string? id) => id == ReplicationId ? Offset : id == Previous.Id ? Previous.Offset : 0;
 
     /// <summary>Whether it is a replica of this node.</summary>
-    public bool Follows(NodeLine master) => Nodes?.Self?.MasterId == master.Id;
+    public bool Follows(NodeRecord master) => Nodes?.Self?.Master == master.Id;
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Diagnostics;
 using Answers = System.Collections.Generic.IReadOnlyDictionary<string, RedisInfra.Model.Cluster.Members.NodeReport>;
 
@@ -34,7 +35,7 @@ public static class StartPlanner
         { Known.IsMember: false, Saved: SavedData.None } => Recall(turn.Names, answers),
         { Known: { IsMember: true, Self: { HasSlots: true } self } } =>
             Follow(turn, self, answers) ?? Yield(turn, self, answers),
-        { Known.Self: { MasterId: not null } self, Saved: SavedData.None } => Confirm(turn, self, answers),
+        { Known.Self: { Master: not null } self, Saved: SavedData.None } => Confirm(turn, self, answers),
         _ => new(NodeStep.Start, "no replica can lose data by it"),
     };
 
@@ -42,7 +43,7 @@ public static class StartPlanner
     public static string? CopyOf(NodeTable known, Answers answers) => answers.FirstOrDefault(
         answer => answer.Value is { HasData: true, Nodes.Self: { HasSlots: true } other }
             && known.Mates.Any(mate => mate.Id == other.Id)
-            && (known.Self is not { HasSlots: true } self || other.Epoch > self.Epoch)).Key;
+            && (known.Self is not { HasSlots: true } self || other.ConfigEpoch > self.ConfigEpoch)).Key;
 
     private static string[] SomeOthers(StartTurn turn) =>
         turn.Names.Others.Chunk(OthersAtOnce).ToList() is [_, ..] groups ? groups[turn.Round % groups.Count] : [];
@@ -57,7 +58,8 @@ public static class StartPlanner
         foreach (var (host, report) in members.OrderByDescending(answer => answer.Value.Nodes?.CurrentEpoch))
         {
             var lines = report.Nodes?.Lines ?? [];
-            if (lines.Where(line => !line.IsSelf && names.Of(line) == names.Host).MaxBy(line => line.Pong) is { } self)
+            var identities = lines.Where(line => !line.IsMyself && names.Of(line) == names.Host);
+            if (identities.MaxBy(line => line.PongReceivedMs) is { } self)
             {
                 var owner = lines.LastOrDefault(line => line.HasSlots && names.Mates.Contains(names.Of(line)));
                 return new(NodeStep.Recall, $"this member has lost its disk: {host} knows it as {self.Id}")
@@ -89,25 +91,25 @@ public static class StartPlanner
     /// The member from which an empty replica has its nodes.conf may have missed its election. Others would then tell
     /// it that it is the master. The wait has no limit: without its master, it has nothing to do anyway.
     /// </summary>
-    private static NodeDecision Confirm(StartTurn turn, NodeLine self, Answers answers)
+    private static NodeDecision Confirm(StartTurn turn, NodeRecord self, Answers answers)
     {
-        var epoch = turn.Known.Find(self.MasterId)?.Epoch ?? 0;
+        var epoch = turn.Known.Find(self.Master)?.ConfigEpoch ?? 0;
         foreach (var (host, report) in answers)
         {
-            if (report.Nodes?.Find(self.Id) is { HasSlots: true } elected && elected.Epoch > epoch)
+            if (report.Nodes?.Find(self.Id) is { HasSlots: true } elected && elected.ConfigEpoch > epoch)
                 return new(NodeStep.Recall, $"{host} has it as master") { Nodes = report.Nodes.For(elected, null) };
         }
 
         var silent = turn.Mates.Where(mate => AnswerOf(turn.Names, mate, answers) is null)
             .Select(turn.Names.Of).ToList();
         return silent is [] || answers.Values.Any(report => report.Nodes?.Self is { HasSlots: true } master
-            && master.Epoch >= epoch && turn.Mates.Any(mate => mate.Id == master.Id))
+            && master.ConfigEpoch >= epoch && turn.Mates.Any(mate => mate.Id == master.Id))
             ? new(NodeStep.Start, "it has no data, and copies its master")
             : Wait($"this replica has no data. No answer from {string.Join(' ', silent)}");
     }
 
     /// <summary>Null unless another member of its shard has its slots now.</summary>
-    private static NodeDecision? Follow(StartTurn turn, NodeLine self, Answers answers)
+    private static NodeDecision? Follow(StartTurn turn, NodeRecord self, Answers answers)
     {
         // Otherwise a former master with an older epoch learns of this one's election, and becomes its replica.
         var isForgotten = turn.Saved.IsEmpty && turn.Shard.All(answers.ContainsKey)
@@ -117,17 +119,17 @@ public static class StartPlanner
             from nodes in answers.Values.Select(report => report.Nodes)
             where nodes?.Find(self.Id) is { HasSlots: false }
             from owner in nodes!.Lines
-            where owner.HasSlots && (owner.Epoch > self.Epoch || isForgotten)
+            where owner.HasSlots && (owner.ConfigEpoch > self.ConfigEpoch || isForgotten)
             let name = turn.Names.Of(owner)
             where turn.Shard.Contains(name)
-            orderby owner.Epoch descending
+            orderby owner.ConfigEpoch descending
             select new NodeDecision(NodeStep.Recall, $"{name} has taken over, so this member follows it")
             {
                 Nodes = nodes.For(nodes.Find(self.Id)!, owner),
             }).FirstOrDefault();
     }
 
-    private static NodeDecision Yield(StartTurn turn, NodeLine self, Answers answers)
+    private static NodeDecision Yield(StartTurn turn, NodeRecord self, Answers answers)
     {
         var silent = turn.Mates.Where(mate => IsSilent(turn.Names, self, mate, answers))
             .Select(turn.Names.Of).ToList();
@@ -137,7 +139,7 @@ public static class StartPlanner
 
         // Nobody else can be the master, and the replica would claim exactly the slots that this one has.
         var isCertain = report is { IsLinkUp: false, Declines: false, HasDiskError: false } && silent is []
-            && !self.HasOpenSlots && report.Nodes!.Find(self.Id)?.Slots == self.Slots;
+            && !self.HasOpenSlots && self.Slots.Equals(report.Nodes!.Find(self.Id)?.Slots);
         var lacksData = turn.Saved is SavedData.None or SavedData.Snapshot;
         if (best is not null && (turn.IsElectionOver ? lacksData : isCertain))
             return Promote(turn, best);
@@ -174,7 +176,7 @@ public static class StartPlanner
     };
 
     /// <summary>Whether it may have data, and doesn't say so as a replica of this master.</summary>
-    private static bool IsSilent(MemberNames names, NodeLine self, NodeLine mate, Answers answers) =>
+    private static bool IsSilent(MemberNames names, NodeRecord self, NodeRecord mate, Answers answers) =>
         AnswerOf(names, mate, answers) switch
         {
             null => true,
@@ -186,7 +188,7 @@ public static class StartPlanner
         };
 
     /// <summary>By its id if possible, because nodes.conf may lack its name, and have an old address.</summary>
-    private static NodeReport? AnswerOf(MemberNames names, NodeLine mate, Answers answers) =>
+    private static NodeReport? AnswerOf(MemberNames names, NodeRecord mate, Answers answers) =>
         answers.Values.FirstOrDefault(report => report.Nodes?.Self?.Id == mate.Id)
         ?? answers.GetValueOrDefault(names.Of(mate));
 

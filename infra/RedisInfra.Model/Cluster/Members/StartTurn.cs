@@ -1,3 +1,5 @@
+using RedisInfra.Model.Cluster.Observation;
+
 namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>What an agent knows while no server runs in its pod. None starts unless it allows that.</summary>
@@ -28,8 +30,8 @@ public sealed record StartTurn(
     /// The lines of the other members of its shard. A former master only counts as a replica in nodes.conf once it has
     /// said so, but it has data all along.
     /// </summary>
-    public IEnumerable<NodeLine> Mates =>
-        Known.Mates.Union(Known.Lines.Where(line => !line.IsSelf && Names.Mates.Contains(Names.Of(line))));
+    public IEnumerable<NodeRecord> Mates =>
+        Known.Mates.Union(Known.Lines.Where(line => !line.IsMyself && Names.Mates.Contains(Names.Of(line))));
 
     /// <summary>The other members of its shard, known or declared.</summary>
     public IReadOnlyList<string> Shard => [.. Known.Mates.Select(Names.Of).Union(Names.Mates)];

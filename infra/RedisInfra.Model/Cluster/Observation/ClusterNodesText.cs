@@ -6,17 +6,56 @@ using RedisInfra.Model.Cluster.Topology;
 namespace RedisInfra.Model.Cluster.Observation;
 
 /// <summary>
-/// Reads the text of <c>CLUSTER NODES</c> (https://redis.io/commands/cluster-nodes), of Redis 4 to 8 and Valkey.
+/// Reads the text of <c>CLUSTER NODES</c> (https://redis.io/commands/cluster-nodes), of Redis 4 to 8 and Valkey, and
+/// writes its lines for nodes.conf, which has the same format.
 /// </summary>
 public static class ClusterNodesText
 {
     private const int FixedFieldCount = 8;
+
+    private static readonly (NodeFlags Flag, string Text)[] s_flags =
+    [
+        (NodeFlags.Myself, "myself"),
+        (NodeFlags.Master, "master"),
+        (NodeFlags.Replica, "slave"),
+        (NodeFlags.Replica, "replica"),
+        (NodeFlags.PossiblyFailed, "fail?"),
+        (NodeFlags.Failed, "fail"),
+        (NodeFlags.Handshake, "handshake"),
+        (NodeFlags.NoAddress, "noaddr"),
+        (NodeFlags.NoFailover, "nofailover"),
+    ];
 
     /// <summary>Reads all lines.</summary>
     /// <exception cref="FormatException">A line isn't as documented; the message names the line and the
     /// error.</exception>
     public static ImmutableArray<NodeRecord> Parse(string text) =>
         [.. text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(ParseLine)];
+
+    /// <summary>
+    /// Reads nodes.conf. It skips lines that are too short to describe a node: the line "vars", and what a crash has
+    /// left of a line.
+    /// </summary>
+    /// <exception cref="FormatException">Another line isn't as documented.</exception>
+    public static ImmutableArray<NodeRecord> ParseConfig(string text)
+    {
+        var lines = text.Split('\n', StringSplitOptions.TrimEntries);
+        return [.. lines.Where(DescribesNode).Select(ParseLine)];
+
+        static bool DescribesNode(string line) =>
+            !line.StartsWith("vars ", StringComparison.Ordinal) && line.AsSpan().Count(' ') + 1 >= FixedFieldCount;
+    }
+
+    /// <summary>The line of a node for nodes.conf: without open slots, and without the state of its link.</summary>
+    public static string FormatConfigLine(NodeRecord node)
+    {
+        var hasNameField = node.Hostname is not null || node.AuxiliaryFields != "";
+        var nameField = hasNameField ? $",{node.Hostname}{node.AuxiliaryFields}" : "";
+        var address = $"{node.Ip}:{node.Port}@{node.BusPort}{nameField}";
+        var master = node.Master?.Value ?? "-";
+        var slots = string.Concat(node.Slots.Ranges.Select(range => $" {range}"));
+        return $"{node.Id} {address} {FormatFlags(node.Flags)} {master} 0 0 {node.ConfigEpoch} connected{slots}";
+    }
 
     /// <summary>Reads only lines that contain a word, until one matches; null if none does.</summary>
     /// <exception cref="FormatException">Such a line isn't as documented.</exception>
@@ -42,7 +81,7 @@ public static class ClusterNodesText
             throw Bad(line, $"{fields.Length} fields instead of at least 8");
         if (!NodeId.TryParse(fields[0], out var id))
             throw Bad(line, "no node id");
-        var (ip, port, busPort, hostname) = ParseAddress(line, fields[1]);
+        var address = ParseAddress(line, fields[1]);
         NodeId? master = null;
         if (fields[3] != "-")
             master = NodeId.TryParse(fields[3], out var of) ? of : throw Bad(line, "no master id");
@@ -60,46 +99,64 @@ public static class ClusterNodesText
                 throw Bad(line, $"{field} is no slot range");
         }
         var slots = ranges.Count == 0 ? SlotSet.Empty : SlotSet.Of(ranges);
-        return new NodeRecord(id, ip, port, busPort, hostname, ParseFlags(fields[2]), master, epoch,
-            fields[7] == "connected", slots, open.ToImmutable());
+        var hasPong = long.TryParse(fields[5], NumberStyles.None, CultureInfo.InvariantCulture, out var pongMs);
+        return new NodeRecord(id, address.Ip, address.Port, address.BusPort, address.Hostname, ParseFlags(fields[2]),
+            master, epoch, fields[7] == "connected", slots, open.ToImmutable())
+        {
+            AuxiliaryFields = address.AuxiliaryFields,
+            PongReceivedMs = hasPong ? pongMs : 0,
+        };
     }
 
-    private static NodeFlags ParseFlags(string text)
+    /// <summary>Later servers may add flags. They don't change what the known ones mean, so they are ignored.</summary>
+    private static NodeFlags ParseFlags(ReadOnlySpan<char> text)
     {
         var flags = NodeFlags.None;
-        foreach (var flag in text.Split(','))
+        foreach (var word in text.Split(','))
         {
-            flags |= flag switch
+            foreach (var known in s_flags)
             {
-                "myself" => NodeFlags.Myself,
-                "master" => NodeFlags.Master,
-                "slave" or "replica" => NodeFlags.Replica,
-                "fail?" => NodeFlags.PossiblyFailed,
-                "fail" => NodeFlags.Failed,
-                "handshake" => NodeFlags.Handshake,
-                "noaddr" => NodeFlags.NoAddress,
-                "nofailover" => NodeFlags.NoFailover,
-                _ => NodeFlags.None, // Later servers may add flags; they don't change what the known ones mean.
-            };
+                if (text[word].SequenceEqual(known.Text))
+                    flags |= known.Flag;
+            }
         }
         return flags;
     }
 
-    /// <summary>ip:port@busport[,hostname[,key=value…]]; the ip may be empty or an IPv6 address.</summary>
-    private static (string Ip, int Port, int BusPort, string? Hostname) ParseAddress(string line, string field)
+    private static string FormatFlags(NodeFlags flags)
     {
-        var parts = field.Split(',');
-        var address = parts[0];
-        var at = address.IndexOf('@');
-        var endpoint = at < 0 ? address : address[..at];
+        var present = s_flags.Where(known => flags.HasFlag(known.Flag)).DistinctBy(known => known.Flag);
+        return flags == NodeFlags.None ? "noflags" : string.Join(',', present.Select(known => known.Text));
+    }
+
+    /// <summary>ip:port@busport[,hostname[,key=value…]]; the ip may be empty or an IPv6 address.</summary>
+    private static (string Ip, int Port, int BusPort, string? Hostname, string AuxiliaryFields) ParseAddress(
+        string line, string field)
+    {
+        var address = UpTo(field, ',');
+        var endpoint = UpTo(address, '@');
         var colon = endpoint.LastIndexOf(':');
-        if (colon < 0 || !int.TryParse(endpoint.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port))
+        if (colon < 0 || !int.TryParse(endpoint[(colon + 1)..], CultureInfo.InvariantCulture, out var port))
             throw Bad(line, $"{field} is no address");
         var busPort = port + 10000;
-        if (at >= 0 && !int.TryParse(address.AsSpan(at + 1), CultureInfo.InvariantCulture, out busPort))
+        var hasBusPort = endpoint.Length < address.Length;
+        if (hasBusPort && !int.TryParse(address[(endpoint.Length + 1)..], CultureInfo.InvariantCulture, out busPort))
             throw Bad(line, $"{field} has no bus port");
-        var hostname = parts.Length > 1 && parts[1].Length > 0 && !parts[1].Contains('=') ? parts[1] : null;
-        return (endpoint[..colon], port, busPort, hostname);
+
+        var ip = endpoint[..colon].ToString();
+        var rest = field.AsSpan(address.Length);
+        if (rest.IsEmpty)
+            return (ip, port, busPort, null, "");
+        var name = UpTo(rest[1..], ',');
+        if (name.Contains('='))
+            return (ip, port, busPort, null, rest.ToString());
+        return (ip, port, busPort, name.IsEmpty ? null : name.ToString(), rest[(name.Length + 1)..].ToString());
+    }
+
+    private static ReadOnlySpan<char> UpTo(ReadOnlySpan<char> text, char separator)
+    {
+        var index = text.IndexOf(separator);
+        return index < 0 ? text : text[..index];
     }
 
     private static OpenSlot ParseOpenSlot(string line, string field)

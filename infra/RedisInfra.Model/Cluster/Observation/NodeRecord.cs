@@ -4,7 +4,7 @@ using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Model.Cluster.Observation;
 
-/// <summary>One line of <c>CLUSTER NODES</c>: one node's view of another, or of itself.</summary>
+/// <summary>One line of <c>CLUSTER NODES</c> or nodes.conf: one node's view of another, or of itself.</summary>
 /// <param name="Id">The node's id; a temporary one while <see cref="NodeFlags.Handshake"/> is set.</param>
 /// <param name="Ip">Its IP; empty if the node that answered doesn't know its own yet.</param>
 /// <param name="Port">The port clients use.</param>
@@ -20,6 +20,18 @@ public sealed record NodeRecord(
     NodeId Id, string Ip, int Port, int BusPort, string? Hostname, NodeFlags Flags, NodeId? Master, long ConfigEpoch,
     bool IsConnected, SlotSet Slots, ImmutableArray<OpenSlot> OpenSlots)
 {
+    /// <summary>What later versions add to the address, as it was printed: ",tls-port=0,shard-id=…".</summary>
+    public string AuxiliaryFields { get; init; } = "";
+
+    /// <summary>When it last answered a ping, in milliseconds since 1970; 0 if it never has.</summary>
+    public long PongReceivedMs { get; init; }
+
+    /// <summary>Whether it owns slots.</summary>
+    public bool HasSlots => !Slots.IsEmpty;
+
+    /// <summary>Whether slots are being moved from or to it. Its replicas don't know that.</summary>
+    public bool HasOpenSlots => !OpenSlots.IsEmpty;
+
     /// <summary>Whether this is the node that answered.</summary>
     public bool IsMyself => Flags.HasFlag(NodeFlags.Myself);
 

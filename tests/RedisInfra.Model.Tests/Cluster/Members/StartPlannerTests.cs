@@ -1,10 +1,11 @@
+using System.Text.RegularExpressions;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Tests.Cluster.Members;
 
 /// <summary>Whether a master of a Redis Cluster starts, for each answer of its replica.</summary>
-public sealed class StartPlannerTests
+public sealed partial class StartPlannerTests
 {
     private const string Nodes = """
         m 10.0.0.2:6379@16380,master master - 0 7 1 connected 0-99 200
@@ -95,13 +96,13 @@ public sealed class StartPlannerTests
         var other = Report("o", "cluster_current_epoch:4", $"{Nodes} [100->-m]\nh :0@0 handshake - 0 0 0 connected");
 
         Assert.Equal(
-            """
+            WithIds("""
             m 10.0.0.2:6379@16380,master myself,master - 0 0 1 connected 0-99 200
             r 10.0.0.3:6379@16379,replica slave m 0 0 1 connected
             o 10.0.0.4:6379@16379,other master - 0 0 2 connected 100-199
             vars currentEpoch 4 lastVoteEpoch 4
 
-            """,
+            """),
             $"{StartPlanner.Next(turn, new Dictionary<string, NodeReport> { ["other"] = other }).Nodes}");
     }
 
@@ -120,7 +121,7 @@ public sealed class StartPlannerTests
             ["joining"] = Report("y", "cluster_current_epoch:51", Earlier),
         };
 
-        Assert.Equal("m", StartPlanner.Next(turn, answers).Nodes?.Self?.Id);
+        Assert.Equal(NodeIds.Of("m"), StartPlanner.Next(turn, answers).Nodes?.Self?.Id);
     }
 
     [Theory]
@@ -135,9 +136,15 @@ public sealed class StartPlannerTests
     private static NodeReport Report(string id, string info, string nodes = Nodes) =>
         NodeReport.Of(InfoText.Parse(info), As(id, nodes));
 
-    private static string As(string id, string nodes) => string.Join('\n', nodes.Split('\n').Select(
+    private static string As(string id, string nodes) => WithIds(string.Join('\n', nodes.Split('\n').Select(
         line => line.Split(' ', 3) is [var own, var address, var rest] && own == id
-            ? $"{id} {address} myself,{rest}" : line));
+            ? $"{id} {address} myself,{rest}" : line)));
+
+    /// <summary>The texts of these tests have a single letter for each id.</summary>
+    private static string WithIds(string nodes) => Letter().Replace(nodes, letter => NodeIds.Of(letter.Value).Value);
+
+    [GeneratedRegex(@"\b[a-z]\b")]
+    private static partial Regex Letter();
 
     private static NodeDecision Next(SavedData saved, NodeReport? replica, int seconds = 0) => StartPlanner.Next(
         new(s_names, NodeTable.Parse(As("m", Nodes)), saved, TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(seconds)),
