@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
 
@@ -117,7 +117,7 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
 
     private async Task FollowAsync(ObservedServer old, string promoted, CancellationToken cancellationToken)
     {
-        NodeAddress.TryParse(promoted, out var address);
+        ServerAddress.TryParse(promoted, out var address);
         await nodes.AskServerAsync(old.Endpoint, cancellationToken,
             "REPLICAOF", address.Host, address.Port.ToString(CultureInfo.InvariantCulture));
     }

@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Sentinel;
@@ -29,7 +29,7 @@ public sealed record SentinelNodes(INodes Servers, INodes Sentinels)
     private static async Task<RespValue> AskAsync(
         INodes nodes, string endpoint, RespCommand command, CancellationToken cancellationToken)
     {
-        if (!NodeAddress.TryParse(endpoint, out var address))
+        if (!ServerAddress.TryParse(endpoint, out var address))
             throw new RedisConnectionException(ConnectionFailure.Connect, $"\"{endpoint}\" isn't an address");
         var member = new Member(endpoint, 0, 0, address.Host, address.Port);
         return (await nodes.ExecuteAsync(member, [command], cancellationToken))[0];

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Servers;
 
@@ -25,7 +25,7 @@ internal static class SentinelReplies
         Endpoint(fields.GetValueOrDefault("ip", ""), fields.GetValueOrDefault("port", ""));
 
     public static string Endpoint(string host, string port) =>
-        int.TryParse(port, out var number) ? new NodeAddress(host, number).ToString() : $"{host}:{port}";
+        int.TryParse(port, out var number) ? new ServerAddress(host, number).ToString() : $"{host}:{port}";
 
     public static ImmutableArray<string> Flags(IReadOnlyDictionary<string, string> fields) =>
         [.. fields.GetValueOrDefault("flags", "").Split(',', StringSplitOptions.RemoveEmptyEntries)];

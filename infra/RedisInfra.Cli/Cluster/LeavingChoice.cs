@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Cli.Cluster.Arguments;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
@@ -62,7 +63,7 @@ internal static class LeavingChoice
     private static async Task<Member?> LeftAsync(
         ClusterSession session, string name, int number, CancellationToken cancellationToken)
     {
-        if (!NodeAddress.TryParse(name, out var address))
+        if (!ServerAddress.TryParse(name, out var address))
             return null;
 
         var shards = session.Cluster.Shards.Count();

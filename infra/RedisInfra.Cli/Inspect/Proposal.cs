@@ -95,8 +95,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         var ring = Source.Ring!;
         Setting[] settings =
         [
-            .. ServerPlace.Parse(ring.Listen) is { Port: >= 1024 } listen ? [Setting.Of("Port", listen.Port)]
-                : Array.Empty<Setting>(),
+            .. ring.ListenPort() is int port and >= 1024 ? [Setting.Of("Port", port)] : Array.Empty<Setting>(),
             ring.HashTag == "" ? new("HashTag", "\"\"", "null") : Setting.Of("HashTag", ring.HashTag), .. Servers(),
         ];
         return new("Pools", "", "") { Inner = [new("main", "", "new()") { Inner = settings }] };

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Sentinel.Declared;
 
 namespace RedisInfra.Cli.Status;
@@ -46,7 +46,7 @@ internal sealed record SentinelRecord
     private static ImmutableArray<DeclaredMember> Members(JsonObject inputs, string name) =>
     [
         .. (inputs[name] as JsonArray ?? []).OfType<JsonObject>().Select(one => new DeclaredMember(
-            Text(one, "name") ?? "", new NodeAddress(Text(one, "host") ?? "", Number(one, "port")).ToString())),
+            Text(one, "name") ?? "", new ServerAddress(Text(one, "host") ?? "", Number(one, "port")).ToString())),
     ];
 
     private static string? Text(JsonObject of, string name) => of[name] is JsonValue value ? value.ToString() : null;

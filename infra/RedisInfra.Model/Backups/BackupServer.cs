@@ -1,3 +1,5 @@
+using RedisInfra.Model.Addresses;
+
 namespace RedisInfra.Model.Backups;
 
 /// <summary>A declared server of a deployment that is backed up.</summary>
@@ -7,5 +9,5 @@ namespace RedisInfra.Model.Backups;
 public sealed record BackupServer(string Shard, string Host, int Port)
 {
     /// <summary>"host:port".</summary>
-    public override string ToString() => $"{Host}:{Port}";
+    public override string ToString() => new ServerAddress(Host, Port).ToString();
 }

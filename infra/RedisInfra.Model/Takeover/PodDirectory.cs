@@ -107,7 +107,7 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
     public IEnumerable<string> ServicesOf(Installation source) =>
         from service in Services
         where (string?)service["spec"]?["clusterIP"] != "None" && Behind(service).Any(place => source.Ring is { } ring
-            ? place.Port == ServerPlace.Parse(ring.Listen)?.Port && IsProxy(Pod(place)!)
+            ? place.Port == ring.ListenPort() && IsProxy(Pod(place)!)
             : source.Servers.Any(server => server.Place == place
                 || (DeploymentOf(server.Place) is { } own && own == DeploymentOf(place))))
         select NameOf(service);

@@ -1,4 +1,4 @@
-using System.Globalization;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Model.Takeover;
@@ -12,14 +12,11 @@ public sealed record ServerPlace(string Host, int Port, bool IsPod = false)
     /// <summary>Reads "host:port", "[address]:port" or "host"; null if it is none of them.</summary>
     public static ServerPlace? Parse(string text)
     {
-        var colon = text.LastIndexOf(':');
-        if (colon < 0)
-            return text.Length > 0 ? new(text, PodLayout.ServerPort) : null;
-        return colon > 0 && !text.Contains('/') && !text.Contains('@')
-            && ushort.TryParse(text.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
-            ? new(text[..colon].Trim('[', ']'), port) : null;
+        var isAddress = ServerAddress.TryParse(text, out var address)
+            || ServerAddress.TryParse($"{text}:{PodLayout.ServerPort}", out address);
+        return isAddress ? new(address.Host, address.Port) : null;
     }
 
     /// <summary>"host:port".</summary>
-    public override string ToString() => $"{Host}:{Port}";
+    public override string ToString() => new ServerAddress(Host, Port).ToString();
 }

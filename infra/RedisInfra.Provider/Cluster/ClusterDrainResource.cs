@@ -243,7 +243,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
             .DistinctBy(record => record.Id).ToList();
         return others.Count == 0 ? null : new Diagnostic("RI3313", $"Redis Cluster \"{desired.Name}\"",
             $"{others.Count} node(s) of the cluster aren't declared: "
-                + string.Join(", ", others.Select(record => $"{record.Id.Short} at {record.Ip}:{record.Port}")),
+                + string.Join(", ", others.Select(record => $"{record.Id.Short} at {record.Address}")),
             "a new drain can't know whether they should leave",
             "Declare all nodes of the cluster and run up; remove members after that");
     }

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Shared;
@@ -86,7 +86,7 @@ internal sealed record SentinelInputs(
         {
             var (name, host, port) = (item.Text("name"), item.Text("host"), item.Number("port", 1, 65535));
             if (name is not null && host is not null && port is not null)
-                found.Add(new DeclaredMember(name, new NodeAddress(host, port.Value).ToString()));
+                found.Add(new DeclaredMember(name, new ServerAddress(host, port.Value).ToString()));
         }
         return found.Count == items.Count && !reader.IsUnknown(property) ? found.ToImmutable() : null;
     }

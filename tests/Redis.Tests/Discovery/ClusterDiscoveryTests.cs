@@ -3,6 +3,7 @@ using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Diagnostics;
 
 namespace Redis.Tests.Discovery;
@@ -43,7 +44,7 @@ public sealed class ClusterDiscoveryTests : IAsyncLifetime
     public async Task FindAsync_AnyName_NamesMembersTheSame()
     {
         var one = await FindAsync(Address(0));
-        var other = await FindAsync(new NodeAddress("localhost", Port(1)));
+        var other = await FindAsync(new ServerAddress("localhost", Port(1)));
 
         Assert.Equal(one.Members.Select(member => member.Name), other.Members.Select(member => member.Name));
         Assert.Equal("localhost", Assert.Single(other.Members, member => member.Port == Port(1)).Host);
@@ -127,7 +128,7 @@ public sealed class ClusterDiscoveryTests : IAsyncLifetime
     {
         await using var others = await RedisServers.StartAsync(3, 0);
 
-        var found = await FindAsync(Address(0), new NodeAddress("127.0.0.1", others.Members[0].Port));
+        var found = await FindAsync(Address(0), new ServerAddress("127.0.0.1", others.Members[0].Port));
 
         Assert.Equal("RI6041", Assert.Single(found.Problems).Code);
     }
@@ -153,7 +154,7 @@ public sealed class ClusterDiscoveryTests : IAsyncLifetime
     {
         await using var locked = await RedisServers.StartAsync(3, 0, "--requirepass", "right");
         await using var connections = locked.Connect(new ClusterAccess { Password = "wrong" });
-        var seed = NodeAddress.Of(locked.Members[0]);
+        var seed = locked.Members[0].Address;
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
             () => new ClusterDiscovery(connections, [seed]).FindAsync(_deadline.Token));
@@ -169,15 +170,15 @@ public sealed class ClusterDiscoveryTests : IAsyncLifetime
         await using var plain = await RedisServers.StartAsync(3, 0, "--cluster-enabled", "no");
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
-            () => FindAsync(NodeAddress.Of(plain.Members[0])));
+            () => FindAsync(plain.Members[0].Address));
 
         Assert.Equal("RI3003", Assert.Single(refused.Diagnostics).Code);
     }
 
-    private Task<DiscoveredCluster> FindAsync(params NodeAddress[] seeds) =>
+    private Task<DiscoveredCluster> FindAsync(params ServerAddress[] seeds) =>
         new ClusterDiscovery(_connections, seeds).FindAsync(_deadline.Token);
 
     private int Port(int server) => _servers.Servers[server].Port;
 
-    private NodeAddress Address(int server) => new("127.0.0.1", Port(server));
+    private ServerAddress Address(int server) => new("127.0.0.1", Port(server));
 }

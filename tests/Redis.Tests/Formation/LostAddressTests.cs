@@ -56,7 +56,7 @@ public sealed class LostAddressTests : IAsyncLifetime
     [Fact]
     public async Task Repair_NobodyFindsAnybody_IntroducesThem()
     {
-        var nodes = Desired.Members.Select(NodeAddress.Of).ToList();
+        var nodes = Desired.Members.Select(member => member.Address).ToList();
 
         var outcome = await new ClusterRepairer(
             _connections, token => new ClusterDiscovery(_connections, [.. nodes]).FindAsync(token))

@@ -3,7 +3,6 @@ using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Cluster.Repair;
 using RedisInfra.Model.Cluster.Repair;
 using RedisInfra.Model.Cluster.Topology;
-using NodeAddress = RedisInfra.Admin.Cluster.Discovery.NodeAddress;
 
 namespace Redis.Tests.Migration;
 
@@ -61,7 +60,7 @@ public sealed class SavedSettingTests
         await cluster.MoveAsync(cluster.Some);
         await KilledAsync(cluster, Setting, isSet: true);
 
-        var first = NodeAddress.Of(cluster.Master(0));
+        var first = cluster.Master(0).Address;
         var outcome = await new ClusterRepairer(
             cluster.Nodes, token => new ClusterDiscovery(cluster.Nodes, [first]).FindAsync(token))
             .RunAsync(cluster.Token);

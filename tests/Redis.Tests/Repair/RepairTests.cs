@@ -89,7 +89,7 @@ public sealed class RepairTests
 
     private static Task<RepairOutcome> RunAsync(MoveCluster cluster)
     {
-        var first = NodeAddress.Of(cluster.Members[0]);
+        var first = cluster.Members[0].Address;
         return new ClusterRepairer(
             cluster.Nodes, token => new ClusterDiscovery(cluster.Nodes, [first]).FindAsync(token))
             .RunAsync(cluster.Token);

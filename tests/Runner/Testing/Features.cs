@@ -35,8 +35,8 @@ internal static class Features
     /// <summary>Folders with code that many features use, or with only main tests or soak tests.</summary>
     public static IReadOnlyList<string> SharedFolders { get; } =
     [
-        "Common", "Copying", "Diagnostics", "Nodes", "RedisInfra.Cli.Common", "Shared", "Tracking", "commands",
-        "images", "Harness", "Overview", "Reliability",
+        "Addresses", "Common", "Copying", "Diagnostics", "Nodes", "RedisInfra.Cli.Common", "Shared", "Tracking",
+        "commands", "images", "Harness", "Overview", "Reliability",
     ];
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
@@ -10,14 +11,14 @@ namespace RedisInfra.Admin.Cluster.Discovery;
 /// Finds all members of a cluster from any of them: it asks the given nodes, then the nodes that they know, until there
 /// are no new ones. Compares all views instead of trusting a single node.
 /// </summary>
-public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<NodeAddress> seeds)
+public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> seeds)
 {
     private readonly Dictionary<NodeId, NodeView.Live> _live = [];
     private readonly Dictionary<NodeId, NodeView.Silent> _silent = [];
     private readonly List<NodeView.Silent> _silentSeeds = [];
 
     /// <summary>Nodes that are down for good and should be ignored; none by default.</summary>
-    public IReadOnlyList<NodeAddress> Without { get; init; } = [];
+    public IReadOnlyList<ServerAddress> Without { get; init; } = [];
 
     /// <summary>Finds the cluster.</summary>
     /// <exception cref="DiagnosticException">None of the given nodes answered usefully; the message has the reason for
@@ -37,7 +38,7 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<NodeAddress> se
         foreach (var seed in _silentSeeds)
         {
             // A silent node that no other node knows at this address. It may be known by another address.
-            if (views.Any(view => NodeAddress.Of(view.Member) == NodeAddress.Of(seed.Member)))
+            if (views.Any(view => view.Member.Address == seed.Member.Address))
                 continue;
             views.Add(seed with { Member = seed.Member with { Shard = layout.Shards, Index = views.Count } });
         }

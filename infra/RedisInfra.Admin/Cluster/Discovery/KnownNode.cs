@@ -1,3 +1,4 @@
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 
@@ -8,7 +9,7 @@ namespace RedisInfra.Admin.Cluster.Discovery;
 /// <param name="Record">Its own record if it answered; else the record with the newest epoch.</param>
 /// <param name="Address">The address at which other nodes reach it; without a host if unknown.</param>
 /// <param name="IsAddressSure">Whether a peer is connected to it there.</param>
-internal sealed record KnownNode(NodeId Id, NodeRecord Record, NodeAddress Address, bool IsAddressSure)
+internal sealed record KnownNode(NodeId Id, NodeRecord Record, ServerAddress Address, bool IsAddressSure)
 {
     public bool HasAddress => !string.IsNullOrEmpty(Address.Host);
 
@@ -26,7 +27,7 @@ internal sealed record KnownNode(NodeId Id, NodeRecord Record, NodeAddress Addre
         // After a node has moved, others know its old address until they meet it again.
         var placed = group.Where(record => record.Ip.Length > 0 && !record.Flags.HasFlag(NodeFlags.NoAddress))
             .OrderByDescending(IsSure).ThenByDescending(record => record.IsMyself).FirstOrDefault();
-        return new KnownNode(group.Key, own, placed is null ? default : new NodeAddress(placed.Ip, placed.Port),
+        return new KnownNode(group.Key, own, placed is null ? default : placed.Address,
             placed is not null && IsSure(placed));
     }
 

@@ -31,7 +31,7 @@ internal sealed record MemberLayout(IReadOnlyList<(NodeId Id, Member Member)> Me
     /// </summary>
     private static Member Name(KnownNode node, IReadOnlyDictionary<NodeId, NodeView.Live> live)
     {
-        var asked = live.TryGetValue(node.Id, out var view) ? NodeAddress.Of(view.Member) : node.Address;
+        var asked = live.TryGetValue(node.Id, out var view) ? view.Member.Address : node.Address;
         var known = node.HasAddress && (node.IsAddressSure || view is null) ? node.Address : asked;
         var host = string.IsNullOrEmpty(asked.Host) ? node.Id.Short : asked.Host;
         var name = string.IsNullOrEmpty(known.Host) ? node.Id.Short : $"{known}";

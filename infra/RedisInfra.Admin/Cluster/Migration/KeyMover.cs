@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Addresses;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
@@ -7,7 +8,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// for about the budget; the same pipeline lists the keys of the next batch.
 /// </summary>
 internal sealed class KeyMover(
-    MoveContext context, SlotWindow window, NodeAddress destination, SourcePace source, ILookup<int, long> sizes)
+    MoveContext context, SlotWindow window, ServerAddress destination, SourcePace source, ILookup<int, long> sizes)
 {
     private const int MaxTries = 4;
     private static readonly TimeSpan s_finishWithin = TimeSpan.FromSeconds(3);

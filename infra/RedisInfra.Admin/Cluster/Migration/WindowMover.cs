@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Admin.Cluster.Migration;
@@ -54,7 +55,7 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
     }
 
     /// <summary>Reads both nodes' views and their keys in these slots; changes nothing.</summary>
-    private async Task<(NodeAddress Destination, List<(int Slot, long Keys)> Counts, ImmutableArray<int> Untold,
+    private async Task<(ServerAddress Destination, List<(int Slot, long Keys)> Counts, ImmutableArray<int> Untold,
         IReadOnlyList<HeldKey> Leftovers)> LookAsync(SlotWindow window)
     {
         List<RespCommand> questions =
@@ -85,7 +86,7 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
                 counts.Add((window.Slots[i], sourceReplies[i + 1].Integer));
         }
         var record = known.First(node => node.Id == window.ToId);
-        return (new NodeAddress(record.Ip, record.Port), counts, WindowRoles.Untold(knownThere, window), leftovers);
+        return (record.Address, counts, WindowRoles.Untold(knownThere, window), leftovers);
     }
 
     /// <summary>Returns the destination's keys of these slots; throws if the source lacks any of them.</summary>

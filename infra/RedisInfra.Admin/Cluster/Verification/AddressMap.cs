@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 
@@ -8,12 +8,12 @@ namespace RedisInfra.Admin.Cluster.Verification;
 internal static class AddressMap
 {
     /// <summary>The members by all addresses that any of them knows.</summary>
-    public static IReadOnlyDictionary<NodeAddress, Member> Of(ObservedCluster observed)
+    public static IReadOnlyDictionary<ServerAddress, Member> Of(ObservedCluster observed)
     {
         var members = new Dictionary<NodeId, Member>();
-        var map = new Dictionary<NodeAddress, Member>();
+        var map = new Dictionary<ServerAddress, Member>();
         foreach (var view in observed.Live)
-            members[view.Self.Id] = map[NodeAddress.Of(view.Member)] = view.Member;
+            members[view.Self.Id] = map[view.Member.Address] = view.Member;
         // Later records take precedence: a member without a link to a node may know an old address of it, which another
         // node may have now.
         foreach (var record in observed.Live.SelectMany(view => view.Records)
@@ -28,11 +28,11 @@ internal static class AddressMap
     }
 
     /// <summary>By IP, and by name where it has one.</summary>
-    public static IEnumerable<NodeAddress> AnnouncedBy(NodeRecord record)
+    public static IEnumerable<ServerAddress> AnnouncedBy(NodeRecord record)
     {
         if (record.Ip.Length > 0)
-            yield return new NodeAddress(record.Ip, record.Port);
+            yield return record.Address;
         if (record.Hostname is { } hostname)
-            yield return new NodeAddress(hostname, record.Port);
+            yield return new ServerAddress(hostname, record.Port);
     }
 }

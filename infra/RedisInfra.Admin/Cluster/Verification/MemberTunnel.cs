@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using StackExchange.Redis;
@@ -18,7 +18,7 @@ namespace RedisInfra.Admin.Cluster.Verification;
 /// <param name="observed">The members, with what they announced when they were last asked.</param>
 internal sealed class MemberTunnel(ClusterConnections connections, ObservedCluster observed) : Tunnel, IAsyncDisposable
 {
-    private readonly IReadOnlyDictionary<NodeAddress, Member> _announced = AddressMap.Of(observed);
+    private readonly IReadOnlyDictionary<ServerAddress, Member> _announced = AddressMap.Of(observed);
     private readonly ConcurrentBag<Task<Stream>> _streams = [];
     private readonly CancellationTokenSource _closing = new();
 
@@ -54,8 +54,8 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
         using var timeout = new CancellationTokenSource(access.ConnectTimeout, connections.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _closing.Token);
         either.Token.ThrowIfCancellationRequested();
-        var address = endpoint is IPEndPoint ip ? new NodeAddress($"{ip.Address}", ip.Port)
-            : endpoint is DnsEndPoint dns ? new NodeAddress(dns.Host, dns.Port)
+        var address = endpoint is IPEndPoint ip ? new ServerAddress($"{ip.Address}", ip.Port)
+            : endpoint is DnsEndPoint dns ? new ServerAddress(dns.Host, dns.Port)
             : throw new ArgumentException($"{endpoint} has no host and port", nameof(endpoint));
         var member = await FindAsync(address, either.Token);
         var stream = await connections.Reach.ConnectAsync(member, either.Token);
@@ -65,7 +65,7 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
     /// <summary>
     /// Finds the member that announces the address now: its pod may have moved, and another pod may have got its IP.
     /// </summary>
-    private async Task<Member> FindAsync(NodeAddress address, CancellationToken cancellationToken)
+    private async Task<Member> FindAsync(ServerAddress address, CancellationToken cancellationToken)
     {
         var known = _announced.GetValueOrDefault(address);
         if (known is not null && await AnnouncesAsync(known).WaitAsync(cancellationToken))

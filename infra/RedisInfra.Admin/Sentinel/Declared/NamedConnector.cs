@@ -1,4 +1,3 @@
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Model.Cluster.Topology;
 
@@ -21,7 +20,7 @@ public sealed class NamedConnector(
     /// <inheritdoc/>
     public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)
     {
-        var name = names.GetValueOrDefault(NodeAddress.Of(member).ToString())
+        var name = names.GetValueOrDefault(member.Address.ToString())
             ?? await otherwise(member.Host, cancellationToken);
         if (name is null)
             throw new IOException($"no member is known at {member.Host}");

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using RedisInfra.Admin.Cluster.Discovery;
+using RedisInfra.Model.Addresses;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 
@@ -18,12 +18,12 @@ internal sealed class AddressList(string name, string description)
     /// <summary>The texts between the commas.</summary>
     public ImmutableArray<string> Texts(ParseResult parsed) => Split(parsed.GetValue(Option));
 
-    public ImmutableArray<NodeAddress> Read(ParseResult parsed, Findings findings)
+    public ImmutableArray<ServerAddress> Read(ParseResult parsed, Findings findings)
     {
-        var found = ImmutableArray.CreateBuilder<NodeAddress>();
+        var found = ImmutableArray.CreateBuilder<ServerAddress>();
         foreach (var text in Texts(parsed))
         {
-            if (!NodeAddress.TryParse(text, out var address))
+            if (!ServerAddress.TryParse(text, out var address))
             {
                 findings.Add("RI6031", Option.Name, $"\"{text}\" is given", "it isn't host:port",
                     "Write a name or an address, a colon and a port; an IPv6 address in brackets: [::1]:6379");

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Addresses;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 
@@ -10,4 +10,5 @@ namespace RedisInfra.Cli.Cluster.Arguments;
 /// <param name="Access">The credentials.</param>
 /// <param name="Timeout">The limit for the whole command; null for the command's default.</param>
 internal sealed record ClusterTarget(
-    ImmutableArray<NodeAddress> Nodes, ImmutableArray<NodeAddress> Without, ClusterAccess Access, TimeSpan? Timeout);
+    ImmutableArray<ServerAddress> Nodes, ImmutableArray<ServerAddress> Without, ClusterAccess Access,
+    TimeSpan? Timeout);

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Cli.Cluster.Arguments;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Cli.Cluster.Creating;
@@ -12,7 +12,7 @@ namespace RedisInfra.Cli.Cluster.Creating;
 internal static class CreateLayout
 {
     /// <summary>The shards; null when findings have the reason.</summary>
-    public static DesiredCluster? Of(ImmutableArray<NodeAddress> nodes, int replicas, Findings findings)
+    public static DesiredCluster? Of(ImmutableArray<ServerAddress> nodes, int replicas, Findings findings)
     {
         var size = replicas + 1;
         if (nodes.Length < DesiredCluster.MinShards * size || nodes.Length % size != 0
@@ -30,12 +30,12 @@ internal static class CreateLayout
             (node, i) => new Member($"{node}", s, i, node.Host, node.Port) { Place = node.Host })));
     }
 
-    private static List<List<NodeAddress>> Spread(ImmutableArray<NodeAddress> nodes, int masters, int replicas)
+    private static List<List<ServerAddress>> Spread(ImmutableArray<ServerAddress> nodes, int masters, int replicas)
     {
         // Takes one node of each host in turn, so that masters are spread over as many hosts as possible.
         var turns = nodes.Select((node, i) => (node, i, turn: nodes.Take(i).Count(other => other.Host == node.Host)))
             .OrderBy(entry => entry.turn).ThenBy(entry => entry.i).Select(entry => entry.node).ToList();
-        var shards = turns.Take(masters).Select(master => new List<NodeAddress> { master }).ToList();
+        var shards = turns.Take(masters).Select(master => new List<ServerAddress> { master }).ToList();
         var left = nodes.Except(turns.Take(masters)).ToList();
         for (var i = 0; i < replicas; i++)
         {
@@ -59,7 +59,7 @@ internal static class CreateLayout
     /// <summary>
     /// Exchanges two replicas of different shards if fewer members then share a host with their own shard.
     /// </summary>
-    private static bool SwapOne(List<List<NodeAddress>> shards)
+    private static bool SwapOne(List<List<ServerAddress>> shards)
     {
         foreach (var one in shards.Where(shard => Doubled(shard) > 0))
         {
@@ -83,6 +83,6 @@ internal static class CreateLayout
         return false;
     }
 
-    private static int Doubled(List<NodeAddress> shard) =>
+    private static int Doubled(List<ServerAddress> shard) =>
         shard.Count - shard.Select(node => node.Host).Distinct(StringComparer.OrdinalIgnoreCase).Count();
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Slots;
@@ -69,15 +70,16 @@ internal static class FormationChecks
     {
         var members = situation.Observed.Live.Select(view => view.Self.Id).ToHashSet();
         var addresses = situation.Observed.Live.SelectMany(view => view.Records)
-            .Where(record => members.Contains(record.Id)).Select(record => $"{record.Ip}:{record.Port}")
-            .Concat(situation.Observed.Live.Select(view => $"{view.Member.GossipIp}:{view.Self.Port}"))
-            .Concat(situation.Desired.Members.Select(member => member.Endpoint)).ToHashSet(StringComparer.Ordinal);
+            .Where(record => members.Contains(record.Id)).Select(record => record.Address)
+            .Concat(situation.Observed.Live.Select(
+                view => new ServerAddress(view.Member.GossipIp ?? "", view.Self.Port)))
+            .Concat(situation.Desired.Members.Select(member => member.Address)).ToHashSet();
         foreach (var view in situation.Observed.Live)
         {
             var strange = view.Records.FirstOrDefault(record =>
-                record.IsHandshake && !addresses.Contains($"{record.Ip}:{record.Port}"));
+                record.IsHandshake && !addresses.Contains(record.Address));
             if (strange is not null)
-                return $"{view.Member.Name} is meeting {strange.Ip}:{strange.Port}; waiting to see which node that is";
+                return $"{view.Member.Name} is meeting {strange.Address}; waiting to see which node that is";
         }
         return null;
     }

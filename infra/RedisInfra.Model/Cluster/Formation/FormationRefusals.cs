@@ -42,7 +42,7 @@ internal static class FormationRefusals
             if (foreign.Count == 0)
                 continue;
             var peers = string.Join(", ",
-                foreign.Take(3).Select(record => $"{record.Id.Short} at {record.Ip}:{record.Port}"));
+                foreign.Take(3).Select(record => $"{record.Id.Short} at {record.Address}"));
             yield return new Diagnostic("RI3011", $"{Where(situation)}, member {view.Member.Name}",
                 $"it belongs to a cluster with {foreign.Count} node(s) that aren't declared ({peers})",
                 "forming would merge two clusters",

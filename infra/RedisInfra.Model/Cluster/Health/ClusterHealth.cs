@@ -121,7 +121,7 @@ public static class ClusterHealth
             var stale = record.IsFailing && record.Slots.IsEmpty;
             var note = stale ? " (down, without slots)" : "";
             findings.Add(new(HealthCode.NodeUndeclared, name,
-                $"knows {record.Id.Short} at {record.Ip}:{record.Port}, which isn't declared{note}",
+                $"knows {record.Id.Short} at {record.Address}, which isn't declared{note}",
                 stale ? Severity.Warning : Severity.Error));
         }
     }

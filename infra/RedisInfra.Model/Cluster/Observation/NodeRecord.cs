@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
 
@@ -25,6 +26,9 @@ public sealed record NodeRecord(
 
     /// <summary>When it last answered a ping, in milliseconds since 1970; 0 if it never has.</summary>
     public long PongReceivedMs { get; init; }
+
+    /// <summary>Where other members reach it: by its IP, because they may not be able to resolve its name.</summary>
+    public ServerAddress Address => new(Ip, Port);
 
     /// <summary>Whether it owns slots.</summary>
     public bool HasSlots => !Slots.IsEmpty;

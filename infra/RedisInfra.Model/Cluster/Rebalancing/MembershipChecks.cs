@@ -40,7 +40,7 @@ internal static class MembershipChecks
         scan.Strangers.Where(stranger => stranger.Record is { IsFailing: false, IsConnected: true }
                 && !(stranger.Record.Slots.IsEmpty && situation.Request.Departed.Contains(stranger.Record.Id)))
             .Select(stranger => new Diagnostic("RI3202", situation.Where,
-                $"{stranger.SeenBy} knows {stranger.Record.Id.Short} at {stranger.Record.Ip}:{stranger.Record.Port}, "
+                $"{stranger.SeenBy} knows {stranger.Record.Id.Short} at {stranger.Record.Address}, "
                     + "which isn't declared",
                 "an undeclared node isn't checked, and may own or import slots",
                 "Declare it, or remove it from the cluster first"));

@@ -43,7 +43,7 @@ internal sealed class ViewScan
                 continue;
             if (record.IsHandshake)
             {
-                Unsettled ??= $"{view.Member.Name} is still meeting {record.Ip}:{record.Port}";
+                Unsettled ??= $"{view.Member.Name} is still meeting {record.Address}";
             }
             else if (!_situation.ById.TryGetValue(record.Id, out var other))
             {

@@ -73,7 +73,7 @@ internal static class RemovalChecks
         var who = string.Join(", ", situation.Silent.Select(view =>
             $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})"));
         yield return new Diagnostic("RI3302", situation.Where,
-            $"{who}, and slots {uncovered} belong to {owner.Record.Id.Short} at {owner.Record.Ip}:{owner.Record.Port}",
+            $"{who}, and slots {uncovered} belong to {owner.Record.Id.Short} at {owner.Record.Address}",
             "only their owner can hand them over, and it has no replica that could take over",
             "Start that member again and run up; it leaves when its slots have moved");
     }
@@ -158,7 +158,7 @@ internal static class RemovalChecks
         {
             var record = view.Records.FirstOrDefault(record => record.IsHandshake);
             if (record is not null)
-                return $"{view.Member.Name} is meeting {record.Ip}:{record.Port}";
+                return $"{view.Member.Name} is meeting {record.Address}";
         }
         return null;
     }

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Addresses;
+
 namespace RedisInfra.Model.Cluster.Topology;
 
 /// <summary>A Redis process with a stable name. Its address may change at any time.</summary>
@@ -17,6 +19,9 @@ public sealed record Member(string Name, int Shard, int Index, string Host, int 
     /// <summary>The host or zone that it runs in, and may fail with; null if unknown.</summary>
     public string? Place { get; init; }
 
-    /// <summary>The address for clients: "host:port".</summary>
-    public string Endpoint => $"{Host}:{Port}";
+    /// <summary>The address for clients.</summary>
+    public ServerAddress Address => new(Host, Port);
+
+    /// <summary>The address for clients as a string: "host:port".</summary>
+    public string Endpoint => Address.ToString();
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 
@@ -35,4 +36,11 @@ public sealed record RingPool(string Name, ImmutableArray<RingServer> Servers)
 
     /// <summary>The database that the proxy selects.</summary>
     public int Database { get; init; }
+
+    /// <summary>The port of <see cref="Listen"/>; null for a socket. nutcracker writes IPv6 without brackets.</summary>
+    public int? ListenPort()
+    {
+        var port = Listen.AsSpan(Listen.LastIndexOf(':') + 1);
+        return int.TryParse(port, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    }
 }
