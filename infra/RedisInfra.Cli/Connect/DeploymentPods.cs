@@ -1,13 +1,13 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Cli.Connect;
 
@@ -29,17 +29,15 @@ internal sealed class DeploymentPods(
     {
         var (pods, port) = await ListAsync(client, @namespace, target, cancellationToken);
         var files = await PodAgent.FilesAsync(client, pods[0], cancellationToken);
-        IMemberConnector connector = new PodConnector(client, @namespace);
+        var tunnels = new PodConnector(client, @namespace);
         if (Target.KindOf(pods[0]) == Target.Twemproxy)
         {
             // A tunnel ends at 127.0.0.1, where a proxy has no TLS.
             var shared = files["password"].Split('\n')[0] is { Length: > 0 } first ? new Login(null, first) : null;
-            return new(client, @namespace, target, port, connector, null, shared);
+            return new(client, @namespace, target, port, tunnels, null, shared);
         }
 
-        // A tunnel is opened to a pod, not to a host name.
-        if (TlsSettings.Of(files) is { CaCertificate.Length: > 0 } tls)
-            connector = new SecureConnector(connector, tls with { SkipNameCheck = true });
+        var connector = tunnels.WithMountedTls(files);
         var admin = new Login(PodLayout.AdminUser, files[PodLayout.Credential].TrimEnd('\n'));
         if (target.User is not { } user)
             return new(client, @namespace, target, port, connector, admin, admin);

@@ -9,6 +9,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Provider.Shared;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Inspect;

@@ -5,6 +5,7 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Cli.Status;
 
@@ -17,7 +18,8 @@ internal static class ClusterStatusReader
             return await ReadAsync(record, new DirectConnector(), cancellationToken);
 
         await using var client = await pods.ConnectAsync(cancellationToken);
-        return await ReadAsync(record, await PodConnector.ToAsync(client, pods, cancellationToken), cancellationToken);
+        var connector = await new PodConnector(client, pods.Namespace).WithTlsAsync(pods.CaSecret, cancellationToken);
+        return await ReadAsync(record, connector, cancellationToken);
     }
 
     internal static async Task<ClusterStatus> ReadAsync(

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Model.Zookeeper;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Cli.Status;
 

@@ -4,6 +4,7 @@ using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Cli.Status;
 

@@ -3,6 +3,7 @@ using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Cli.Status;
 
@@ -19,7 +20,7 @@ internal static class SentinelStatusReader
             .DistinctBy(one => one.Endpoint).ToDictionary(one => one.Endpoint, one => one.Name);
         // A pod's host name begins with the pod's name. A server that is only known by its IP can't be reached from
         // here.
-        var direct = await PodConnector.ToAsync(client, pods, cancellationToken);
+        var direct = await new PodConnector(client, pods.Namespace).WithTlsAsync(pods.CaSecret, cancellationToken);
         var reach = new NamedConnector(direct, names, (host, _) => Task.FromResult(
             char.IsAsciiDigit(host[0]) ? null : (string?)host.Split('.')[0]));
         return await ReadAsync(record, reach, cancellationToken);

@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Cli.Status;
 
@@ -15,7 +16,7 @@ internal static class ServerStatusReader
         if ((ready.Count > 0 ? ready : all).FirstOrDefault() is not { } pod)
             return new ServerStatus(record.Name, false, record.Endpoint, 0, null, null, "", "it has no pod");
         await using var nodes = new ClusterConnections(
-            await PodConnector.ToAsync(client, place, cancellationToken),
+            await new PodConnector(client, place.Namespace).WithTlsAsync(place.CaSecret, cancellationToken),
             new ClusterAccess { User = ServerRecord.User, Password = record.Password });
         var answers = await ServerAnswers.AskAsync(
             nodes, new Member(pod, 0, 0, record.Host, ServerRecord.Port), cancellationToken);

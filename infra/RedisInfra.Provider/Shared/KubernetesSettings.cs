@@ -53,4 +53,11 @@ internal sealed record KubernetesSettings(
             CaSecret = reader.Text("caSecret"),
         };
     }
+
+    /// <summary>
+    /// The settings for pods that still have the TLS of <paramref name="before"/>, or already the declared one. With a
+    /// CA, servers without TLS are reached too.
+    /// </summary>
+    public KubernetesSettings WithTlsOf(KubernetesSettings? before) =>
+        this with { CaSecret = before?.CaSecret ?? CaSecret };
 }

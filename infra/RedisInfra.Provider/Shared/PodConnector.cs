@@ -1,33 +1,74 @@
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>Chooses how the provider reaches pods.</summary>
-internal static class PodConnector
+/// <summary>
+/// Reaches servers through tunnels that the Kubernetes API opens to their pods. A member has its pod's name. The
+/// provider and the command line both use it.
+/// </summary>
+internal sealed class PodConnector(IKubernetesPods pods) : IMemberConnector
 {
-    /// <summary>
-    /// The settings for pods that still have the TLS of <paramref name="before"/>, or already the declared one. With
-    /// an authority, servers without TLS are reached too.
-    /// </summary>
-    public static KubernetesSettings WithTlsOf(this KubernetesSettings declared, KubernetesSettings? before) =>
-        declared with { CaSecret = before?.CaSecret ?? declared.CaSecret };
+    /// <summary>The caller keeps the client open, and disposes of it.</summary>
+    public PodConnector(KubeClient client, string @namespace)
+        : this(new KubernetesPods(client, @namespace))
+    {
+    }
+
+    public bool CanReachAnnounced => false;
 
     /// <summary>
-    /// Through tunnels of the Kubernetes API, or directly if the servers aren't on Kubernetes; with TLS if the servers
-    /// have it.
+    /// Opens the way to the servers of a resource: tunnels, or direct connections if they aren't on Kubernetes.
     /// </summary>
-    /// <returns>The way, and the opened Kubernetes API; null if it isn't needed.</returns>
+    /// <returns>The connector, and the opened Kubernetes API; null if it isn't needed.</returns>
     public static async Task<(IMemberConnector Reach, IKubernetesPods? Pods)> OpenAsync(
         ProviderEnvironment environment, KubernetesSettings? settings, CancellationToken cancellationToken)
     {
         if (settings is null)
             return (new DirectConnector(), null);
-        var pods = await environment.OpenKubernetes(settings, cancellationToken);
-        IMemberConnector reach = new KubernetesConnector(pods);
-        if (settings.CaSecret is not { } secret)
-            return (reach, pods);
-        var files = await pods.SecretAsync(secret, cancellationToken);
-        return (new SecureConnector(reach, TlsSettings.Of(files)), pods);
+        var opened = await environment.OpenKubernetes(settings, cancellationToken);
+        return (await new PodConnector(opened).WithTlsAsync(settings.CaSecret, cancellationToken), opened);
+    }
+
+    /// <summary>Adds TLS with the certificates in a Secret. Without the name of a Secret, it adds nothing.</summary>
+    public async Task<IMemberConnector> WithTlsAsync(string? caSecret, CancellationToken cancellationToken)
+    {
+        if (caSecret is null)
+            return this;
+        var files = await pods.SecretAsync(caSecret, cancellationToken);
+        return new SecureConnector(this, TlsSettings.Of(files));
+    }
+
+    /// <summary>
+    /// Adds TLS if the files that a pod mounts have a CA. The name in the certificate isn't checked, because the caller
+    /// only knows the name of the pod, and the tunnel can't lead anywhere else.
+    /// </summary>
+    public IMemberConnector WithMountedTls(IReadOnlyDictionary<string, string> files)
+    {
+        if (TlsSettings.Of(files) is not { CaCertificate.Length: > 0 } tls)
+            return this;
+        return new SecureConnector(this, tls with { SkipNameCheck = true });
+    }
+
+    public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await pods.TunnelAsync(member.Name, member.Port, cancellationToken);
+        }
+        catch (Exception exception) when (KubernetesPods.IsError(exception))
+        {
+            // A member whose pod doesn't exist, or doesn't run yet, can't be reached.
+            throw new IOException(exception.Message, exception);
+        }
+    }
+
+    /// <summary>Asks each time, because a replaced pod has another IP.</summary>
+    public async ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken)
+    {
+        var ips = await pods.PodIpsAsync(cancellationToken);
+        return ips.GetValueOrDefault(member.Name) is { Length: > 0 } ip ? ip : null;
     }
 }

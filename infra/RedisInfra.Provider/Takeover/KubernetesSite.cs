@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Kubernetes;
@@ -166,7 +165,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             (await access.IsOpenAsync(server.Place, token) ? "" : old) is not { } used || own.Contains(used);
     }
 
-    private KubernetesConnector Tunnels(PodDirectory directory) => new(new KubernetesPods(client, directory.Namespace));
+    private PodConnector Tunnels(PodDirectory directory) => new(client, directory.Namespace);
 
     /// <summary>The pods of RedisInfra mount the password of a user that may do everything.</summary>
     private async Task<ServerAccess> OfDeploymentAsync(PodDirectory directory, string name, CancellationToken token)
@@ -178,8 +177,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         return access with
         {
             Login = new(PodLayout.AdminUser, files.GetValueOrDefault(PodLayout.Credential, "").TrimEnd('\n')),
-            Pods = TlsSettings.Of(files) is { CaCertificate.Length: > 0 } tls
-                ? new SecureConnector(access.Pods, tls with { SkipNameCheck = true }) : access.Pods,
+            Pods = Tunnels(directory).WithMountedTls(files),
         };
     }
 }

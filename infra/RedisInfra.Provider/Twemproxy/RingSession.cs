@@ -39,7 +39,7 @@ internal sealed class RingSession : IAsyncDisposable
         CancellationToken cancellationToken)
     {
         var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
-        var reach = new KubernetesConnector(pods);
+        var reach = new PodConnector(pods);
         var how = access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         // Shards that leave are in the old inputs only.
         var members = (old ?? inputs).Members.SetItems(inputs.Members);

@@ -108,5 +108,5 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     }
 
     private EnsembleAccess Access(IKubernetesPods pods, string password, TimeSpan timeout) => new(
-        new KubernetesConnector(pods), password, timeout, environment.Time);
+        new PodConnector(pods), password, timeout, environment.Time);
 }
