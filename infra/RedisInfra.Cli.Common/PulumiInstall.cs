@@ -23,6 +23,6 @@ internal static class PulumiInstall
 
     /// <summary>The full path of the executable.</summary>
     /// <exception cref="RefusedException">RI6063: it wasn't found and couldn't be installed.</exception>
-    public static async Task<string> FindAsync(Action<string> tell, CancellationToken cancellationToken) =>
-        (await ToolInstaller.Create(tell).FindAsync(Tool, cancellationToken))[0];
+    public static async Task<string> FindAsync(Action<string> report, CancellationToken cancellationToken) =>
+        (await ToolInstaller.Create(report).FindAsync(Tool, cancellationToken))[0];
 }

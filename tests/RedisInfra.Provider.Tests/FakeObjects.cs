@@ -131,7 +131,7 @@ internal sealed class FakeObjects : IKubernetesObjects
     public Func<JsonObject, Exception?> WhyNotReady { get; set; } = _ => null;
 
     public Task WaitAsync(
-        JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken) =>
+        JsonObject value, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken) =>
         WhyNotReady(value) is { } why ? Task.FromException(why) : CallMeter.CountAsync();
 
     /// <summary>The Jobs that have run.</summary>
@@ -144,7 +144,7 @@ internal sealed class FakeObjects : IKubernetesObjects
     public string JobResult { get; set; } = "done";
 
     public Task<string> RunAsync(
-        BackupJob job, string command, IProgress<string> progress, CancellationToken cancellationToken)
+        BackupJob job, string command, Action<string> report, CancellationToken cancellationToken)
     {
         Jobs.Add((job, command));
         return JobFailure is null ? Task.FromResult(JobResult) : throw JobFailure;

@@ -30,7 +30,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     public static TimeSpan Patience { get; } = TimeSpan.FromSeconds(15);
 
     /// <summary>Receives what it is doing, many times a second.</summary>
-    public Action<string> Progress { get; init; } = _ => { };
+    public Action<string> Report { get; init; } = _ => { };
 
     /// <summary>Receives what the user must know although it goes on.</summary>
     public Func<Diagnostic, Task> Warn { get => _recovery.Warn; init => _recovery.Warn = value; }
@@ -194,21 +194,21 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         return $"rehearsal: {done}. None differs, and the copies are deleted again";
 
         void Count(string verb) =>
-            Progress($"{verb} {Amounts.Count(copy.Listed)} of {Amounts.Count(source.Keys, "key")}");
+            Report($"{verb} {Amounts.Count(copy.Listed)} of {Amounts.Count(source.Keys, "key")}");
     }
 
     private async Task<string> SwitchAsync(
         TakeoverRecord record, Installation source, TargetServers target, InstallationCopy copy, bool isLive,
         CancellationToken token)
     {
-        Progress("waiting until the keys are saved and replicated");
-        await copy.KeepAsync(request.Target.ReplicasPerShard, Progress, token);
+        Report("waiting until the keys are saved and replicated");
+        await copy.KeepAsync(request.Target.ReplicasPerShard, Report, token);
         await RefuseClientsAsync(target, target.ExpectedWrites, token);
         record = record with { TargetWrites = target.ExpectedWrites };
         var (access, now) = await SourceAsync(token);
         if (now.Problems().Any() || !now.HasMastersOf(source))
             throw new ChangedServersException("it has other masters now");
-        Progress("switching");
+        Report("switching");
         await using var old = new OldServers(access, record.Fence);
         var servers = await old.ReadAsync(now, token);
         if (!isLive)
@@ -264,7 +264,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
                 return (access, found);
             if (time.GetElapsedTime(start) >= patience)
                 throw new DiagnosticException(refusal(problems));
-            Progress($"waiting, because {first}");
+            Report($"waiting, because {first}");
         }
     }
 

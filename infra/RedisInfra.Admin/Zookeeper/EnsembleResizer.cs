@@ -38,12 +38,12 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
     /// <param name="desired">The declared servers.</param>
     /// <param name="joins">Whether servers may also get votes.</param>
     /// <param name="limit">The time limit without progress.</param>
-    /// <param name="say">Receives each finished step.</param>
+    /// <param name="report">Receives each finished step.</param>
     /// <param name="cancellationToken">Stops it after a step.</param>
     /// <returns>The finished steps.</returns>
     /// <exception cref="DiagnosticException">The change is refused, or there was no progress in time.</exception>
     public async Task<IReadOnlyList<ZookeeperStep>> RunAsync(
-        IReadOnlyList<ZookeeperServer> desired, bool joins, TimeSpan limit, Action<string> say,
+        IReadOnlyList<ZookeeperServer> desired, bool joins, TimeSpan limit, Action<string> report,
         CancellationToken cancellationToken)
     {
         var done = new List<ZookeeperStep>();
@@ -66,7 +66,7 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
                     if (error == ZookeeperError.Ok)
                     {
                         done.Add(next);
-                        say(next.ToString());
+                        report(next.ToString());
                         start = access.Time.GetTimestamp();
                         continue;
                     }

@@ -8,15 +8,15 @@ namespace RedisInfra.Cli.Common.Tools;
 /// </summary>
 /// <param name="cache">The folder of the installations.</param>
 /// <param name="variable">Reads an environment variable.</param>
-/// <param name="tell">Gets a line for everything that takes time or is passed over.</param>
-internal sealed class ToolInstaller(string cache, Func<string, string?> variable, Action<string> tell)
+/// <param name="report">Gets a line for everything that takes time or is passed over.</param>
+internal sealed class ToolInstaller(string cache, Func<string, string?> variable, Action<string> report)
 {
     private const int MicromambaTries = 3;
     private static readonly TimeSpan s_installTime = TimeSpan.FromMinutes(30);
 
     /// <summary>The installer for this process, with the user's cache unless another folder is given.</summary>
-    public static ToolInstaller Create(Action<string> tell, string? cache = null) =>
-        new(cache ?? Path.Combine(UserCache.Folder, "tools"), Environment.GetEnvironmentVariable, tell);
+    public static ToolInstaller Create(Action<string> report, string? cache = null) =>
+        new(cache ?? Path.Combine(UserCache.Folder, "tools"), Environment.GetEnvironmentVariable, report);
 
     /// <summary>The full paths of the tool's programs, in their order.</summary>
     /// <exception cref="RefusedException">RI6063: no place has them.</exception>
@@ -32,7 +32,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         }
         else if (await FindMisfitAsync(tool, onPath.OfType<string>().Except(own), cancellationToken) is { } misfit)
         {
-            tell($"{misfit}, but {tool.Needed} is needed. It isn't used.");
+            report($"{misfit}, but {tool.Needed} is needed. It isn't used.");
             tried.Add($"PATH: {misfit}");
         }
         else
@@ -135,7 +135,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             catch (IOException locked) when (locked.HResult == wouldBlock)
             {
                 if (!told)
-                    tell($"Waiting for another process that installs {tool.Name}.");
+                    report($"Waiting for another process that installs {tool.Name}.");
 
                 await Task.Delay(TimeSpan.FromMilliseconds(200), cancellationToken);
             }
@@ -146,7 +146,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     {
         var micromamba = SearchPath.Find(variable("PATH"), "micromamba")
             ?? throw new IOException("it isn't on the PATH");
-        tell($"Installing {tool.Name} {tool.Version} from conda-forge in {cache}.");
+        report($"Installing {tool.Name} {tool.Version} from conda-forge in {cache}.");
         string[] arguments =
         [
             "create", "--yes", "--quiet", "--prefix", folder, "--override-channels", "--channel", "conda-forge",
@@ -173,7 +173,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             throw new IOException($"{release.MirrorVariable} isn't an http or https URL");
         }
 
-        tell($"Installing {tool.Name} {tool.Version} from {root.Host} in {cache}.");
+        report($"Installing {tool.Name} {tool.Version} from {root.Host} in {cache}.");
         Directory.CreateDirectory(Path.Combine(folder, "bin"));
         foreach (var (program, target) in tool.Programs.Zip(ProgramsIn(folder, tool)))
             await ReleaseDownload.SaveAsync(root, release.FileOf(program), target, cancellationToken);

@@ -91,7 +91,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
             job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
         if (parsed.GetValue(_json) || !console.Profile.Capabilities.Interactive)
-            return await job.RunAsync(client, command, new Progress<string>(), token);
+            return await job.RunAsync(client, command, _ => { }, token);
         return await console.Progress().AutoClear(true)
             .Columns(new ProgressBarColumn(), new ElapsedTimeColumn(), new TaskDescriptionColumn())
             .StartAsync(bars =>
@@ -99,7 +99,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
                 var bar = bars.AddTask("starting a Job", maxValue: 1).IsIndeterminate();
                 download?.Progress = share => bar.IsIndeterminate(false).Value(share);
                 return job.RunAsync(
-                    client, command, new Progress<string>(text => bar.Description(Markup.Escape(text))), token);
+                    client, command, text => bar.Description(Markup.Escape(text)), token);
             });
     }
 

@@ -44,7 +44,7 @@ internal sealed class ClusterSession : IAsyncDisposable
     /// </summary>
     /// <exception cref="DiagnosticException">The cluster is refused; has every reason.</exception>
     public static async Task<ClusterSession> OpenWholeAsync(
-        ClusterTarget target, Action<string> say, CancellationToken cancellationToken)
+        ClusterTarget target, Action<string> report, CancellationToken cancellationToken)
     {
         for (var tries = 1; ; tries++)
         {
@@ -58,7 +58,7 @@ internal sealed class ClusterSession : IAsyncDisposable
                 throw new DiagnosticException(refused);
 
             if (tries == 1)
-                say($"waiting: {refused[0].What}");
+                report($"waiting: {refused[0].What}");
 
             await Task.Delay(s_retryPause, cancellationToken);
         }

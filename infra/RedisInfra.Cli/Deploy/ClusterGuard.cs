@@ -27,7 +27,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         {
             if (request is { Operation: "destroy", ForgetsUnreachable: true })
             {
-                request.Tell($"No cluster answers ({refused.Diagnostics[0].Code}): its objects are only forgotten.");
+                request.Report($"No cluster answers ({refused.Diagnostics[0].Code}): its objects are only forgotten.");
                 return null;
             }
 
@@ -39,7 +39,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
                 throw new DiagnosticException([.. refused.Diagnostics, NotTheLab()]);
             }
 
-            request.Tell($"No cluster answers ({refused.Diagnostics[0].Code}): what depends on it is unknown until "
+            request.Report($"No cluster answers ({refused.Diagnostics[0].Code}): what depends on it is unknown until "
                 + "deployed.");
             return null;
         }
@@ -62,11 +62,11 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     {
         if (!probe.IsWithoutLab && await probe.IsLabUpAsync(cancellationToken))
         {
-            request.Tell("No cluster is configured: using the lab that runs on this machine.");
+            request.Report("No cluster is configured: using the lab that runs on this machine.");
         }
         else if (request.Operation == "preview")
         {
-            request.Tell("No cluster is configured: what depends on it is unknown until deployed.");
+            request.Report("No cluster is configured: what depends on it is unknown until deployed.");
             return null;
         }
         else if (probe.IsWithoutLab)
@@ -103,8 +103,8 @@ internal sealed class ClusterGuard(IClusterProbe probe)
                 "Run ./redisinfra lab up, add --yes, or set kubernetes:context to a cluster that answers")]);
         }
 
-        request.Tell("No cluster is configured: creating and starting the lab on this machine.");
-        if (!await probe.StartLabAsync(request.Tell, cancellationToken))
+        request.Report("No cluster is configured: creating and starting the lab on this machine.");
+        if (!await probe.StartLabAsync(request.Report, cancellationToken))
         {
             throw new DiagnosticException(new Diagnostic(
                 "RI6022", "lab", "the deployment needs it", "it didn't start",

@@ -26,8 +26,8 @@ internal sealed class ClusterProbe(IAnsiConsole console) : IClusterProbe
     public Task<string?> FindLabObstacleAsync(CancellationToken cancellationToken) =>
         LabScripts.FindObstacleAsync(cancellationToken);
 
-    public async Task<bool> StartLabAsync(Action<string> tell, CancellationToken cancellationToken) =>
-        await LabScripts.UpAsync(tell, cancellationToken) == ExitCodes.Done;
+    public async Task<bool> StartLabAsync(Action<string> report, CancellationToken cancellationToken) =>
+        await LabScripts.UpAsync(report, cancellationToken) == ExitCodes.Done;
 
     public void UseLab() => Environment.SetEnvironmentVariable("KUBECONFIG", LabScripts.Kubeconfig);
 

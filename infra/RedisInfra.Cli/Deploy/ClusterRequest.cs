@@ -6,9 +6,9 @@ namespace RedisInfra.Cli.Deploy;
 /// <param name="Context">The context in the stack's configuration; null: none.</param>
 /// <param name="Yes">Whether --yes was given: nothing is asked.</param>
 /// <param name="MayAsk">Whether there is a terminal to ask at.</param>
-/// <param name="Tell">Shows the user one line.</param>
+/// <param name="Report">Shows the user one line.</param>
 internal sealed record ClusterRequest(
-    string Operation, string? Kubeconfig, string? Context, bool Yes, bool MayAsk, Action<string> Tell)
+    string Operation, string? Kubeconfig, string? Context, bool Yes, bool MayAsk, Action<string> Report)
 {
     /// <summary>Whether the user has said that objects of a cluster that doesn't answer may be forgotten.</summary>
     public bool ForgetsUnreachable { get; init; }

@@ -26,7 +26,7 @@ internal interface IClusterProbe
     Task<string?> FindLabObstacleAsync(CancellationToken cancellationToken);
 
     /// <summary>Creates and starts the lab.</summary>
-    Task<bool> StartLabAsync(Action<string> tell, CancellationToken cancellationToken);
+    Task<bool> StartLabAsync(Action<string> report, CancellationToken cancellationToken);
 
     /// <summary>Makes the lab this process's default cluster.</summary>
     void UseLab();

@@ -87,12 +87,12 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>Runs a command of the agent, and waits for its end.</summary>
     /// <param name="client">The cluster.</param>
     /// <param name="command">Its words.</param>
-    /// <param name="progress">Gets what the pod waits for, and then what the agent does.</param>
+    /// <param name="report">Gets what the pod waits for, and then what the agent does.</param>
     /// <param name="cancellationToken">Ends the Job, unless it is kept.</param>
     /// <returns>The agent's last words.</returns>
     /// <exception cref="DiagnosticException">It has failed.</exception>
     public async Task<string> RunAsync(
-        KubeClient client, IReadOnlyList<string> command, IProgress<string> progress,
+        KubeClient client, IReadOnlyList<string> command, Action<string> report,
         CancellationToken cancellationToken)
     {
         var manifest = Manifest(command);
@@ -105,14 +105,14 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
                 await client.ApplyAsync(FilesOf(job), null, cancellationToken);
             var limit = TimeSpan.FromSeconds(job.At("spec", "activeDeadlineSeconds").Number() + 60);
             var waiting = new ReadinessWaiter(client, new() { Timeout = limit }).WaitAsync(
-                job, new Progress<string>(text => progress.Report(last?.Reason ?? text)), cancellationToken);
+                job, text => report(last?.Reason ?? text), cancellationToken);
             for (var isOver = false; !isOver;)
             {
                 isOver = await Task.WhenAny(waiting, Task.Delay(s_readAgain, cancellationToken)) == waiting;
                 cancellationToken.ThrowIfCancellationRequested();
                 last = await LastLineAsync(client, job, cancellationToken) ?? last;
                 if (last is { IsLast: false })
-                    progress.Report(last.Reason);
+                    report(last.Reason);
                 if (last is { Decision: LogLine.Listen } && receive is not null)
                     (broken, receive) = (await TunnelAsync(client, job, receive, cancellationToken), null);
             }

@@ -13,14 +13,14 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
 
     /// <summary>Waits until <paramref name="o"/>, as it was applied, is ready.</summary>
     /// <param name="o">The object as the server returned it.</param>
-    /// <param name="progress">Receives the progress, and each new reason ("warning: …"), whenever they change.</param>
+    /// <param name="report">Receives the report, and each new reason ("warning: …"), whenever they change.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>The object when it is ready.</returns>
     /// <exception cref="ReadinessException">It didn't become ready in time, or a reason outlasted its grace
     /// period.</exception>
     /// <exception cref="KubeException">The server refused to let it be watched.</exception>
     public async Task<JsonObject> WaitAsync(
-        JsonObject o, IProgress<string>? progress, CancellationToken cancellationToken)
+        JsonObject o, Action<string>? report, CancellationToken cancellationToken)
     {
         if (!ReadinessRules.Waits(o))
             return o;
@@ -28,7 +28,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         await using var run = new WaitRun(client, o, ended.Token);
         var clock = new GraceClock(_options);
-        var report = new ProgressReport(progress);
+        var progress = new ProgressReport(report);
         var start = _time.GetTimestamp();
         var timeout = _options.TimeoutOf(o);
         try
@@ -43,7 +43,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
                     if (state.IsReady)
                         return live;
 
-                    report.Say(state);
+                    progress.Update(state);
                     var (over, due) = clock.Update(state.Reasons, elapsed);
                     if (over.Count > 0 || elapsed >= timeout)
                         throw await GiveUpAsync(live, state, over, elapsed, cancellationToken);

@@ -40,7 +40,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         var (inputs, token) = (change.Inputs, either.Token);
-        var progress = new Progress<string>(text => log.Progress(change.Urn, text));
+        Action<string> report = text => log.Progress(change.Urn, text);
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
         if (change.Old is null || !inputs.HasTargetOf(change.Old))
         {
@@ -64,7 +64,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         {
             try
             {
-                return await objects.RunAsync(job, command, progress, token);
+                return await objects.RunAsync(job, command, report, token);
             }
             catch (DiagnosticException failure)
             {

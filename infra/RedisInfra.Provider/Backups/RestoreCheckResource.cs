@@ -123,8 +123,8 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
             job = job.WithoutAccount();
         try
         {
-            var progress = new Progress<string>(text => log.Progress(change.Urn, text));
-            var plan = await objects.RunAsync(job, BackupLayout.PlanCommand, progress, token);
+            Action<string> report = text => log.Progress(change.Urn, text);
+            var plan = await objects.RunAsync(job, BackupLayout.PlanCommand, report, token);
             return new(
                 inputs.Request,
                 BackupJson.Read<RestorePlan>(plan) ?? throw new IOException($"its Job printed no plan: {plan}"));

@@ -53,7 +53,7 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
         {
             return await objects.RunAsync(
                 job with { IsKept = true }, BackupLayout.RestoreCommand,
-                new Progress<string>(text => log.Progress(change.Urn, text)), token);
+                text => log.Progress(change.Urn, text), token);
         }
         catch (DiagnosticException failure) when (BackupJob.CodeOfAgent(failure.Diagnostics[0]) == ServersHaveKeys)
         {

@@ -57,13 +57,13 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     protected override async Task RunAsync(Change<DataCheckInputs> change, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        var progress = new Progress<string>(text => log.Progress(change.Urn, $"test pod: {text}"));
+        Action<string> report = text => log.Progress(change.Urn, $"test pod: {text}");
         await using var review = await RestartReview.OpenAsync(environment, change.Inputs, either.Token);
         var restart = await review.LookAsync(change.Old, either.Token);
         Refuse(restart.Risks);
         if (restart.NeedsTrial)
         {
-            restart = await review.TryAsync(restart, progress, either.Token);
+            restart = await review.TryAsync(restart, report, either.Token);
             Refuse(restart.Risks);
         }
 
@@ -107,7 +107,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
         if (observation.Current is null)
             return true;
-        var plan = await folders.PlanAsync(observation, new Progress<string>(), cancellationToken);
+        var plan = await folders.PlanAsync(observation, _ => { }, cancellationToken);
         failures.AddRange(plan.Refusals.Select(refusal => new CheckFailure("", $"{refusal}")));
         foreach (var effect in plan.Effects)
             await log.WarnAsync(urn, effect.Kind, effect.Text);
@@ -128,8 +128,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         Urn urn, FolderReview folders, Restart restart, CancellationToken cancellationToken)
     {
         var observation = await folders.ObserveAsync(cancellationToken);
-        var progress = new Progress<string>(text => log.Progress(urn, $"existing volumes: {text}"));
-        var plan = await folders.PlanAsync(observation, progress, cancellationToken);
+        Action<string> report = text => log.Progress(urn, $"existing volumes: {text}");
+        var plan = await folders.PlanAsync(observation, report, cancellationToken);
         if (plan.Refusals.Count > 0)
             throw new DiagnosticException(plan.Refusals);
         foreach (var effect in plan.Effects)

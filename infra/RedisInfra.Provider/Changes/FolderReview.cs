@@ -69,10 +69,10 @@ internal sealed class FolderReview(
     /// <summary>Runs a pod for each member that is about to start on an existing volume, and plans.</summary>
     /// <exception cref="DiagnosticException">A folder can't be read.</exception>
     public async Task<FolderPlan> PlanAsync(
-        FolderObservation observation, IProgress<string> progress, CancellationToken cancellationToken)
+        FolderObservation observation, Action<string> report, CancellationToken cancellationToken)
     {
         var inspected = await Concurrently.SelectAsync(
-            observation.Uninspected, found => InspectAsync(found.Member, found.Claims, progress, cancellationToken));
+            observation.Uninspected, found => InspectAsync(found.Member, found.Claims, report, cancellationToken));
         List<FolderReport> folders =
             [.. observation.Answers.SelectMany(answer => answer.Folders), .. inspected.SelectMany(found => found)];
 
@@ -150,13 +150,13 @@ internal sealed class FolderReview(
     }
 
     private async Task<IReadOnlyList<FolderReport>> InspectAsync(
-        string member, IReadOnlyDictionary<string, string> claims, IProgress<string> progress,
+        string member, IReadOnlyDictionary<string, string> claims, Action<string> report,
         CancellationToken cancellationToken)
     {
         var pod = InspectionPod.Create(inputs.Pod, Namespace, member, claims);
         var agent = PodAgent.Of(inputs.Pod.AsPod(Namespace, pod.Name()));
         var (reply, failure) = await new TrialPod(environment, objects, pods).CallAsync(
-            pod, token => pods.CallAsync(agent, new AgentCall.DescribeFolders(), token), progress, cancellationToken);
+            pod, token => pods.CallAsync(agent, new AgentCall.DescribeFolders(), token), report, cancellationToken);
         return reply?.Folders ?? throw new DiagnosticException(new Diagnostic(
             "RI4835", inputs.Subject, $"{member} would start on an existing volume",
             $"the pod that checks whose data the volume has failed: {(failure ?? reply!.Message).TrimEnd('.')}",

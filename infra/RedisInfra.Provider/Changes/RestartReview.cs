@@ -100,10 +100,10 @@ internal sealed class RestartReview(
 
     /// <summary>Starts a server without data, and compares the data with what that server really is.</summary>
     public async Task<Restart> TryAsync(
-        Restart restart, IProgress<string> progress, CancellationToken cancellationToken)
+        Restart restart, Action<string> report, CancellationToken cancellationToken)
     {
         var (found, failure) = await new TrialPod(environment, objects, pods).RunAsync(
-            inputs.Pod.AsTrial(Namespace, NameFor("trial")), inputs.Pod.IsRedis, progress, cancellationToken);
+            inputs.Pod.AsTrial(Namespace, NameFor("trial")), inputs.Pod.IsRedis, report, cancellationToken);
         if (failure is not null)
         {
             Risk failed = new(RiskKind.Doubt, new(

@@ -16,22 +16,22 @@ internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjec
 
     /// <summary>What the Redis server in it reports, if it has one; or why it doesn't start.</summary>
     public async Task<(Holdings? Found, string? Failure)> RunAsync(
-        JsonObject pod, bool isRedis, IProgress<string> progress, CancellationToken cancellationToken)
+        JsonObject pod, bool isRedis, Action<string> report, CancellationToken cancellationToken)
     {
         var (reply, failure) = await CallAsync(
             pod,
             token => isRedis
                 ? pods.CallAsync(PodAgent.Of(pod), new AgentCall.Describe(), token) : Task.FromResult(AgentReply.Done),
-            progress, cancellationToken);
+            report, cancellationToken);
         if (reply is null || !isRedis)
             return (null, failure);
-        return reply.Server is { } report && Holdings.Of(report) is { Version: not null } found
+        return reply.Server is { } server && Holdings.Of(server) is { Version: not null } found
             ? (found, null) : (null, reply.Message);
     }
 
     /// <summary>The reply to a call that is made when the pod is ready; or why the pod doesn't start.</summary>
     public async Task<(AgentReply? Reply, string? Failure)> CallAsync(
-        JsonObject pod, Func<CancellationToken, Task<AgentReply>> call, IProgress<string> progress,
+        JsonObject pod, Func<CancellationToken, Task<AgentReply>> call, Action<string> report,
         CancellationToken cancellationToken)
     {
         var place = new ObjectText("v1", "Pod", pod.Namespace()!, pod.Name(), "");
@@ -41,7 +41,7 @@ internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjec
         {
             await objects.ApplyAsync(pod, cancellationToken);
             await objects.WaitAsync(
-                await objects.GetAsync(place, cancellationToken) ?? pod, s_readyWithin, progress, cancellationToken);
+                await objects.GetAsync(place, cancellationToken) ?? pod, s_readyWithin, report, cancellationToken);
             return (await call(cancellationToken), null);
         }
         catch (KubeException exception)

@@ -152,7 +152,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         var options = new DrainOptions
         {
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), before.Id),
-            Waiting = reason => log.Progress(urn, $"waiting: {reason}"),
+            Report = message => log.Progress(urn, message),
             StepDone = step => log.Progress(urn, DrainFormatter.Step(step)),
             Moves = MoveLine.Options(log, change),
         };

@@ -133,7 +133,7 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
         var former = new ClusterFormer(session.Connections, desired, new FormerOptions
         {
             Timeout = change.TimeoutOr(s_timeout),
-            Waiting = reason => log.Progress(urn, $"waiting: {reason}"),
+            Report = message => log.Progress(urn, message),
             StepDone = step => log.Progress(urn, $"forming: {step.Phase} {step.Target?.Name}".TrimEnd()),
         });
         await RefuseOtherThanShownAsync(urn, session, inputs, cancellationToken);

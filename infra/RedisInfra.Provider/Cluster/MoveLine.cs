@@ -22,7 +22,7 @@ internal static class MoveLine
     public static MoveOptions Options(EngineLog log, Change<TopologyInputs> change) => new()
     {
         Timeout = change.TimeoutOr(new MoveOptions().Timeout),
-        Say = line => log.Progress(change.Urn, line),
+        Report = line => log.Progress(change.Urn, line),
         Progress = ProgressPace.Of<MoveProgress>(progress => log.Progress(change.Urn, Of(progress))),
     };
 

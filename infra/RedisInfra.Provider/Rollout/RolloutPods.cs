@@ -149,7 +149,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     /// <exception cref="ReadinessException">It doesn't become ready.</exception>
     /// <exception cref="TimeoutException">It isn't replaced.</exception>
     public async Task AwaitReplacementAsync(
-        string name, string? old, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
+        string name, string? old, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
     {
         var start = _environment.Time.GetTimestamp();
         var seen = start;
@@ -158,14 +158,14 @@ internal sealed class RolloutPods : IAsyncDisposable
             var pod = await _objects.GetAsync(PlaceOf(name), cancellationToken);
             if (pod is not null && pod.Uid() != old)
             {
-                await _objects.WaitAsync(pod, timeout, progress, cancellationToken);
+                await _objects.WaitAsync(pod, timeout, report, cancellationToken);
                 return;
             }
 
             if (pod is not null)
                 seen = _environment.Time.GetTimestamp();
             else if (_environment.Time.GetElapsedTime(seen) > s_createdWithin)
-                await AwaitSetsAsync(timeout, progress, cancellationToken); // It reports why, for example a quota.
+                await AwaitSetsAsync(timeout, report, cancellationToken); // It reports why, for example a quota.
             await Task.Delay(s_askAgain, _environment.Time, cancellationToken);
         }
 
@@ -178,13 +178,13 @@ internal sealed class RolloutPods : IAsyncDisposable
     /// <exception cref="ReadinessException">One doesn't become ready.</exception>
     /// <exception cref="TimeoutException">One that stops isn't replaced.</exception>
     public async Task<bool> AwaitAllAsync(
-        TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
+        TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
     {
-        var wereReady = await AwaitSetsAsync(timeout, progress, cancellationToken);
+        var wereReady = await AwaitSetsAsync(timeout, report, cancellationToken);
         // A StatefulSet still counts a pod as ready while it stops, for example during the drain of a node.
         var unready = (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)).ToList();
         await Concurrently.ForEachAsync(unready, pod => AwaitReplacementAsync(
-            pod.Name(), pod["metadata"]?["deletionTimestamp"] is null ? null : pod.Uid(), timeout, progress,
+            pod.Name(), pod["metadata"]?["deletionTimestamp"] is null ? null : pod.Uid(), timeout, report,
             cancellationToken));
         return wereReady && unready.Count == 0;
     }
@@ -228,11 +228,11 @@ internal sealed class RolloutPods : IAsyncDisposable
     private static int SizeOf(JsonObject set) => (int?)set["spec"]?["replicas"] ?? 1;
 
     private async Task<bool> AwaitSetsAsync(
-        TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken)
+        TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
     {
         var waiting = (await SetsAsync(cancellationToken))
             .Where(set => ((int?)set["status"]?["readyReplicas"] ?? 0) < SizeOf(set)).ToList();
-        await Concurrently.ForEachAsync(waiting, set => _objects.WaitAsync(set, timeout, progress, cancellationToken));
+        await Concurrently.ForEachAsync(waiting, set => _objects.WaitAsync(set, timeout, report, cancellationToken));
         return waiting.Count == 0;
     }
 

@@ -48,13 +48,13 @@ internal sealed class RolloutWork(
             var round = RolloutPlan.NextRound(
                 await pods.WithRolesAsync(RolloutPlan.Candidates(left, limit), cancellationToken), limit);
             var count = $"restart {_done.Count + round.Length} of {_done.Count + left.Length}";
-            var progress = new Progress<string>(text => log.Progress(change.Urn, $"{count}: {text}"));
+            Action<string> report = text => log.Progress(change.Urn, $"{count}: {text}");
             log.Progress(change.Urn, $"{count}: {Names(round.Select(pod => $"{pod}"))}");
             try
             {
                 // After a wait, another pod may be the master.
                 if ((round[0].IsReady || !broken.Contains(round[0].Name))
-                    && !await pods.AwaitAllAsync(_timeout, progress, cancellationToken))
+                    && !await pods.AwaitAllAsync(_timeout, report, cancellationToken))
                 {
                     progressed = environment.Time.GetTimestamp();
                     continue;
@@ -63,7 +63,7 @@ internal sealed class RolloutWork(
                 refusal = await DeleteAsync(round, cancellationToken);
                 await Concurrently.ForEachAsync(_deleted, async pod =>
                 {
-                    await pods.AwaitReplacementAsync(pod.Key, pod.Value, _timeout, progress, cancellationToken);
+                    await pods.AwaitReplacementAsync(pod.Key, pod.Value, _timeout, report, cancellationToken);
                     _done.Enqueue(pod.Key);
                 });
             }

@@ -26,11 +26,11 @@ internal interface IKubernetesObjects : IAsyncDisposable
     /// <summary>Waits until the object is ready.</summary>
     /// <exception cref="RedisInfra.Kubernetes.Readiness.ReadinessException">It doesn't become ready.</exception>
     Task WaitAsync(
-        JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken);
+        JsonObject value, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken);
 
     /// <inheritdoc cref="BackupJob.RunAsync"/>
     Task<string> RunAsync(
-        BackupJob job, string command, IProgress<string> progress, CancellationToken cancellationToken);
+        BackupJob job, string command, Action<string> report, CancellationToken cancellationToken);
 
     /// <inheritdoc cref="RedisInfra.Kubernetes.KubeClient.TryEvictAsync"/>
     Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken);

@@ -37,13 +37,13 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         _client.ApplyAsync(value, new ApplyOptions { DryRun = true }, cancellationToken);
 
     public Task WaitAsync(
-        JsonObject value, TimeSpan timeout, IProgress<string> progress, CancellationToken cancellationToken) =>
+        JsonObject value, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken) =>
         new ReadinessWaiter(_client, new ReadinessOptions { Timeout = timeout }).WaitAsync(
-            value, progress, cancellationToken);
+            value, report, cancellationToken);
 
     public Task<string> RunAsync(
-        BackupJob job, string command, IProgress<string> progress, CancellationToken cancellationToken) =>
-        job.RunAsync(_client, [command], progress, cancellationToken);
+        BackupJob job, string command, Action<string> report, CancellationToken cancellationToken) =>
+        job.RunAsync(_client, [command], report, cancellationToken);
 
     public Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken) =>
         _client.TryEvictAsync(pod, uid, cancellationToken);

@@ -48,7 +48,7 @@ internal sealed class TakeoverInputs(AliasInputs aliases, TakeoverRequest reques
         await using var client = await environment.OpenClient(aliases.Kubernetes, either.Token);
         var run = new TakeoverRun(new KubernetesSite(client, this, environment.Time), request, environment.Time)
         {
-            Progress = urn is { } at ? ProgressPace.Of<string>(text => log.Progress(at, text)) : _ => { },
+            Report = urn is { } at ? ProgressPace.Of<string>(text => log.Progress(at, text)) : _ => { },
             Warn = warning => urn is { } own ? log.WarnAsync(own, $"{warning}") : Task.CompletedTask,
         };
         await act(run, either.Token);

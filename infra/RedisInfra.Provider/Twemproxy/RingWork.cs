@@ -46,7 +46,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
             Mode = inputs.OnChange == "remap" ? RingMoveMode.Cache : RingMoveMode.Exact,
             Replicas = ReplicaCounts(inputs, change.Old),
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), inputs.Pool),
-            Say = line => log.Progress(urn, line),
+            Report = line => log.Progress(urn, line),
             Progress = ProgressPace.Of<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
         }, any.Token);
         foreach (var outcome in done)

@@ -204,7 +204,7 @@ public sealed class ReadinessTests(LabNamespace ns, ITestOutputHelper output)
     }
 
     private async Task<JsonObject> WaitAsync(JsonObject o, ReadinessOptions options) =>
-        await new ReadinessWaiter(_client, options).WaitAsync(o, new Sayings(_output), default);
+        await new ReadinessWaiter(_client, options).WaitAsync(o, _output.Enqueue, default);
 
     private async Task<ReadinessException> FailAsync(JsonObject o, ReadinessOptions? options = null)
     {
@@ -254,10 +254,5 @@ public sealed class ReadinessTests(LabNamespace ns, ITestOutputHelper output)
         }
 
         throw new InvalidOperationException("the watch ended");
-    }
-
-    private sealed class Sayings(ConcurrentQueue<string> output) : IProgress<string>
-    {
-        public void Report(string value) => output.Enqueue(value);
     }
 }

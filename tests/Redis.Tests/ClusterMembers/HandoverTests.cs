@@ -47,7 +47,7 @@ public sealed class HandoverTests : IAsyncLifetime
         using var waits = CancellationTokenSource.CreateLinkedTokenSource(_pods.Deadline);
         var options = new MoveOptions
         {
-            Say = text =>
+            Report = text =>
             {
                 if (text.Contains("cache-0-0 is about to stop"))
                     waits.Cancel();

@@ -29,7 +29,7 @@ public sealed class LoadingTests
         var loads = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var former = new ClusterFormer(connections, servers.Desired, new FormerOptions
         {
-            Waiting = reason =>
+            Report = reason =>
             {
                 if (reason.Contains($"{member.Name} is still loading its data"))
                     loads.TrySetResult();

@@ -219,7 +219,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await cluster.Keys.FillAsync(400);
         var nodes = cluster.Watch();
         var output = new List<string>();
-        var options = new MoveOptions { Method = chosen, Say = output.Add };
+        var options = new MoveOptions { Method = chosen, Report = output.Add };
 
         if (chosen is null)
         {
@@ -248,7 +248,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
         var output = new List<string>();
 
         await cluster.MoveAsync(
-            cluster.Some, new MoveOptions { Say = output.Add, StallTimeout = TimeSpan.FromSeconds(20) });
+            cluster.Some, new MoveOptions { Report = output.Add, StallTimeout = TimeSpan.FromSeconds(20) });
 
         Assert.Contains(output, text => text.Contains("made no progress") && text.Contains("now move with MIGRATE"));
         await cluster.AssertAtRestAsync();

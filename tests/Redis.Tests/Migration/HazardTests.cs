@@ -240,7 +240,7 @@ public sealed class HazardTests
         var output = new List<string>();
 
         await cluster.MoveAsync(new(cluster.Desired(4).WithWeights([0, 1, 1, 1])),
-            new MoveOptions { Say = output.Add, MaxSources = 1 });
+            new MoveOptions { Report = output.Add, MaxSources = 1 });
 
         // The plan, and nothing of keys; a machine that stalls may cost a MIGRATE its time (IOERR).
         Assert.Single(output, line => !line.Contains("IOERR"));

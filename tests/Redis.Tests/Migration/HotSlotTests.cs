@@ -30,7 +30,7 @@ public sealed class HotSlotTests(ITestOutputHelper output)
             version: version, extra: ["--io-threads", "3", "--save", ""]);
         await cluster.Keys.FillAsync(4000);
         var lines = new List<string>();
-        var options = new MoveOptions { Say = lines.Add, StallTimeout = TimeSpan.FromSeconds(30) };
+        var options = new MoveOptions { Report = lines.Add, StallTimeout = TimeSpan.FromSeconds(30) };
         using var writers = Write(version, cluster.Master(0).Port, cluster.Master(3).Port);
         try
         {

@@ -159,7 +159,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
         await using var nodes = _cluster.Servers.Connect(new ClusterAccess { User = "mover", Password = "secret" });
         var output = new List<string>();
 
-        await _cluster.MoveAsync(_cluster.Out, new MoveOptions { Say = output.Add }, nodes);
+        await _cluster.MoveAsync(_cluster.Out, new MoveOptions { Report = output.Add }, nodes);
 
         Assert.Contains(
             "+client|list", Assert.Single(output, line => line.Contains("can't check whether another run")));

@@ -187,7 +187,7 @@ public sealed class RingMoveTests : RingScene
         var waiting = new TaskCompletionSource();
         var options = new RingMoveOptions
         {
-            Say = message =>
+            Report = message =>
             {
                 if (message.Contains("0 of 1 replica (0 connected)"))
                     waiting.TrySetResult();

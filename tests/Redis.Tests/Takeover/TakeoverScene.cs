@@ -41,11 +41,11 @@ internal sealed class TakeoverScene : IDisposable
 
     public List<Diagnostic> Warnings { get; } = [];
 
-    public Action<string> Progress { get; set; } = _ => { };
+    public Action<string> Report { get; set; } = _ => { };
 
     public TakeoverRun Run => new(Site, Request, TimeProvider.System)
     {
-        Progress = Progress,
+        Report = Report,
         Warn = warning =>
         {
             Warnings.Add(warning);

@@ -175,7 +175,7 @@ public sealed class TakeoverTests : TakeoverFixture
         await old.SendAsync(0, "SET a 1");
         await desired.SendAsync(1, "REPLICAOF NO ONE");
         var waiting = new TaskCompletionSource();
-        scene.Progress = message =>
+        scene.Report = message =>
         {
             if (message.Contains("0 of 1 replica"))
                 waiting.TrySetResult();

@@ -66,7 +66,7 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
         using var scene = new TakeoverScene(old, desired, Token);
         await SampleData.FillAsync(old);
         await desired.SendAsync(0, "CONFIG SET maxmemory 7mb appendonly no");
-        scene.Progress = message =>
+        scene.Report = message =>
         {
             if (message.StartsWith("waiting until", StringComparison.Ordinal))
                 throw new IOException("a failure");

@@ -81,7 +81,7 @@ public sealed class VerifyTests(ITestOutputHelper output)
     private async Task FormAndVerifyAsync(
         RedisServers servers, ClusterConnections connections, CancellationToken cancellationToken)
     {
-        var options = new FormerOptions { Waiting = output.WriteLine };
+        var options = new FormerOptions { Report = output.WriteLine };
         await new ClusterFormer(connections, servers.Desired, options).FormAsync(cancellationToken);
 
         var report = await new ClusterVerifier(connections, servers.Desired).VerifyAsync(cancellationToken);

@@ -140,7 +140,7 @@ public sealed class FolderReviewTests
         var review = new FolderReview(environment, inputs, _cluster, pods);
 
         var observation = await review.ObserveAsync(default);
-        var plan = await review.PlanAsync(observation, new Progress<string>(), default);
+        var plan = await review.PlanAsync(observation, _ => { }, default);
         if (plan.Refusals.Count == 0)
             await review.SaveAsync(observation, plan.Assignment, default);
         return plan;

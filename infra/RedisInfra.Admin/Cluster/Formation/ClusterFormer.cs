@@ -47,14 +47,14 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
                     return Outcome(observed, resumed, adopt.Differences, formingSince);
                 case FormationResult.NotReady wait:
                     if (wait.Reason != reason)
-                        _options.Waiting?.Invoke(wait.Reason);
+                        _options.Report?.Invoke($"waiting: {wait.Reason}");
                     reason = wait.Reason;
                     break;
                 case FormationResult.Steps plan:
                     resumed |= plan.IsResumed && _done.Count == 0;
                     if (await TryAsync(observed, plan, cancellationToken) is not { } failure)
                         continue;
-                    _options.Waiting?.Invoke(failure);
+                    _options.Report?.Invoke($"waiting: {failure}");
                     reason = failure;
                     break;
             }

@@ -30,6 +30,6 @@ public sealed record FormerOptions
     /// <summary>Receives each finished step.</summary>
     public Action<FormationStep>? StepDone { get; init; }
 
-    /// <summary>Receives the reason for waiting when it changes.</summary>
-    public Action<string>? Waiting { get; init; }
+    /// <summary>Receives a message whenever the reason for waiting changes.</summary>
+    public Action<string>? Report { get; init; }
 }

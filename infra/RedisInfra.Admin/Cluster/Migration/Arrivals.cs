@@ -65,7 +65,7 @@ internal sealed class Arrivals(MoveContext context)
             var (before, now) = (same.Sum(one => one.Keys), replies.Sum(reply => reply.Sum(count => count.Integer)));
             var what = $"{same.Key} failed while it received them. They had {Amounts.Count(before, "key")}, and have "
                 + $"{Amounts.Count(now)} now";
-            context.Options.Say?.Invoke($"slots {slots}: {what}");
+            context.Options.Report?.Invoke($"slots {slots}: {what}");
             if (now < before)
             {
                 lost.Add(new Diagnostic("RI3257", $"slots {slots}", what,

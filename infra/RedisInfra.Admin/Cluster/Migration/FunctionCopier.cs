@@ -12,7 +12,7 @@ internal static class FunctionCopier
         {
             context.Tally.Touch();
             await FunctionLibrary.CopyAsync(context.Nodes, copy.From, copy.To, context.Abort);
-            context.Options.Say?.Invoke($"{copy.To.Name} got the functions of {copy.From.Name}");
+            context.Options.Report?.Invoke($"{copy.To.Name} got the functions of {copy.From.Name}");
         }
     }
 }

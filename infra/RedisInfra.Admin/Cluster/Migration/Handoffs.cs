@@ -37,7 +37,10 @@ internal sealed class Handoffs(MoveContext context)
         }
         _pauses[source] = s_longPause * Math.Min(setting, wanted) / wanted;
         if (reply.IsError)
-            context.Options.Say?.Invoke($"{source.Name} keeps its {name}, so a destination that hangs can lose writes");
+        {
+            context.Options.Report?.Invoke(
+                $"{source.Name} keeps its {name}, so a destination that hangs can lose writes");
+        }
     }
 
     /// <summary>Notes a migration that a server has accepted.</summary>

@@ -95,7 +95,7 @@ internal sealed class KeyMover(
         {
             if (tries == MaxTries)
                 throw new MoveTroubleException($"MIGRATE to {window.To.Name} failed {tries} times: {source.LastError}");
-            context.Options.Say?.Invoke(
+            context.Options.Report?.Invoke(
                 $"MIGRATE from {window.From.Name} to {window.To.Name}: {source.LastError}; trying again");
             await context.DelayAsync(s_retryPause * tries);
             // When it answers, it has processed everything that a broken link left in its buffers.

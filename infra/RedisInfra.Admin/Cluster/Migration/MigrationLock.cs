@@ -22,7 +22,7 @@ internal sealed class MigrationLock : INodes
     private static readonly TimeSpan s_leaveWithin = TimeSpan.FromSeconds(2);
     private readonly INodes _nodes;
     private readonly MoveOptions _options;
-    private readonly Action<string>? _say;
+    private readonly Action<string>? _report;
     private readonly ConcurrentDictionary<(string Member, long Number), bool> _admitted = new();
     private readonly CommitGate _looking = new();
     private readonly string _name;
@@ -33,11 +33,11 @@ internal sealed class MigrationLock : INodes
     /// <param name="where">The cluster, for messages.</param>
     /// <param name="members">All nodes of the cluster.</param>
     /// <param name="options">The name of this run, and how long to wait for others.</param>
-    /// <param name="say">Reports waiting and checks that aren't possible.</param>
+    /// <param name="report">Reports waiting and checks that aren't possible.</param>
     public MigrationLock(
-        INodes nodes, string where, IEnumerable<Member> members, MoveOptions? options, Action<string>? say)
+        INodes nodes, string where, IEnumerable<Member> members, MoveOptions? options, Action<string>? report)
     {
-        (_nodes, Where, Members, _say) = (nodes, where, [.. members], say);
+        (_nodes, Where, Members, _report) = (nodes, where, [.. members], report);
         _options = options ?? new MoveOptions();
         var id = _options.RunId ?? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
         _name = Prefix + id;
@@ -68,7 +68,7 @@ internal sealed class MigrationLock : INodes
             await LeaveAsync();
             if (Time.GetElapsedTime(start) > _options.WaitForOthers)
                 throw Refusal(others);
-            _say?.Invoke($"another run is changing this cluster ({others[0]}): trying again soon");
+            _report?.Invoke($"another run is changing this cluster ({others[0]}): trying again soon");
             await Task.Delay(TimeSpan.FromMilliseconds(_random.Next(200, 1500)), Time, cancellationToken);
         }
         IsHeld = true;
@@ -204,7 +204,7 @@ internal sealed class MigrationLock : INodes
         if (_isBlind)
             return;
         _isBlind = true;
-        _say?.Invoke($"can't check whether another run is changing this cluster: {member.Name} reports {error}. "
+        _report?.Invoke($"can't check whether another run is changing this cluster: {member.Name} reports {error}. "
             + "Allow +client|setname and +client|list for the configured user");
     }
 

@@ -70,7 +70,7 @@ public sealed record MoveOptions
     public Action<MoveProgress>? Progress { get; init; }
 
     /// <summary>Receives a message for each event: a plan, a wait, a retry.</summary>
-    public Action<string>? Say { get; init; }
+    public Action<string>? Report { get; init; }
 
     /// <summary>Pauses and resumes the move; null if not needed.</summary>
     public MoveControl? Control { get; init; }

@@ -25,7 +25,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     /// The exclusive access. Callers that remove members or repair already have it for their whole run.
     /// </summary>
     private readonly MigrationLock _nodes = nodes as MigrationLock ?? new MigrationLock(nodes,
-        $"Redis Cluster \"{request.Desired.Name}\"", request.Members, options, options?.Say);
+        $"Redis Cluster \"{request.Desired.Name}\"", request.Members, options, options?.Report);
     private readonly INodes _given = nodes;
     private MigrationMethod? _method = options?.Method;
     private bool _isSearched;
@@ -157,7 +157,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                     trouble += $". The servers' own migration {why}, so slots now move with MIGRATE, which is slower";
                 }
             }
-            Say(context, trouble);
+            ReportTrouble(context, trouble);
             var done = context.Tally.Done().Sum(move => move.Slots.Count);
             rounds = done > slots ? 0 : rounds + 1;
             slots = done;
@@ -248,14 +248,14 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     {
         if (result is RebalanceResult.Resume resume)
         {
-            _options.Say?.Invoke($"finishing {resume.Items.Length} slot(s) that a stopped move left open");
+            _options.Report?.Invoke($"finishing {resume.Items.Length} slot(s) that a stopped move left open");
             context.Tally.Plan(resume.Items.Length, 0, 0);
             await GuardedAsync(context, resume.KeepRole,
                 () => new OpenSlotRunner(context, observed, load).RunAsync(resume.Items));
             return;
         }
         var plan = ((RebalanceResult.Steps)result).Plan;
-        _options.Say?.Invoke(MoveFormatter.Plan(plan, _options.Gentle));
+        _options.Report?.Invoke(MoveFormatter.Plan(plan, _options.Gentle));
         context.Tally.Plan(plan.Slots, plan.Keys, plan.Bytes);
         await FunctionCopier.RunAsync(context, plan.FunctionCopies);
         await GuardedAsync(context, plan.KeepRole,
@@ -282,11 +282,11 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         }
     }
 
-    private void Say(MoveContext context, string trouble)
+    private void ReportTrouble(MoveContext context, string trouble)
     {
         context.Tally.Waiting = trouble;
         if (trouble != _output)
-            _options.Say?.Invoke(trouble);
+            _options.Report?.Invoke(trouble);
         _output = trouble;
     }
 

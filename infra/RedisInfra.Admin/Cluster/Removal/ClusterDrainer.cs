@@ -24,7 +24,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     private (string? Name, long Keys, long Since) _holding;
 
     private readonly MigrationLock _nodes = new(nodes, $"Redis Cluster \"{request.Staying.Name}\"", request.Members,
-        options?.Moves, options?.Waiting);
+        options?.Moves, options?.Report);
 
     /// <summary>Plans without changing anything.</summary>
     /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
@@ -99,7 +99,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
                 default: throw new InvalidOperationException("bug in RedisInfra: unknown result of a plan");
             }
             if (reason != output)
-                _options.Waiting?.Invoke(reason);
+                _options.Report?.Invoke($"waiting: {reason}");
             output = reason;
             var patience = IsCopying(observed) ? _options.CopyTimeout : _options.StallTimeout;
             if (_nodes.Time.GetElapsedTime(step) > patience)

@@ -48,6 +48,6 @@ public sealed record DrainOptions
     /// <summary>Receives each finished step.</summary>
     public Action<RemovalStep>? StepDone { get; init; }
 
-    /// <summary>Receives the reason for waiting when it changes.</summary>
-    public Action<string>? Waiting { get; init; }
+    /// <summary>Receives a message whenever the reason for waiting changes.</summary>
+    public Action<string>? Report { get; init; }
 }

@@ -29,7 +29,7 @@ public sealed class ClusterRepairer(
     private readonly List<RepairStep> _done = [];
     private string _where = "Redis Cluster";
 
-    private readonly MigrationLock _nodes = new(nodes, "Redis Cluster", [], options?.Moves, options?.Waiting);
+    private readonly MigrationLock _nodes = new(nodes, "Redis Cluster", [], options?.Moves, options?.Report);
 
     /// <summary>Plans the first phase and the problems that need a person. Nothing is changed.</summary>
     public async Task<RepairPlan> PlanAsync(CancellationToken cancellationToken) =>
@@ -98,7 +98,10 @@ public sealed class ClusterRepairer(
             if (_nodes.Time.GetElapsedTime(quiet) > _options.SettleTimeout)
                 return [.. plan.Left, Unsettled(reason)];
             if (due.Count == 0 && reason != output)
-                _options.Waiting?.Invoke(output = reason);
+            {
+                output = reason;
+                _options.Report?.Invoke($"waiting: {reason}");
+            }
             await Task.Delay(_options.Poll, _nodes.Time, cancellationToken);
         }
     }

@@ -155,7 +155,7 @@ internal sealed class RingKeyMover
             throw new RedisErrorException($"MIGRATE to {to.Name}", replies[0].Text);
         _doubtful.AddRange(keys);
         var failures = _failures[owner] = _failures.GetValueOrDefault(owner) + 1;
-        _context.Options.Say?.Invoke($"MIGRATE from {Server.Name} to {to.Name}: {replies[0].Text}; "
+        _context.Options.Report?.Invoke($"MIGRATE from {Server.Name} to {to.Name}: {replies[0].Text}; "
             + "copying these keys through this process" + (failures < MaxFailures ? "" : ", and all following ones"));
         // When it answers, it has processed the data that had arrived; data that arrives later is checked during the
         // pause.

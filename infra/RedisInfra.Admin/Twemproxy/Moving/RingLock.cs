@@ -63,7 +63,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
             await LeaveAsync();
             if (Time.GetElapsedTime(start) > options.WaitForOthers)
                 throw Refusal(others);
-            options.Say?.Invoke($"another run is active at {others[0].Member.Name}: trying again soon");
+            options.Report?.Invoke($"another run is active at {others[0].Member.Name}: trying again soon");
             await Task.Delay(
                 TimeSpan.FromMilliseconds(RandomNumberGenerator.GetInt32(200, 1500)), Time, cancellationToken);
         }

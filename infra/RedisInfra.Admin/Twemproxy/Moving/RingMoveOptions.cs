@@ -58,5 +58,5 @@ public sealed record RingMoveOptions
     public Action<RingMoveProgress>? Progress { get; init; }
 
     /// <summary>Receives a message for each event: a step, a wait, a retry.</summary>
-    public Action<string>? Say { get; init; }
+    public Action<string>? Report { get; init; }
 }

@@ -98,7 +98,7 @@ public sealed class RingMover(
         else
         {
             run.HasBegun = true;
-            _options.Say?.Invoke("an earlier run had already switched: starting the new proxies if necessary");
+            _options.Report?.Invoke("an earlier run had already switched: starting the new proxies if necessary");
             await StepAsync(proxies.StopOldAsync);
             await StepAsync(proxies.StartNewAsync);
         }
@@ -126,7 +126,7 @@ public sealed class RingMover(
     private DurabilityWait DurabilityAt(Member server, InfoText atStart)
     {
         var replicas = _options.Replicas.GetValueOrDefault(server.Name, atStart.Replicas.Count());
-        return new(nodes.At(server), replicas, nodes.Time, Failure) { Report = _options.Say };
+        return new(nodes.At(server), replicas, nodes.Time, Failure) { Report = _options.Report };
 
         DiagnosticException Failure(string why) => new(new Diagnostic(
             "RI3454", $"server {server.Name} at {server.Endpoint}", "it has received keys",

@@ -53,7 +53,7 @@ internal static class CreateCommand
         var options = new FormerOptions
         {
             Timeout = target.Timeout ?? new FormerOptions().Timeout,
-            Waiting = reason => output.Say($"waiting: {reason}"),
+            Report = output.Say,
         };
         var former = new ClusterFormer(nodes, desired, options);
         var plan = await former.PlanAsync(cancellationToken);

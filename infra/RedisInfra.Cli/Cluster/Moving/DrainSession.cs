@@ -20,7 +20,7 @@ internal static class DrainSession
         var options = new DrainOptions
         {
             Moves = settings.Move with { Method = MoveSession.Method(settings.Method, session) },
-            Waiting = reason => output.Say($"waiting: {reason}"),
+            Report = output.Say,
             StepDone = step => output.Say($"done: {DrainFormatter.Step(step)}"),
         };
         var plan = await PlanAsync(new ClusterDrainer(session.Nodes, request, options), output, cancellationToken);

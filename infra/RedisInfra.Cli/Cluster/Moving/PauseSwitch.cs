@@ -12,17 +12,17 @@ internal sealed class PauseSwitch : IAsyncDisposable
     private static readonly PosixSignal s_usr1 = (PosixSignal)(OperatingSystem.IsMacOS() ? 30 : 10);
 
     private readonly MoveControl _control;
-    private readonly Action<string> _say;
+    private readonly Action<string> _report;
     private readonly PosixSignalRegistration? _signal;
     private readonly CancellationTokenSource _end = new();
     private readonly Task _keys;
 
     /// <param name="control">The move to pause.</param>
     /// <param name="hasKeyboard">Whether keys can be pressed.</param>
-    /// <param name="say">Receives a message when the move pauses and when it continues.</param>
-    public PauseSwitch(MoveControl control, bool hasKeyboard, Action<string> say)
+    /// <param name="report">Receives a message when the move pauses and when it continues.</param>
+    public PauseSwitch(MoveControl control, bool hasKeyboard, Action<string> report)
     {
-        (_control, _say) = (control, say);
+        (_control, _report) = (control, report);
         if (!OperatingSystem.IsWindows())
         {
             _signal = PosixSignalRegistration.Create(s_usr1, context =>
@@ -48,12 +48,12 @@ internal sealed class PauseSwitch : IAsyncDisposable
         if (_control.IsPaused)
         {
             _control.Resume();
-            _say("continuing");
+            _report("continuing");
         }
         else
         {
             _control.Pause();
-            _say("paused: press p (or send SIGUSR1) to continue");
+            _report("paused: press p (or send SIGUSR1) to continue");
         }
     }
 

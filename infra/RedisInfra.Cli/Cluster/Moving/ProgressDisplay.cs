@@ -21,7 +21,7 @@ internal sealed class ProgressDisplay(CommandOutput output, TimeProvider time)
         if (!output.IsLive)
         {
             await using var pause = new PauseSwitch(control, hasKeyboard: false, output.Say);
-            return await work(options with { Control = control, Progress = Line, Say = output.Say });
+            return await work(options with { Control = control, Progress = Line, Report = output.Say });
         }
 
         return await output.Console.Progress()
@@ -36,7 +36,7 @@ internal sealed class ProgressDisplay(CommandOutput output, TimeProvider time)
                 {
                     Control = control,
                     Progress = progress => Show(task, progress),
-                    Say = line => task.Description = Markup.Escape(line),
+                    Report = line => task.Description = Markup.Escape(line),
                 });
             });
     }

@@ -45,9 +45,9 @@ internal static class RepairCommand
         var repairer = new ClusterRepairer(
             session.Nodes, token => ClusterSession.FindAsync(target, token), new RepairOptions
             {
-                Moves = new() { Say = output.Say },
+                Moves = new() { Report = output.Say },
                 StepDone = step => output.Say($"done: {RepairFormatter.Step(step)}"),
-                Waiting = reason => output.Say($"waiting: {reason}"),
+                Report = output.Say,
             });
         var plan = await repairer.PlanAsync(cancellationToken);
         if (!output.IsJson)

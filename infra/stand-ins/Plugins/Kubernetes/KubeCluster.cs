@@ -42,7 +42,7 @@ internal sealed class KubeCluster(KubeClient client, TimeProvider time) : IClust
         var waiter = new ReadinessWaiter(client, new ReadinessOptions { Timeout = timeout }, time);
         try
         {
-            var live = await waiter.WaitAsync(applied, new Forward(progress), cancellationToken);
+            var live = await waiter.WaitAsync(applied, progress, cancellationToken);
             return new(live, []);
         }
         catch (ReadinessException e)
@@ -63,11 +63,5 @@ internal sealed class KubeCluster(KubeClient client, TimeProvider time) : IClust
         {
             throw new ClusterException((int)e.Status, e.Reason, e.Message, e.IsFieldConflict);
         }
-    }
-
-    /// <summary>Reports in the order of the calls, unlike <see cref="Progress{T}"/>.</summary>
-    private sealed class Forward(Action<string> report) : IProgress<string>
-    {
-        public void Report(string value) => report(value);
     }
 }

@@ -17,21 +17,21 @@ internal static class Work
         Scenario scenario, INodes nodes, string runId, Trace trace, bool isSecond,
         CancellationToken cancellationToken)
     {
-        var moves = scenario.Options with { RunId = runId, Say = trace.IsOn ? trace.Say : null };
+        var moves = scenario.Options with { RunId = runId, Report = trace.IsOn ? trace.Say : null };
         return scenario.Kind switch
         {
             ScenarioKind.Form => new ClusterFormer(nodes, scenario.Desired, new FormerOptions
             {
                 SettlePoll = s_poll,
                 StepDone = trace.IsOn ? step => trace.Say($"done: {step}") : null,
-                Waiting = trace.IsOn ? trace.Say : null,
+                Report = trace.IsOn ? trace.Say : null,
             }).FormAsync(cancellationToken),
             ScenarioKind.Drain => new ClusterDrainer(nodes, Removal(scenario), new DrainOptions
             {
                 Moves = moves,
                 Poll = s_poll,
                 StepDone = trace.IsOn ? step => trace.Say($"done: {step}") : null,
-                Waiting = trace.IsOn ? trace.Say : null,
+                Report = trace.IsOn ? trace.Say : null,
             }).RunAsync(cancellationToken),
             _ => new Rebalancer(nodes, isSecond ? scenario.Other : scenario.Request, moves).RunAsync(cancellationToken),
         };
