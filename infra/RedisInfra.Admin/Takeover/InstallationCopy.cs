@@ -7,8 +7,6 @@ namespace RedisInfra.Admin.Takeover;
 /// <summary>One attempt to copy all masters of a source, and to keep up with their clients.</summary>
 internal sealed class InstallationCopy(Installation source, TargetServers target, TimeProvider time) : IAsyncDisposable
 {
-    private const int MostNamed = 5;
-
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
 
     private readonly List<MasterCopy> _masters = [];
@@ -88,7 +86,7 @@ internal sealed class InstallationCopy(Installation source, TargetServers target
         {
             lock (names)
             {
-                if (count++ < MostNamed)
+                if (count++ < Amounts.MaxNamed)
                     names.Add(name);
             }
         }

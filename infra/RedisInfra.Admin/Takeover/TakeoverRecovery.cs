@@ -10,7 +10,6 @@ namespace RedisInfra.Admin.Takeover;
 /// </summary>
 internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
 {
-    private const int MostNamed = 6;
     private const string GoingBack = "docs/how-to/take-over.md#back-to-the-old-servers";
 
     /// <summary>kube-proxy applies changes once a second.</summary>
@@ -199,7 +198,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     }
 
     private static string Names(IEnumerable<OldServer> servers) =>
-        Amounts.List(servers.Select(server => $"{server.Place}"), MostNamed);
+        Amounts.List(servers.Select(server => $"{server.Place}"));
 
     /// <summary>See docs/explanation/takeover.md#clients-that-remember-servers.</summary>
     /// <returns>The servers that can't be asked.</returns>

@@ -12,7 +12,7 @@ namespace RedisInfra.Admin.Takeover;
 /// </summary>
 public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
 {
-    private const int MostCopies = 5, MostNamed = 6;
+    private const int MostCopies = 5;
 
     /// <summary>The time in which a failover should be over.</summary>
     private static readonly TimeSpan s_healthy = TimeSpan.FromMinutes(2), s_poll = TimeSpan.FromSeconds(1);
@@ -273,7 +273,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         TargetServers target, IReadOnlyList<WriteCounters> expected, CancellationToken token)
     {
         if (await target.ClientsAsync(token) is [_, ..] clients)
-            throw new DiagnosticException(NotEmpty($"clients use them, from {Amounts.List(clients, MostNamed)}"));
+            throw new DiagnosticException(NotEmpty($"clients use them, from {Amounts.List(clients)}"));
         if (await target.FindDoubtAsync(expected, token) is { } doubt)
             throw new DiagnosticException(NotOnlyCopies(doubt));
     }

@@ -57,7 +57,7 @@ internal static class Removals
     {
         string[] pools = [.. removed.Where(step => step.Type == PoolDrain).Select(NameOf)];
         var what = pools.Length == 0 || removed.Any(step => step.Type == Preflight)
-            ? "it is removed" : $"{Amounts.List(pools, 4)} {(pools.Length == 1 ? "is" : "are")} removed";
+            ? "it is removed" : $"{Amounts.List(pools)} {(pools.Length == 1 ? "is" : "are")} removed";
         return removed.Any(DeletesClaims)
             ? new(EffectKind.DataLoss, removed.Key, $"{what}, and its claims are deleted")
             : removed.Any(KeepsDataInPods)

@@ -28,7 +28,7 @@ public sealed class RestorePlanner(BackupSettings settings)
         var newest = whole.Where(one => one.Manifest is not null).DistinctBy(one => one.Manifest!.Deployment).ToList();
         var backup = whole.Find(one => isLatest || one.Id == Request.Backup);
         var usable = whole.Where(known => known.Manifest is not null).Select(known => known.Id).ToList();
-        var newestIds = usable.Count == 0 ? "" : $". The newest usable backups are {Amounts.List(usable, 5)}";
+        var newestIds = usable.Count == 0 ? "" : $". The newest usable backups are {Amounts.List(usable)}";
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
             throw new DiagnosticException(refusal with { Fix = refusal.Fix + newestIds });
         var why = backup switch
@@ -161,7 +161,7 @@ public sealed class RestorePlanner(BackupSettings settings)
         if (partlyRestored.Count > 0)
         {
             return new(
-                "RI7032", where, what, $"{Amounts.List(partlyRestored, most: 6)} may have only some of its keys",
+                "RI7032", where, what, $"{Amounts.List(partlyRestored)} may have only some of its keys",
                 "To get all keys, restore the backup into a new deployment. No backup is taken of these servers until "
                 + "you send FUNCTION DELETE redisinfra_restore to each master, which keeps their keys",
                 Severity.Warning);

@@ -14,8 +14,6 @@ public static class DataRules
     /// <summary>The code of the finding that servers with keys would start empty.</summary>
     internal const string EmptyRestartCode = "RI4801";
 
-    private const int MostNamed = 4;
-
     /// <summary>The reasons to refuse the restart of these servers.</summary>
     /// <param name="subject">The deployment in messages.</param>
     /// <param name="declared">Their new configuration.</param>
@@ -187,10 +185,10 @@ public static class DataRules
         string[] names = [.. Unasked(loading.Where(one => declared.MaxMemory < one.MaxMemory)).Select(one => one.Name)];
         return names.Length == 0 || !declared.Evicts ? null : new(RiskKind.Loss, new(
             "RI4806", subject, $"maxmemory is lowered to {Amounts.Bytes(declared.MaxMemory)}",
-            $"the data of {Amounts.List(names, MostNamed)} can't be measured, so {declared.Policy} may evict keys",
+            $"the data of {Amounts.List(names)} can't be measured, so {declared.Policy} may evict keys",
             "Keep the memory until all servers answer"))
         {
-            Loss = $"all keys on {Amounts.List(names, MostNamed)} that don't fit",
+            Loss = $"all keys on {Amounts.List(names)} that don't fit",
         };
     }
 
@@ -265,7 +263,7 @@ public static class DataRules
             + $"({Amounts.Bytes(holdings.Sum(one => one.Bytes))})";
     }
 
-    private static string Names(IEnumerable<PodData> pods) => Amounts.List(pods.Select(pod => pod.Name), MostNamed);
+    private static string Names(IEnumerable<PodData> pods) => Amounts.List(pods.Select(pod => pod.Name));
 
     private static IEnumerable<Answer> Answered(IEnumerable<RunningServer> servers) =>
         from server in servers

@@ -14,7 +14,6 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
 {
     private const string ManagedBy = "app.kubernetes.io/managed-by";
     private const string Manager = "redisinfra";
-    private const int MostNamed = 4;
 
     /// <summary>The reasons to refuse the deployment; none if no object conflicts with it.</summary>
     /// <param name="subject">The deployment in messages.</param>
@@ -111,5 +110,5 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
     private static string Kind(JsonObject item) => $"{item["kind"]}";
 
     private static string Names(IEnumerable<JsonObject> objects) =>
-        Amounts.List(objects.Select(item => $"{Kind(item)} {item["metadata"]?["name"]}"), MostNamed);
+        Amounts.List(objects.Select(item => $"{Kind(item)} {item["metadata"]?["name"]}"));
 }

@@ -5,6 +5,9 @@ namespace RedisInfra.Model.Diagnostics;
 /// <summary>Formats numbers for people.</summary>
 public static class Amounts
 {
+    /// <summary>How many items a message names before it only counts the rest.</summary>
+    public const int MaxNamed = 6;
+
     private const int SecondsPerMinute = 60;
     private const int SecondsPerHour = 3600;
 
@@ -15,7 +18,7 @@ public static class Amounts
     public static string Count(long number, string one) => $"{Count(number)} {one}{(number == 1 ? "" : "s")}";
 
     /// <summary>"a, b and 3 more".</summary>
-    public static string List(IEnumerable<string> items, int most)
+    public static string List(IEnumerable<string> items, int most = MaxNamed)
     {
         var all = items.ToList();
         var shown = string.Join(", ", all.Take(most));

@@ -8,8 +8,6 @@ namespace RedisInfra.Model.Folders;
 /// </summary>
 public static class FolderPlanner
 {
-    private const int MaxNamed = 4;
-
     /// <param name="subject">The deployment in messages.</param>
     /// <param name="survey">What was found.</param>
     /// <param name="declared">The configuration of the servers.</param>
@@ -45,7 +43,7 @@ public static class FolderPlanner
 
         if (FindMissingShards(survey, assignment, declared) is [_, ..] missing)
         {
-            var names = Amounts.List(missing, MaxNamed);
+            var names = Amounts.List(missing);
             var code = Consent.DiscardPrefix + Consent.Hash([assignment.Installation, .. missing]);
             if (words.Contains(code) || words.Contains(Consent.Always))
                 effects.Add(new(EffectKind.DataLoss, $"the data folders of {names} are gone, with their keys"));
@@ -182,7 +180,7 @@ public static class FolderPlanner
         public bool IsInUse =>
             Misfit.Kind is MisfitKind.OtherOwner or MisfitKind.NoRecord && Folders.Any(folder => folder.IsInUse);
 
-        public string Members => Amounts.List(Folders.Select(folder => folder.Member).Distinct(), MaxNamed);
+        public string Members => Amounts.List(Folders.Select(folder => folder.Member).Distinct());
 
         /// <summary>Null unless all folders have recorded their number.</summary>
         public long? Keys => Folders.All(folder => folder.Record?.Needs is not null)

@@ -12,8 +12,6 @@ namespace RedisInfra.Model.Takeover;
 public sealed record Installation(
     IReadOnlyList<FoundServer> Servers, IReadOnlyList<SilentServer> Silent, RingPool? Ring = null)
 {
-    private const int MostNamed = 6;
-
     /// <summary>The masters, in an order that doesn't depend on how they were found.</summary>
     public IReadOnlyList<FoundServer> Masters { get; } =
         [.. Servers.Where(server => server.IsMaster).OrderBy(server => server.Id, StringComparer.Ordinal)];
@@ -84,5 +82,5 @@ public sealed record Installation(
         where masters.Count != 1
         let subject = shard == "" ? "it" : $"the shard {shard}"
         select masters.Count == 0 ? $"{subject} has no master"
-            : $"{subject} has several masters: {Amounts.List(masters, MostNamed)}";
+            : $"{subject} has several masters: {Amounts.List(masters)}";
 }

@@ -10,7 +10,7 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="survey">The look at its masters.</param>
 public sealed class TakeoverPlanner(TakeoverRequest request, Installation source, SourceSurvey survey)
 {
-    private const int MostNamed = 3;
+    private const int LargestKeysShown = 3;
 
     /// <summary>Rounded down from <c>bench takeover</c> and from runs on the lab.</summary>
     private const double KeysPerSecond = 25_000, BytesPerSecond = 30 << 20;
@@ -74,7 +74,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
 
     private static string Sizes(IEnumerable<(string Name, long Bytes)> keys) => string.Join(
         ", ",
-        keys.OrderByDescending(key => key.Bytes).Take(MostNamed)
+        keys.OrderByDescending(key => key.Bytes).Take(LargestKeysShown)
             .Select(key => $"{key.Name} ({Amounts.Bytes(key.Bytes)})").DefaultIfEmpty("none"));
 
     private TimeSpan TimeOf(long keys, long bytes) =>
@@ -121,7 +121,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
         if (survey.ActiveUsers.Except(Target.Users).ToList() is [_, ..] users)
             yield return $"they can't sign in as {string.Join(", ", users)}, unless you declare that in users";
         if (survey.Indexes is [_, ..] indexes)
-            yield return $"they must create the search indexes {Amounts.List(indexes, MostNamed)} again";
+            yield return $"they must create the search indexes {Amounts.List(indexes)} again";
     }
 
     private IEnumerable<Diagnostic> OfSource(WriteFence? own)

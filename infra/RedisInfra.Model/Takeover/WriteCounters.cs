@@ -11,8 +11,6 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Calls">The successful calls of each command, by its name in lowercase.</param>
 public sealed record WriteCounters(string Master, IReadOnlyDictionary<string, long> Calls)
 {
-    private const int MaxNamed = 6;
-
     /// <summary>Each copy begins with this command, so its counter is only missing after CONFIG RESETSTAT.</summary>
     private const string FirstCommand = "flushall";
 
@@ -47,7 +45,7 @@ public sealed record WriteCounters(string Master, IReadOnlyDictionary<string, lo
             var others = now.Calls.Where(command => command.Value != before.Calls.GetValueOrDefault(command.Key))
                 .Select(command => command.Key.ToUpperInvariant()).Order(StringComparer.Ordinal).ToList();
             if (others.Count > 0)
-                return $"clients may have written to them since the copy began ({Amounts.List(others, MaxNamed)})";
+                return $"clients may have written to them since the copy began ({Amounts.List(others)})";
         }
 
         return null;

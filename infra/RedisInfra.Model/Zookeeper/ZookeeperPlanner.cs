@@ -122,7 +122,7 @@ public static class ZookeeperPlanner
         var missing = needed.Where(server => roles.GetValueOrDefault(server.Id) == ZookeeperRole.None).ToList();
         return missing.Count == 0
             ? null
-            : $"{step}, which waits until {Amounts.List(missing.Select(one => $"server {one.Id} ({one.Pod})"), 5)} "
+            : $"{step}, which waits until {Amounts.List(missing.Select(one => $"server {one.Id} ({one.Pod})"))} "
                 + (missing.Count == 1 ? "is up" : "are up");
     }
 }

@@ -19,7 +19,6 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
     : Resource<Components.RestoreCheck, RestoreInputs>
 {
     private const string HasKeys = "RI7030";
-    private const int MostNamed = 6;
 
     /// <summary>A node may have to pull three images.</summary>
     private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(3);
@@ -148,7 +147,7 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
         {
             var from = old is { HasBegun: true, IsFinished: false } ? $", perhaps from {old.Request}" : "";
             throw new DiagnosticException(new Diagnostic(
-                HasKeys, change.Inputs.Id, "a restore needs servers without keys", Amounts.List(full, MostNamed) + from,
+                HasKeys, change.Inputs.Id, "a restore needs servers without keys", Amounts.List(full) + from,
                 RestorePlanner.AdviceForExistingKeys));
         }
 

@@ -16,8 +16,6 @@ namespace RedisInfra.Provider.Changes;
 internal sealed class DataCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataCheck, DataCheckInputs>
 {
-    private const int MaxNamed = 4;
-
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, DataCheckInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
     {
@@ -117,7 +115,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     /// <summary>A preview creates no pod. The update refuses what does not fit, unless that is allowed.</summary>
     private Task ReportUninspectedAsync(Urn urn, FolderReview folders, FolderObservation observation)
     {
-        var members = Amounts.List(observation.Uninspected.Select(found => found.Member), MaxNamed);
+        var members = Amounts.List(observation.Uninspected.Select(found => found.Member));
         var text = $"before any server starts, up checks whose data the existing volumes of {members} have";
         return folders.HasConsent
             ? log.WarnAsync(urn, EffectKind.Unknown, $"{text}. The declared codes may allow it to give that data up")

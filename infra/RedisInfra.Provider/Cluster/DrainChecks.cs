@@ -1,5 +1,6 @@
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
@@ -7,8 +8,6 @@ namespace RedisInfra.Provider.Cluster;
 /// <summary>Finds changes of members that are never possible, whatever the cluster's state.</summary>
 internal static class DrainChecks
 {
-    private const int MaxNamed = 4;
-
     /// <summary>Whether the inputs declare another cluster than the old ones, or there are no old ones.</summary>
     public static bool IsAnother(PropertyBag old, PropertyBag inputs) =>
         old.IsEmpty || !PropertyValues.Same(old.Find("clusterName"), inputs.Find("clusterName"))
@@ -25,9 +24,9 @@ internal static class DrainChecks
             && to.Shard != member.Shard).ToList();
         if (moved.Count > 0 && !MemberPlaces.AreKept(inputs))
         {
-            var named = moved.Take(MaxNamed).Select(member =>
+            var named = moved.Take(Amounts.MaxNamed).Select(member =>
                 $"{member.Name} from shard {member.Shard} to {wanted[member.Name].Shard}");
-            var more = moved.Count > MaxNamed ? $" and {moved.Count - MaxNamed} more" : "";
+            var more = moved.Count > Amounts.MaxNamed ? $" and {moved.Count - Amounts.MaxNamed} more" : "";
             yield return new CheckFailure("members", $"RI3310 members would change their shards: "
                 + $"{string.Join(", ", named)}{more}. A member must stay in its shard while it has data. Leave them "
                 + "there, or set keepsShards, which assigns shards to new members only");

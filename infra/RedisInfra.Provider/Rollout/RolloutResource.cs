@@ -37,7 +37,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 var rounds = RolloutPlan.Rounds(
                     await pods.WithRolesAsync(outdated, token), change.Inputs.MaxUnavailable);
                 var names = Amounts.List(
-                    rounds.SelectMany(round => round, (_, pod) => $"{pod}"), RolloutWork.MostNamed);
+                    rounds.SelectMany(round => round, (_, pod) => $"{pod}"), RolloutWork.MaxPodsInPlan);
                 await log.InfoAsync(change.Urn, EffectKind.Restart,
                     $"restart order: {names}; {RolloutWork.Pace(rounds.Max(round => round.Length))}, in about "
                     + $"{Amounts.About(RolloutPlan.Duration(rounds))} plus the time to load the data");
@@ -56,7 +56,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         if (await pods.MissingSetsAsync(either.Token) is [_, ..] missing)
         {
             throw new DiagnosticException(new Diagnostic(
-                "RI4673", $"StatefulSet {Amounts.List(missing, RolloutWork.MostNamed)}", "it is in Pulumi's state",
+                "RI4673", $"StatefulSet {Amounts.List(missing, RolloutWork.MaxPodsInPlan)}", "it is in Pulumi's state",
                 "it doesn't exist in Kubernetes, so nothing would replace a pod that fails",
                 "Run up with --refresh, which creates the StatefulSet again. Running pods and their PVCs are kept"));
         }

@@ -16,7 +16,7 @@ internal sealed class RolloutWork(
     ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<RolloutInputs> change)
 {
     /// <summary>The most pods that a message names.</summary>
-    public const int MostNamed = 12;
+    public const int MaxPodsInPlan = 12;
 
     /// <summary>The time limit for one pod, as in the official provider for Kubernetes.</summary>
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(10);
@@ -121,5 +121,5 @@ internal sealed class RolloutWork(
         $"Restarted: {Names(_done)}. Not restarted: {Names(left.Select(pod => pod.Name).Except(_deleted.Keys))}.";
 
     private static string Names(IEnumerable<string> names) =>
-        names.Any() ? Amounts.List(names, MostNamed) : "none";
+        names.Any() ? Amounts.List(names, MaxPodsInPlan) : "none";
 }

@@ -10,8 +10,6 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="Why">The reason.</param>
 internal sealed record Unchecked(string What, string Why)
 {
-    private const int MostNamed = 6;
-
     /// <summary>What the user can do.</summary>
     public string Fix { get; init; } =
         "Make sure that the Kubernetes cluster answers, that the pods run, and that you have the rights that "
@@ -25,7 +23,7 @@ internal sealed record Unchecked(string What, string Why)
         if (silent.ToList() is not [var (name, why), ..] all)
             yield break;
         yield return new Unchecked(
-            $"{what} of {Amounts.List(all.Select(one => one.Name), MostNamed)}",
+            $"{what} of {Amounts.List(all.Select(one => one.Name))}",
             all.All(one => one.Why == why) ? why : $"for example {name}: {why}");
     }
 

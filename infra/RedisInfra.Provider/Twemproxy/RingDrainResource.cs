@@ -62,8 +62,8 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
             return;
         var missing = needed.Except(view.Standing).Order(StringComparer.Ordinal);
         throw new InvalidOperationException(new Diagnostic("RI3467", inputs.Where,
-            $"{Amounts.List(needed.Except(stays).Order(StringComparer.Ordinal), 4)} would be removed, "
-                + $"and {Amounts.List(missing, 4)} can't be reached",
+            $"{Amounts.List(needed.Except(stays).Order(StringComparer.Ordinal))} would be removed, "
+                + $"and {Amounts.List(missing)} can't be reached",
             "the keys of removed shards must be moved first",
             "Start the missing shards, or declare them again, and run up").ToString());
     }
@@ -81,9 +81,9 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
             return;
         failures.Add(new CheckFailure("members", new Diagnostic(
             "RI3469", desired.Where,
-            $"{Amounts.List(others, 4)} would have {(desired.Members.IsEmpty ? "no " : "")}replicas",
+            $"{Amounts.List(others)} would have {(desired.Members.IsEmpty ? "no " : "")}replicas",
             "then other pods serve these shards, and they start without the keys",
-            $"Declare another pool and let clients write to it. {DestructiveAdvice.RemapRing(Amounts.List(others, 4))}")
+            $"Declare another pool and let clients write to it. {DestructiveAdvice.RemapRing(Amounts.List(others))}")
             .ToString()));
     }
 

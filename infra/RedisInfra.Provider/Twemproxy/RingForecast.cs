@@ -8,8 +8,6 @@ namespace RedisInfra.Provider.Twemproxy;
 /// <summary>The differences between two rings, and the share of the keys that changes its shard.</summary>
 internal static class RingForecast
 {
-    private const int MostNames = 4;
-
     /// <summary>The differences in words; empty when every key stays where it is.</summary>
     public static ImmutableArray<string> Differences(RingPool old, RingPool desired)
     {
@@ -56,6 +54,6 @@ internal static class RingForecast
     {
         var all = names.ToList();
         if (all.Count > 0)
-            found.Add($"{Amounts.List(all, MostNames)} {(all.Count == 1 ? "is" : "are")} {what}");
+            found.Add($"{Amounts.List(all)} {(all.Count == 1 ? "is" : "are")} {what}");
     }
 }

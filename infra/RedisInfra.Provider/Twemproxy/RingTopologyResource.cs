@@ -56,10 +56,10 @@ internal sealed class RingTopologyResource(ProviderEnvironment environment, Engi
             .Where(shard => view?.Standing.Contains(shard) is not true).ToList();
         // The claims of a destroyed pool were kept, and it is declared again with fewer shards.
         return missing.Except(inputs.Shards).Any()
-            ? new("RI3471", inputs.Where, $"it is declared without {Amounts.List(missing.Except(inputs.Shards), 4)}",
+            ? new("RI3471", inputs.Where, $"it is declared without {Amounts.List(missing.Except(inputs.Shards))}",
                 "the data on its volumes was written with these shards",
                 "Declare the shards that the pool had, and run up. Remove shards after that: their keys then move")
-            : new("RI3468", inputs.Where, $"{Amounts.List(missing, 4)} can't be reached",
+            : new("RI3468", inputs.Where, $"{Amounts.List(missing)} can't be reached",
                 "every shard has to be asked for its keys", "Start them and run up again");
     }
 }

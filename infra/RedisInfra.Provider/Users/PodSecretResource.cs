@@ -15,7 +15,6 @@ namespace RedisInfra.Provider.Users;
 internal sealed class PodSecretResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.PodSecret, PodSecretInputs>
 {
-    private const int MostNamed = 6;
     private const string Progress = "running pods get the new users, certificates and settings";
 
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
@@ -141,7 +140,7 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
             return;
         }
 
-        var who = Amounts.List(silent.Select(answer => answer.Pod), MostNamed);
+        var who = Amounts.List(silent.Select(answer => answer.Pod));
         var left = step < steps ? "Servers still accept the old passwords"
             : $"{who} may still use the old passwords, rules and settings";
         throw new DiagnosticException(new Diagnostic(

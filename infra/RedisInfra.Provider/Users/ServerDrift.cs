@@ -8,7 +8,6 @@ namespace RedisInfra.Provider.Users;
 internal static class ServerDrift
 {
     private const string SetBack = "RI4644";
-    private const int MostNamed = 6;
 
     /// <summary>Reads the answers of pods. A difference that several pods have is reported once.</summary>
     public static Drift Of(IReadOnlyList<PodAnswer> answers)
@@ -18,7 +17,7 @@ internal static class ServerDrift
             .. from answer in answers
                from change in answer.Reply.Drift ?? []
                group answer.Pod by change into pods
-               select Warning(Amounts.List(pods, MostNamed), pods.Key),
+               select Warning(Amounts.List(pods), pods.Key),
         ];
         var unseen = Unseen(answers).ToList();
         return new Drift(unseen.Count > 0 || found.Any(one => one.Code == SetBack), [.. found])

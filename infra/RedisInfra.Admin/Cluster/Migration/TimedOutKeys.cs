@@ -16,7 +16,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal sealed class TimedOutKeys(MoveContext context)
 {
-    private const int MostNamed = 1000;
+    private const int MaxListed = 1000;
     private readonly ConcurrentDictionary<ReadOnlyMemory<byte>, (int Slot, Member To)> _keys = new(KeyBytes.Instance);
 
     public void Add(KeyGroup group, Member destination)
@@ -54,7 +54,7 @@ internal sealed class TimedOutKeys(MoveContext context)
         return names is [] ? [] :
         [
             new Diagnostic("RI3259", Amounts.Count(names.Count, "key"),
-                $"a MIGRATE timed out, and the source no longer had these afterwards: {Amounts.List(names, MostNamed)}",
+                $"a MIGRATE timed out, and the source no longer had these afterwards: {Amounts.List(names, MaxListed)}",
                 "they exist at the destination. If a client has deleted one meanwhile, its old value is back",
                 "Check each of these keys: only your applications know whether it should still exist"),
         ];

@@ -66,8 +66,7 @@ public static class FormationPlan
 
     private static string Summary(List<HealthFinding> errors)
     {
-        const int MaxNamed = 4;
-        var named = string.Join("; ", errors.Take(MaxNamed));
-        return errors.Count > MaxNamed ? $"{named}; and {errors.Count - MaxNamed} more" : named;
+        var named = string.Join("; ", errors.Take(Amounts.MaxNamed));
+        return errors.Count > Amounts.MaxNamed ? $"{named}; and {errors.Count - Amounts.MaxNamed} more" : named;
     }
 }

@@ -64,7 +64,7 @@ internal static class FormationPredecessors
             record.Id == view.Self.Master && record.Flags.HasFlag(NodeFlags.NoAddress)));
 
     private static string Words(FormationStep.TakeOver step) =>
-        $"{Amounts.List(step.Heirs.Select(member => member.Name), 3)} must take over slots {step.Slots}: their master "
+        $"{Amounts.List(step.Heirs.Select(member => member.Name))} must take over slots {step.Slots}: their master "
         + "has lost its disk";
 
     /// <summary>Steps that make nodes forget old ids that all of them have marked as failed.</summary>

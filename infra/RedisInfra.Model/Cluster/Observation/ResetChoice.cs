@@ -5,8 +5,6 @@ namespace RedisInfra.Model.Cluster.Observation;
 /// <summary>Finds a member of a Redis Cluster that the user can reset without losing data.</summary>
 internal static class ResetChoice
 {
-    private const int MostNamed = 4;
-
     /// <summary>The advice for a situation that ends when any one of the candidates is reset.</summary>
     public static string Advise(ObservedCluster observed, IEnumerable<NodeView.Live> candidates)
     {
@@ -19,7 +17,7 @@ internal static class ResetChoice
                 return DestructiveAdvice.ResetMember(candidate.Member.Name, evidence);
         }
 
-        var names = Amounts.List(emptiestFirst.Select(view => view.Member.Name), MostNamed);
+        var names = Amounts.List(emptiestFirst.Select(view => view.Member.Name));
         return DestructiveAdvice.ResetMember(names, Evidence.None);
     }
 

@@ -8,8 +8,6 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// <summary>Checks that all declared members are present, and no others.</summary>
 internal static class MembershipChecks
 {
-    private const int MostNames = 4;
-
     /// <summary>Lists the reasons why no slot may be moved among these members.</summary>
     public static ImmutableArray<Diagnostic> Refusals(RebalanceSituation situation, ViewScan scan) =>
     [
@@ -104,5 +102,5 @@ internal static class MembershipChecks
     private static string Names(IEnumerable<NodeView.Live> views) => Names(views.Select(view => view.Member));
 
     private static string Names(IEnumerable<Member> members) =>
-        Amounts.List(members.Select(member => member.Name).Order(StringComparer.Ordinal), MostNames);
+        Amounts.List(members.Select(member => member.Name).Order(StringComparer.Ordinal));
 }

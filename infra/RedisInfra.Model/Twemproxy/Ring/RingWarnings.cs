@@ -7,8 +7,6 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 /// <summary>Warns about risks of a changed ring.</summary>
 public static class RingWarnings
 {
-    private const int MostNames = 4;
-
     /// <summary>Lists all warnings.</summary>
     public static ImmutableArray<Diagnostic> Of(
         RingPool from, RingPool to, RingChange change, ImmutableArray<RingMove> moves, RingLoad load)
@@ -46,7 +44,7 @@ public static class RingWarnings
             .Select(pair => $"the weight of {pair.old.Name} was {pair.old.Weight}, is {pair.desired.Weight}"));
         if (changes.Count == 0)
             return;
-        found.Add(Warning("RI3434", where, Amounts.List(changes, MostNames),
+        found.Add(Warning("RI3434", where, Amounts.List(changes),
             moved, "Nothing needs to be done if this is intended"));
     }
 
@@ -57,7 +55,7 @@ public static class RingWarnings
             .Select(one => $"{Amounts.Count(one.count)} at {one.Name}").ToList();
         if (strays.Count == 0)
             return;
-        found.Add(Warning("RI3437", where, $"keys are where the old ring doesn't place them: {Amounts.List(strays, 6)}",
+        found.Add(Warning("RI3437", where, $"keys are where the old ring doesn't place them: {Amounts.List(strays)}",
             "clients of a proxy with that ring can't read them, and they aren't moved",
             DestructiveAdvice.DeleteMisplacedKeys()));
     }

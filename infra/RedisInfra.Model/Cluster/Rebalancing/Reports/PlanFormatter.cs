@@ -9,8 +9,6 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 /// <summary>The texts for a plan, common to all formats.</summary>
 public static class PlanFormatter
 {
-    private const int MostNames = 6;
-
     /// <summary>The text for a result without moves.</summary>
     public const string Balanced = "balanced: every shard owns its part, nothing needs to move";
 
@@ -49,7 +47,7 @@ public static class PlanFormatter
     /// <summary>The setting that is changed while slots move.</summary>
     public static string KeepRole(IEnumerable<Member> members) =>
         "cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: "
-            + Amounts.List(members.Select(member => member.Name), MostNames);
+            + Amounts.List(members.Select(member => member.Name));
 
     private static string Words(OpenSlotStep step) => step switch
     {
