@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 
@@ -36,8 +37,8 @@ internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvide
     /// <summary>Waits until each replica has acknowledged the offset that the server had at the start.</summary>
     public async Task OnReplicasAsync(CancellationToken token)
     {
-        var start = time.GetTimestamp();
-        var allConnectedAt = start;
+        var caughtUp = new Wait($"the replicas of {server.Name} to catch up", s_transferTimeout, s_poll, time);
+        var connected = new Wait($"the replicas of {server.Name} to connect", s_reconnectTimeout, s_poll, time);
         var first = await server.InfoAsync("default", token);
         ReplicaProgress? reported = null;
         for (var info = first; ; info = await server.InfoAsync("default", token))
@@ -50,17 +51,15 @@ internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvide
                 return;
 
             if (!progress.IsReplicaMissing)
-                allConnectedAt = time.GetTimestamp();
-            var waited = time.GetElapsedTime(start);
-            if (time.GetElapsedTime(allConnectedAt) > s_reconnectTimeout || waited > s_transferTimeout)
-                throw failed($"after {Amounts.Time(waited)}, {progress}");
-            if (waited > s_reportAfter && progress != reported)
+                connected.Renew();
+            if (caughtUp.Elapsed > s_reportAfter && progress != reported)
             {
                 Report?.Invoke($"waiting for the replicas of {server.Name}: {progress}");
                 reported = progress;
             }
 
-            await Task.Delay(s_poll, time, token);
+            if (connected.IsExpired || !await caughtUp.TryPauseAsync(token))
+                throw failed($"after {Amounts.Time(caughtUp.Elapsed)}, {progress}");
         }
     }
 
@@ -86,7 +85,7 @@ internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvide
     /// <summary>Waits for a snapshot that started after the last copy.</summary>
     private async Task SaveAsync(CancellationToken token)
     {
-        var start = time.GetTimestamp();
+        var wait = new Wait($"an earlier snapshot of {server.Name} to end", s_transferTimeout, s_poll, time);
         while (true)
         {
             var reply = (await server.SendAsync([RespCommand.Of("BGSAVE")], token))[0];
@@ -94,9 +93,8 @@ internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvide
                 break;
             var isEarlierSaveRunning = reply.Text.Contains("in progress", StringComparison.OrdinalIgnoreCase)
                 || (await server.InfoAsync("persistence", token)).Number("rdb_bgsave_in_progress") == 1;
-            if (!isEarlierSaveRunning || time.GetElapsedTime(start) > s_transferTimeout)
+            if (!isEarlierSaveRunning || !await wait.TryPauseAsync(token))
                 throw failed(reply.Text);
-            await Task.Delay(s_poll, time, token);
         }
 
         var info = await UntilZeroAsync("rdb_bgsave_in_progress", token);
@@ -107,15 +105,14 @@ internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvide
     /// <returns>The first INFO persistence in which the field is 0.</returns>
     private async Task<InfoText> UntilZeroAsync(string field, CancellationToken token)
     {
-        var start = time.GetTimestamp();
+        var wait = new Wait($"the disk of {server.Name}", s_transferTimeout, s_poll, time);
         while (true)
         {
             var info = await server.InfoAsync("persistence", token);
             if (info.Number(field) == 0)
                 return info;
-            if (time.GetElapsedTime(start) > s_transferTimeout)
+            if (!await wait.TryPauseAsync(token))
                 throw failed($"its disk is still busy after {Amounts.Time(s_transferTimeout)} ({field})");
-            await Task.Delay(s_poll, time, token);
         }
     }
 }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
@@ -257,14 +258,16 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         Func<CancellationToken, Task<(ServerAccess, Installation)>> read, Func<List<string>, Diagnostic> refusal,
         TimeSpan patience, CancellationToken token)
     {
-        for (var start = time.GetTimestamp(); ; await Task.Delay(s_poll, time, token))
+        var wait = new Wait("all servers to be healthy", patience, s_poll, time);
+        while (true)
         {
             var (access, found) = await read(token);
             if (found.Problems().ToList() is not [var first, ..] problems)
                 return (access, found);
-            if (time.GetElapsedTime(start) >= patience)
+            if (!wait.IsExpired)
+                Report($"waiting, because {first}");
+            if (!await wait.TryPauseAsync(token))
                 throw new DiagnosticException(refusal(problems));
-            Report($"waiting, because {first}");
         }
     }
 

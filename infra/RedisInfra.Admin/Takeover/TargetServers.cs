@@ -2,8 +2,8 @@ using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using static RedisInfra.Admin.Resp.RespCommand;
@@ -126,12 +126,11 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
             [.. earlier.Select(client => Of("CLIENT", "KILL", "ID", client.Text("id"), "SKIPME", "yes"))], token);
         await master.ExecuteAsync(Of("FLUSHALL", "ASYNC"), token);
         await LoadAsync(master, [], token);
-        var start = time.GetTimestamp();
+        var wait = new Wait($"{master.Name} to free its memory", s_freeTimeout, s_poll, time);
         while ((await master.InfoAsync("memory", token)).Number("lazyfree_pending_objects") > 0)
         {
-            if (time.GetElapsedTime(start) > s_freeTimeout)
-                throw new IOException($"{master.Name} hasn't freed its memory after {Amounts.Time(s_freeTimeout)}");
-            await Task.Delay(s_poll, time, token);
+            if (!await wait.TryPauseAsync(token))
+                throw new IOException(wait.TimeoutMessage);
         }
     }));
 

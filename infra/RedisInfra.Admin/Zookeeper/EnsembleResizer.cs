@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Zookeeper;
 
@@ -47,9 +48,9 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
         CancellationToken cancellationToken)
     {
         var done = new List<ZookeeperStep>();
-        var start = access.Time.GetTimestamp();
+        var nextStep = new Wait("the next change of the voters", limit, s_again, access.Time);
         var waiting = "no server reports the voters";
-        while (access.Time.GetElapsedTime(start) < limit)
+        while (!nextStep.IsExpired)
         {
             var view = await AwaitAgreementAsync(desired, cancellationToken);
             if (view.Configuration is { } now)
@@ -67,7 +68,7 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
                     {
                         done.Add(next);
                         report(next.ToString());
-                        start = access.Time.GetTimestamp();
+                        nextStep.Renew();
                         continue;
                     }
 
@@ -80,7 +81,7 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
                 }
             }
 
-            await Task.Delay(s_again, access.Time, cancellationToken);
+            await nextStep.TryPauseAsync(cancellationToken);
         }
 
         throw new DiagnosticException(new Diagnostic(
@@ -93,13 +94,12 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
     private async Task<EnsembleView> AwaitAgreementAsync(
         IReadOnlyList<ZookeeperServer> desired, CancellationToken cancellationToken)
     {
-        var start = access.Time.GetTimestamp();
+        var wait = new Wait("the servers to agree on one leader", s_agreeWithin, s_again, access.Time);
         var view = await LookAsync(desired, cancellationToken);
         while (view.Split is { } split)
         {
-            if (access.Time.GetElapsedTime(start) >= s_agreeWithin)
+            if (!await wait.TryPauseAsync(cancellationToken))
                 throw new DiagnosticException(split);
-            await Task.Delay(s_again, access.Time, cancellationToken);
             view = await LookAsync(desired, cancellationToken);
         }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Agent;
@@ -37,8 +38,11 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
         }
     }
 
-    private Task<bool> IsMountedAsync(string revision) =>
-        Poll.UntilAsync(pod.Time, () => pod.Access.Revision == revision, s_mountTimeout);
+    private Task<bool> IsMountedAsync(string revision)
+    {
+        var wait = new Wait($"the revision {revision} to be mounted", s_mountTimeout, Pod.CheckInterval, pod.Time);
+        return wait.TryUntilAsync(() => pod.Access.Revision == revision, CancellationToken.None);
+    }
 
     private static AgentRequest? Read(ReadOnlySpan<byte> line)
     {

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Agents;
 
 namespace RedisInfra.Agent;
@@ -49,7 +50,8 @@ internal sealed class Probes(Pod pod, Supervisor supervisor)
         if (!_wasReady)
         {
             var period = TimeSpan.FromSeconds(PodLayout.ReadinessPeriodSeconds);
-            await Poll.UntilAsync(pod.Time, () => supervisor.Status.IsReady, period, cancellationToken);
+            var wait = new Wait("the server to be ready", period, Pod.CheckInterval, pod.Time);
+            await wait.TryUntilAsync(() => supervisor.Status.IsReady, cancellationToken);
         }
 
         return Readiness();
@@ -77,7 +79,8 @@ internal sealed class Probes(Pod pod, Supervisor supervisor)
     /// <summary>The supervisor would only notice the other hook at its next step, up to a second later.</summary>
     private async Task WakeWhenLeavingAsync()
     {
-        if (await Poll.UntilAsync(pod.Time, () => pod.IsLeaving, supervisor.StopTimeout))
+        var wait = new Wait("the other preStop hook", supervisor.StopTimeout, Pod.CheckInterval, pod.Time);
+        if (await wait.TryUntilAsync(() => pod.IsLeaving, CancellationToken.None))
             supervisor.Wake();
     }
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using static RedisInfra.Agent.BackupCommand;
@@ -30,7 +31,9 @@ internal static class BackupRun
 
     private static async Task<(BackupManifest Manifest, string Folder)> CutAsync(BackupSettings settings)
     {
-        var (start, pauses, last) = (TimeProvider.System.GetTimestamp(), new Queue<TimeSpan>(CutPlanner.Pauses), "");
+        var wait = new Wait("a consistent snapshot", settings.Patience, s_tryAgain, TimeProvider.System);
+        var pauses = new Queue<TimeSpan>(CutPlanner.Pauses);
+        var last = "";
         while (true)
         {
             string why;
@@ -56,16 +59,14 @@ internal static class BackupRun
                 why = exception.Message;
             }
 
-            if (pauses.Count == 0 || TimeProvider.System.GetElapsedTime(start) > settings.Patience)
+            if (why != last)
+                JobPod.Log.Write("wait", last = why);
+            if (pauses.Count == 0 || !await wait.TryPauseAsync(CancellationToken.None))
             {
                 throw new DiagnosticException(new Diagnostic(
                     "RI7001", settings.Deployment, "a backup needs all shards as they are at one moment", why,
                     "Nothing was stored or deleted. Check the deployment with status, and run the backup again"));
             }
-
-            if (why != last)
-                JobPod.Log.Write("wait", last = why);
-            await Task.Delay(s_tryAgain);
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Ring;
@@ -12,6 +13,8 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
 {
     /// <summary>Enough for the fields at the start of a snapshot.</summary>
     private const int HeadBytes = 1024;
+
+    private static readonly TimeSpan s_catchUpInterval = TimeSpan.FromMilliseconds(1);
 
     private readonly ConcurrentDictionary<BackupServer, BackupConnection> _servers = [];
     private readonly ConcurrentBag<IAsyncDisposable> _open = [];
@@ -51,7 +54,7 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
             await SnapshotStream.OpenAsync(BackupConnection.OptionsOf(shard.Source.Server, settings), shard.Source))));
         var files = planned.Select((_, index) => Keep(File.Create($"{folder}/shard-{index}.rdb"))).ToList();
 
-        var start = TimeProvider.System.GetTimestamp();
+        var catchUp = new Wait("the replicas to catch up", pause, s_catchUpInterval, TimeProvider.System);
         var first = await Task.WhenAll(planned.Select(shard => _servers[shard.Master.Server].PauseAndReadAsync(pause)));
         var time = TimeProvider.System.GetUtcNow();
         var masters = await Task.WhenAll(first.Select(AgainAsync));
@@ -72,9 +75,8 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
         {
             while (!CutPlanner.HasCaughtUp(shard = shard with { Source = await AgainAsync(shard.Source) }))
             {
-                if (TimeProvider.System.GetElapsedTime(start) > pause)
+                if (!await catchUp.TryPauseAsync(CancellationToken.None))
                     throw new IOException($"{shard.Source.Server} didn't catch up with its master during the pause");
-                await Task.Delay(1);
             }
 
             return shard;

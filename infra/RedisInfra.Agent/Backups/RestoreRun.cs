@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using static RedisInfra.Agent.BackupCommand;
@@ -20,8 +21,11 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     private readonly string _note =
         $"{settings.Place}: {source.Files.Backup?.Id ?? BackupJson.Line(settings.Restore!.Files)}";
 
+    private readonly Wait _nextAttempt =
+        new("the masters to answer", settings.Patience, s_tryAgain, TimeProvider.System);
+
     private RestoreSurvey? _survey;
-    private (int Count, long Last) _attempts = (0, TimeProvider.System.GetTimestamp());
+    private int _attempts;
 
     /// <summary>Finds what can be found without the files' contents, and without the servers.</summary>
     public static async Task PlanAsync(BackupSettings settings, BackupStore store)
@@ -46,7 +50,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
 
     private async Task<string> RepeatAsync()
     {
-        for (var last = ""; ; await Task.Delay(s_tryAgain * (1 << _attempts.Count)))
+        var last = "";
+        while (true)
         {
             try
             {
@@ -56,14 +61,12 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             }
             catch (Exception exception) when (CutAttempt.IsExpected(exception))
             {
-                if (exception is RedisErrorException { Code: "OOM" } || _attempts.Count >= MostAttempts
-                    || TimeProvider.System.GetElapsedTime(_attempts.Last) > settings.Patience)
-                {
-                    throw Unfinished(exception.Message, "Check the servers and their memory with status");
-                }
-
                 if (exception.Message != last)
                     JobPod.Log.Write("wait", last = exception.Message);
+
+                var isFinal = exception is RedisErrorException { Code: "OOM" } || _attempts >= MostAttempts;
+                if (isFinal || !await _nextAttempt.TryPauseAsync(CancellationToken.None))
+                    throw Unfinished(exception.Message, "Check the servers and their memory with status");
             }
         }
     }
@@ -82,7 +85,9 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         }
         finally
         {
-            _attempts = (_attempts.Count + 1, TimeProvider.System.GetTimestamp());
+            _attempts++;
+            _nextAttempt.Interval *= 2;
+            _nextAttempt.Renew();
         }
     }
 

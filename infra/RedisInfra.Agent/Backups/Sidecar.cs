@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using RedisInfra.Admin.Waiting;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
@@ -14,16 +15,17 @@ internal static class Sidecar
     public static async Task<Socket> ConnectAsync(string socket)
     {
         var endPoint = new UnixDomainSocketEndPoint(JobPod.PathOf(socket));
-        var start = TimeProvider.System.GetTimestamp();
+        var wait = new Wait($"the socket {socket} to open", StartWithin, s_tryAgain, TimeProvider.System);
         while (true)
         {
             try
             {
                 return await SocketNetwork.OpenSocketAsync(endPoint, CancellationToken.None);
             }
-            catch (SocketException) when (TimeProvider.System.GetElapsedTime(start) < StartWithin)
+            catch (SocketException)
             {
-                await Task.Delay(s_tryAgain);
+                if (!await wait.TryPauseAsync(CancellationToken.None))
+                    throw;
             }
         }
     }

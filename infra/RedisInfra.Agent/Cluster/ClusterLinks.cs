@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Cluster.Observation;
@@ -77,17 +78,10 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
             await server.SetAsync(ReplicationTimeout, files.Declared(ReplicationTimeout, "60"));
     }
 
-    private async Task<bool> WaitForLinkAsync(TimeSpan timeout)
+    private Task<bool> WaitForLinkAsync(TimeSpan timeout)
     {
-        var start = _pod.Time.GetTimestamp();
-        while (await IsCutOffAsync())
-        {
-            if (_pod.Time.GetElapsedTime(start) >= timeout)
-                return false;
-            await Task.Delay(s_relinkInterval, _pod.Time);
-        }
-
-        return true;
+        var wait = new Wait("the link to the master", timeout, s_relinkInterval, _pod.Time);
+        return wait.TryUntilAsync(async () => !await IsCutOffAsync(), CancellationToken.None);
     }
 
     private async Task<bool> IsCutOffAsync()

@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Cluster.Slots;
 
@@ -91,16 +92,11 @@ internal sealed class ClusterResponder(
         (await new ClusterLinks(files, server).ReadNodesAsync()).Self is { HasOpenSlots: true };
 
     /// <returns>Whether the server has become a master in time.</returns>
-    private async Task<bool> WaitForPromotionAsync()
+    private Task<bool> WaitForPromotionAsync()
     {
-        var start = _pod.Time.GetTimestamp();
-        while ((await server.InfoAsync("replication")).Text("role") != "master")
-        {
-            if (_pod.Time.GetElapsedTime(start) > s_promotionTimeout)
-                return false;
-            await Task.Delay(s_promotionPollInterval, _pod.Time);
-        }
+        var wait = new Wait("the promotion of this replica", s_promotionTimeout, s_promotionPollInterval, _pod.Time);
+        return wait.TryUntilAsync(IsMasterAsync, CancellationToken.None);
 
-        return true;
+        async Task<bool> IsMasterAsync() => (await server.InfoAsync("replication")).Text("role") == "master";
     }
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Folders;
 
@@ -53,10 +54,10 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
         var first = Read();
         if (!IsHeldByOther(first))
             return false;
-        var start = pod.Time.GetTimestamp();
-        while (pod.Time.GetElapsedTime(start) < 2.5 * LeasePlanner.RenewalInterval)
+        var wait = new Wait(
+            "a renewal of the lease", 2.5 * LeasePlanner.RenewalInterval, LeasePlanner.CheckInterval, pod.Time);
+        while (await wait.TryPauseAsync(CancellationToken.None))
         {
-            await Task.Delay(LeasePlanner.CheckInterval, pod.Time);
             var lease = Read();
             if (lease != first)
                 return IsHeldByOther(lease);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Twemproxy.Proxies;
 
@@ -95,22 +96,21 @@ internal sealed class ProxyProcesses(Pod pod)
         Array.Find(process.Arguments, argument => argument.StartsWith($"{_folder}/", StringComparison.Ordinal)) ?? "");
 
     private Task KillAsync(Func<ProxyObservation, IEnumerable<int>> select) =>
-        UntilAsync("the proxy doesn't end", () =>
+        UntilAsync("the proxy", "end", () =>
         {
             var remaining = select(Observe()).ToList();
             remaining.ForEach(pod.Processes.Kill);
             return Task.FromResult(remaining.Count == 0);
         });
 
-    private async Task UntilAsync(string failure, Func<Task<bool>> condition)
+    private async Task UntilAsync(string program, string verb, Func<Task<bool>> condition)
     {
-        var start = pod.Time.GetTimestamp();
+        var wait = new Wait($"{program} to {verb}", s_timeout, s_pollInterval, pod.Time);
         while (!await condition())
         {
-            var waited = pod.Time.GetElapsedTime(start);
-            if (waited > s_timeout)
-                throw new IOException($"{failure}: see the log of its container");
-            await Task.Delay(s_pollInterval + (waited / 8), pod.Time);
+            wait.Interval = s_pollInterval + (wait.Elapsed / 8);
+            if (!await wait.TryPauseAsync(CancellationToken.None))
+                throw new IOException($"{program} doesn't {verb}: see the log of its container");
         }
     }
 
@@ -134,7 +134,7 @@ internal sealed class ProxyProcesses(Pod pod)
 
         // nutcracker opens the ports of its pools in their order.
         var lastPool = ProxyHealth.EndPointOf(wanted, nutcracker, State.Served()[^1].Port);
-        await UntilAsync("nutcracker doesn't start", () => IsListeningAsync(lastPool));
+        await UntilAsync("nutcracker", "start", () => IsListeningAsync(lastPool));
     }
 
     private async Task<bool> IsListeningAsync(EndPoint endPoint)
@@ -163,7 +163,7 @@ internal sealed class ProxyProcesses(Pod pod)
         var id = 0;
         try
         {
-            await UntilAsync("HAProxy doesn't start", () =>
+            await UntilAsync("HAProxy", "start", () =>
             {
                 id = Observe().Haproxies.Except(predecessors).FirstOrDefault();
                 return OwnsAdminSocketAsync(id, adminSocket);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Tls;
 using RedisInfra.Model.Zookeeper.Members;
@@ -94,7 +95,8 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         _state = _state with { FilesBeforeStart = null, StartedAt = Pod.Time.GetTimestamp() };
         Pod.Processes.SendToGate("start");
         // The files belong to the server from now on, so no step may begin before the script has left the gate.
-        await Poll.UntilAsync(Pod.Time, () => !Pod.Processes.HasScriptAtGate(), s_gateTimeout);
+        var wait = new Wait("the script to leave the gate", s_gateTimeout, Pod.CheckInterval, Pod.Time);
+        await wait.TryUntilAsync(() => !Pod.Processes.HasScriptAtGate(), CancellationToken.None);
         return ServingInterval;
     }
 

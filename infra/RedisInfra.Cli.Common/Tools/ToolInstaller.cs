@@ -14,6 +14,9 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     private const int MicromambaTries = 3;
     private static readonly TimeSpan s_installTime = TimeSpan.FromMinutes(30);
 
+    /// <summary>Another process may try two ways to install, and each has <see cref="s_installTime"/>.</summary>
+    private static readonly TimeSpan s_lockTimeout = s_installTime * 3;
+
     /// <summary>The installer for this process, with the user's cache unless another folder is given.</summary>
     public static ToolInstaller Create(Action<string> report, string? cache = null) =>
         new(cache ?? Path.Combine(UserCache.Folder, "tools"), Environment.GetEnvironmentVariable, report);
@@ -126,6 +129,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     private async Task<FileStream> LockAsync(Tool tool, string file, CancellationToken cancellationToken)
     {
         var wouldBlock = OperatingSystem.IsLinux() ? 11 : 35; // EWOULDBLOCK
+        var start = TimeProvider.System.GetTimestamp();
         for (var told = false; ; told = true)
         {
             try
@@ -134,6 +138,8 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             }
             catch (IOException locked) when (locked.HResult == wouldBlock)
             {
+                if (TimeProvider.System.GetElapsedTime(start) > s_lockTimeout)
+                    throw new IOException($"another process has held {file} for {s_lockTimeout.TotalMinutes} min");
                 if (!told)
                     report($"Waiting for another process that installs {tool.Name}.");
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
@@ -11,7 +12,7 @@ namespace RedisInfra.Cli.Cluster;
 internal sealed class ClusterSession : IAsyncDisposable
 {
     private const string Unacquainted = "RI6042";
-    private const int MaxTries = 60;
+    private static readonly TimeSpan s_meetTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(500);
 
     private ClusterSession(DiscoveredCluster cluster, ClusterConnections nodes) => (Cluster, Nodes) = (cluster, nodes);
@@ -46,6 +47,7 @@ internal sealed class ClusterSession : IAsyncDisposable
     public static async Task<ClusterSession> OpenWholeAsync(
         ClusterTarget target, Action<string> report, CancellationToken cancellationToken)
     {
+        var wait = new Wait("all nodes to know each other", s_meetTimeout, s_retryPause, TimeProvider.System);
         for (var tries = 1; ; tries++)
         {
             var session = await OpenAsync(target, cancellationToken);
@@ -54,13 +56,14 @@ internal sealed class ClusterSession : IAsyncDisposable
                 return session;
 
             await session.DisposeAsync();
-            if (refused.Any(problem => problem.Code != Unacquainted) || tries > MaxTries)
+            if (refused.Any(problem => problem.Code != Unacquainted))
                 throw new DiagnosticException(refused);
 
             if (tries == 1)
                 report($"waiting: {refused[0].What}");
 
-            await Task.Delay(s_retryPause, cancellationToken);
+            if (!await wait.TryPauseAsync(cancellationToken))
+                throw new DiagnosticException(refused);
         }
     }
 

@@ -22,7 +22,7 @@ public sealed partial class KubeClient
                 ("container", container), ("tailLines", tailLines?.ToString(CultureInfo.InvariantCulture)),
                 ("previous", previous ? "true" : null));
         using var response = await OpenAsync(HttpMethod.Get, path, null, isIdempotent: true, cancellationToken);
-        return await response.Content.ReadAsStringAsync(cancellationToken);
+        return await WithDeadlineAsync(response.Content.ReadAsStringAsync, cancellationToken);
     }
 
     /// <summary>Asks the server whether a request is allowed (SelfSubjectAccessReview).</summary>

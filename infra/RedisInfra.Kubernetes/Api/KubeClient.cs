@@ -15,6 +15,13 @@ namespace RedisInfra.Kubernetes;
 public sealed partial class KubeClient : IAsyncDisposable
 {
     private static readonly TimeSpan s_answerLimit = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// The time for the headers of a response, with all retries, and again for its body. The API server ends requests
+    /// after a minute, so a request that takes this long has lost its connection.
+    /// </summary>
+    private static readonly TimeSpan s_requestTimeout = TimeSpan.FromMinutes(3);
+
     private readonly HttpMessageInvoker _http;
     private readonly Uri _server;
     private readonly RetryPolicy _retry;
@@ -34,6 +41,9 @@ public sealed partial class KubeClient : IAsyncDisposable
 
     /// <summary>The cluster and the namespace of this client.</summary>
     public KubeContext Context { get; }
+
+    /// <summary>The clock of this client's deadlines and pauses.</summary>
+    public TimeProvider Time => _time;
 
     /// <summary>Logs in to the cluster of <paramref name="target"/> and checks that it answers.</summary>
     /// <exception cref="Model.Diagnostics.DiagnosticException">
@@ -176,9 +186,27 @@ public sealed partial class KubeClient : IAsyncDisposable
         }
 
         await using var stream = await response.Content.ReadAsStreamAsync(cancellationToken);
-        var node = await JsonNode.ParseAsync(stream, cancellationToken: cancellationToken);
+        var node = await WithDeadlineAsync(
+            deadline => JsonNode.ParseAsync(stream, cancellationToken: deadline), cancellationToken);
         return node as JsonObject
             ?? throw new KubeException(response.StatusCode, "BadAnswer", $"{method} /{path} gave no JSON object");
+    }
+
+    private async Task<T> WithDeadlineAsync<T>(
+        Func<CancellationToken, Task<T>> request, CancellationToken cancellationToken)
+    {
+        using var deadline = new CancellationTokenSource(s_requestTimeout, _time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+        try
+        {
+            return await request(either.Token);
+        }
+        catch (OperationCanceledException)
+            when (deadline.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        {
+            throw new KubeException(
+                0, "NoAnswer", $"{Context.Server} doesn't answer within {s_requestTimeout.TotalMinutes} min");
+        }
     }
 
     /// <summary>Sends a request and returns the response with its body unread. Throws errors.</summary>
@@ -191,9 +219,11 @@ public sealed partial class KubeClient : IAsyncDisposable
         HttpResponseMessage response;
         try
         {
-            response = await _retry.SendAsync(
-                token => _http.SendAsync(Request(method, path, bytes, mediaType), token),
-                isIdempotent, cancellationToken);
+            response = await WithDeadlineAsync(
+                deadline => _retry.SendAsync(
+                    attempt => _http.SendAsync(Request(method, path, bytes, mediaType), attempt),
+                    isIdempotent, deadline),
+                cancellationToken);
         }
         catch (HttpRequestException e)
         {
@@ -205,7 +235,7 @@ public sealed partial class KubeClient : IAsyncDisposable
 
         using (response)
         {
-            var text = await response.Content.ReadAsStringAsync(cancellationToken);
+            var text = await WithDeadlineAsync(response.Content.ReadAsStringAsync, cancellationToken);
             if (response.StatusCode >= HttpStatusCode.InternalServerError
                 && response.Content.Headers.ContentType?.MediaType != MediaTypeNames.Application.Json)
             {

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
@@ -27,6 +28,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     private const string SpecDigest = "redisinfra.io/spec";
 
     private static readonly TimeSpan s_readAgain = TimeSpan.FromSeconds(1);
+
+    /// <summary>The time for a deleted Job to disappear. It never does while its pod is on a failed node.</summary>
+    private static readonly TimeSpan s_deleteTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>The uid of the CronJob, if a result should count as one of its own; otherwise null.</summary>
     public string? Owner { get; init; }
@@ -198,6 +202,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The kept Job of an earlier run; null if there is none, or it had to be deleted.</summary>
     private async Task<JsonObject?> EarlierAsync(KubeClient client, JsonObject manifest, CancellationToken token)
     {
+        var wait = new Wait($"the old Job {Namespace}/{Name} to be deleted", s_deleteTimeout, s_readAgain, client.Time);
         while (await client.GetAsync(ApiVersion, "Job", Namespace, Name, token) is { } found)
         {
             var isUseless = found.IsTrue("Failed") || found.IsTrue("FailureTarget")
@@ -207,7 +212,8 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
             // It only disappears after its pod, so two never write at once.
             await client.DeleteAsync(
                 ApiVersion, "Job", Namespace, Name, new() { PropagationPolicy = "Foreground" }, token);
-            await Task.Delay(s_readAgain, token);
+            if (!await wait.TryPauseAsync(token))
+                throw new TimeoutException($"{wait.TimeoutMessage}. Check that the node of its pod works");
         }
 
         return null;

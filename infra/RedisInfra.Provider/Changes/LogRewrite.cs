@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
@@ -15,7 +16,7 @@ internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, PodAge
     /// <exception cref="DiagnosticException">RI4814: it has failed, or hasn't ended in time.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var start = time.GetTimestamp();
+        var wait = new Wait($"the rewrite of the AOF of {agent.Pod}", s_limit, s_lookAgain, time);
         // One that runs already may have begun before keys were deleted.
         var hasFile = (await IdleAsync()).Number("aof_enabled") == 1;
         // Nothing switches this off again by itself, and the next start converts the file if it has to.
@@ -27,14 +28,14 @@ internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, PodAge
 
         async Task<InfoText> IdleAsync()
         {
-            while (time.GetElapsedTime(start) < s_limit)
+            do
             {
                 var report = (await pods.CallAsync(agent, new AgentCall.Describe(), cancellationToken)).Server;
                 var info = InfoText.Parse(report?.Info ?? "");
                 if (info.Text("aof_rewrite_in_progress") == "0" && info.Text("aof_rewrite_scheduled") == "0")
                     return info;
-                await Task.Delay(s_lookAgain, time, cancellationToken);
             }
+            while (await wait.TryPauseAsync(cancellationToken));
 
             throw Failed($"that hasn't ended after {s_limit.TotalMinutes} min");
         }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
@@ -70,8 +71,8 @@ internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjec
         async token =>
         {
             await objects.DeleteAsync(place, token);
-            while (await objects.GetAsync(place, token) is not null)
-                await Task.Delay(s_lookAgain, environment.Time, token);
+            var wait = new Wait($"the pod {place.Name} to be deleted", Timeouts.Read, s_lookAgain, environment.Time);
+            await wait.UntilAsync(async () => await objects.GetAsync(place, token) is null, token);
         },
         _ => Task.CompletedTask, cancellationToken);
 }

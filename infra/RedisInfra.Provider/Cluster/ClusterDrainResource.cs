@@ -6,6 +6,7 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Removal;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
@@ -199,17 +200,13 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         TopologySession session, RemovalRequest request, CancellationToken cancellationToken)
     {
         var drainer = new ClusterDrainer(session.Connections, request);
-        var start = environment.Time.GetTimestamp();
+        var wait = new Wait("the nodes to agree", s_settleWithin, s_lookAgain, environment.Time);
         while (true)
         {
             var plan = await drainer.PlanAsync(cancellationToken);
-            if (plan.Moves is not RebalanceResult.NotReady || plan.IsSilent
-                || environment.Time.GetElapsedTime(start) > s_settleWithin)
-            {
+            var isSettling = plan.Moves is RebalanceResult.NotReady && !plan.IsSilent;
+            if (!isSettling || !await wait.TryPauseAsync(cancellationToken))
                 return plan;
-            }
-
-            await Task.Delay(s_lookAgain, environment.Time, cancellationToken);
         }
     }
 

@@ -6,6 +6,7 @@ using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Health;
@@ -159,15 +160,15 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
     private async Task<IReadOnlyList<Member>> FindDeadAsync(
         Urn urn, TopologySession session, DesiredCluster desired, CancellationToken cancellationToken)
     {
-        var start = environment.Time.GetTimestamp();
         var limit = 2 * TimeSpan.FromMilliseconds(desired.NodeTimeoutMs ?? FormationDefaults.NodeTimeoutMs);
-        while (environment.Time.GetElapsedTime(start) < limit)
+        var wait = new Wait("each replica to answer or to be marked as failed", limit, s_lookAgain, environment.Time);
+        do
         {
             if (DeadReplicas.Of(await session.Connections.ObserveAsync(desired, cancellationToken)) is { } dead)
                 return dead;
             log.Progress(urn, "waiting: a member doesn't answer");
-            await Task.Delay(s_lookAgain, environment.Time, cancellationToken);
         }
+        while (await wait.TryPauseAsync(cancellationToken));
 
         return [];
     }

@@ -1,5 +1,6 @@
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
@@ -158,13 +159,13 @@ internal sealed class IdentityGuard(
 
     private async Task<string> WaitAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
-        var start = environment.Time.GetTimestamp();
-        while (environment.Time.GetElapsedTime(start) < s_filledWithin)
+        var wait = new Wait("the namespace to get its ServiceAccount", s_filledWithin, s_lookAgain, environment.Time);
+        do
         {
             if (await AdoptAsync(settings, cancellationToken) is { } identity)
                 return identity;
-            await Task.Delay(s_lookAgain, environment.Time, cancellationToken);
         }
+        while (await wait.TryPauseAsync(cancellationToken));
 
         throw new DiagnosticException(ClusterIdentity.Unread(
             settings.Namespace, "the namespace doesn't exist, or has no ServiceAccount \"default\""));

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Pulumi;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
@@ -43,7 +44,7 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
     public async Task WatchAsync(Urn urn, KubernetesSettings settings, string selector, IEnumerable<string> names)
     {
         var ct = environment.EngineGone;
-        var start = environment.Time.GetTimestamp();
+        var wait = new Wait("pods to be ready or replaced", s_limit, s_pause, environment.Time);
         var left = names.ToHashSet(StringComparer.Ordinal);
         var outdated = new Dictionary<string, long>(StringComparer.Ordinal);
         var warned = new HashSet<Diagnostic>();
@@ -52,7 +53,7 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
             await using var objects = await environment.OpenObjects(settings, ct);
             await using var servers = await environment.OpenKubernetes(settings, ct);
             var deleter = new PodDeleter(environment, objects, servers);
-            while (left.Count > 0 && environment.Time.GetElapsedTime(start) < s_limit)
+            while (left.Count > 0)
             {
                 var pods = (await objects.ListAsync("v1", "Pod", selector, ct)).Where(pod => left.Contains(pod.Name()));
                 var sets = await objects.ListAsync("apps/v1", "StatefulSet", selector, ct);
@@ -74,7 +75,8 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
                     }
                 }
 
-                await Task.Delay(s_pause, environment.Time, ct);
+                if (!await wait.TryPauseAsync(ct))
+                    return;
             }
         }
         catch (OperationCanceledException)

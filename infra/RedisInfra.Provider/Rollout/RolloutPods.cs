@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
@@ -19,6 +20,9 @@ internal sealed class RolloutPods : IAsyncDisposable
 {
     private static readonly TimeSpan s_askAgain = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_createdWithin = TimeSpan.FromSeconds(10);
+
+    /// <summary>The time for the controller to see a change. It includes the election of another controller.</summary>
+    private static readonly TimeSpan s_observedWithin = TimeSpan.FromMinutes(5);
 
     /// <summary>Enough for a second election.</summary>
     private static readonly TimeSpan s_handedOverWithin = TimeSpan.FromSeconds(15);
@@ -121,7 +125,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task<bool> AwaitHandoverAsync(
         RolloutPod master, IEnumerable<string> deleted, CancellationToken cancellationToken)
     {
-        var start = _environment.Time.GetTimestamp();
+        var wait = new Wait($"a successor of {master.Name}", s_handedOverWithin, s_askAgain, _environment.Time);
         var sets = await SetsAsync(cancellationToken);
         var ready = (await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken))
             .Where(PodDiagnosis.IsReady).ToDictionary(pod => pod.Name());
@@ -129,20 +133,15 @@ internal sealed class RolloutPods : IAsyncDisposable
             return false;
         var mates = sets.Select(PodsOf).Where(names => names.Contains(master.Name)).SelectMany(names => names)
             .Where(name => name != master.Name && ready.ContainsKey(name)).ToList();
-        while (_environment.Time.GetElapsedTime(start) < s_handedOverWithin)
+        return await wait.TryUntilAsync(HasSuccessorAsync, cancellationToken);
+
+        async Task<bool> HasSuccessorAsync()
         {
             var answers = await Concurrently.SelectAsync(
                 mates, name => PodDeleter.ReadAsync(_environment, _pods, ready[name], cancellationToken));
-            if (answers.Any(answer => answer.Server is ServerData.Redis { IsMaster: true } server
-                && server.FormerReplicationId == master.ReplicationId))
-            {
-                return true;
-            }
-
-            await Task.Delay(s_askAgain, _environment.Time, cancellationToken);
+            return answers.Any(answer => answer.Server is ServerData.Redis { IsMaster: true } server
+                && server.FormerReplicationId == master.ReplicationId);
         }
-
-        return false;
     }
 
     /// <summary>Waits until a pod has another UID than <paramref name="old"/>, and is ready.</summary>
@@ -151,9 +150,9 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task AwaitReplacementAsync(
         string name, string? old, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
     {
-        var start = _environment.Time.GetTimestamp();
-        var seen = start;
-        while (_environment.Time.GetElapsedTime(start) < timeout)
+        var wait = new Wait($"{name} to be replaced", timeout, s_askAgain, _environment.Time);
+        var seen = _environment.Time.GetTimestamp();
+        do
         {
             var pod = await _objects.GetAsync(PlaceOf(name), cancellationToken);
             if (pod is not null && pod.Uid() != old)
@@ -166,8 +165,8 @@ internal sealed class RolloutPods : IAsyncDisposable
                 seen = _environment.Time.GetTimestamp();
             else if (_environment.Time.GetElapsedTime(seen) > s_createdWithin)
                 await AwaitSetsAsync(timeout, report, cancellationToken); // It reports why, for example a quota.
-            await Task.Delay(s_askAgain, _environment.Time, cancellationToken);
         }
+        while (await wait.TryPauseAsync(cancellationToken));
 
         throw new TimeoutException(
             $"{name} was deleted, but isn't replaced after {timeout.TotalMinutes:0.#} min. Check that its node works");
@@ -239,15 +238,20 @@ internal sealed class RolloutPods : IAsyncDisposable
     /// <summary>
     /// The declared StatefulSets that exist, in their order. It waits until their controller has seen the last change.
     /// </summary>
+    /// <exception cref="TimeoutException">The controller doesn't see it.</exception>
     private async Task<IReadOnlyList<JsonObject>> SetsAsync(CancellationToken cancellationToken)
     {
+        var wait = new Wait(
+            $"Kubernetes to process the StatefulSets of {_inputs.Deployment}", s_observedWithin, s_askAgain,
+            _environment.Time);
         while (true)
         {
             var found = await _objects.ListAsync("apps/v1", "StatefulSet", _inputs.Pods, cancellationToken);
             var sets = _inputs.Workloads.Join(found, name => name, set => set.Name(), (_, set) => set).ToList();
             if (sets.All(ReadinessRules.IsObserved))
                 return sets;
-            await Task.Delay(s_askAgain, _environment.Time, cancellationToken);
+            if (!await wait.TryPauseAsync(cancellationToken))
+                throw new TimeoutException($"{wait.TimeoutMessage}. Check that its controller manager runs");
         }
     }
 }

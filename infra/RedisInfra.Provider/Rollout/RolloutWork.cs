@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Diagnostics;
@@ -39,7 +40,8 @@ internal sealed class RolloutWork(
         var start = environment.Time.GetTimestamp();
         // The change may correct these. A pod that fails later stops the restart: the change may be the cause.
         var broken = await pods.UnreadyAsync(cancellationToken);
-        var (progressed, most) = (start, 0);
+        var nextDeletion = new Wait("a pod that can be deleted safely", s_copyWithin, s_askAgain, environment.Time);
+        var most = 0;
         Diagnostic? refusal = null;
         while (await pods.OutdatedAsync(null, cancellationToken) is [_, ..] left)
         {
@@ -56,7 +58,7 @@ internal sealed class RolloutWork(
                 if ((round[0].IsReady || !broken.Contains(round[0].Name))
                     && !await pods.AwaitAllAsync(_timeout, report, cancellationToken))
                 {
-                    progressed = environment.Time.GetTimestamp();
+                    nextDeletion.Renew();
                     continue;
                 }
 
@@ -76,10 +78,8 @@ internal sealed class RolloutWork(
 
             most = Math.Max(most, _deleted.Count);
             if (refusal is null || _deleted.Count > 0)
-                progressed = environment.Time.GetTimestamp();
-            else if (environment.Time.GetElapsedTime(progressed) < s_copyWithin)
-                await Task.Delay(s_askAgain, environment.Time, cancellationToken);
-            else
+                nextDeletion.Renew();
+            else if (!await nextDeletion.TryPauseAsync(cancellationToken))
                 throw new DiagnosticException(refusal with { Fix = $"{State([.. round, .. left])} {refusal.Fix}" });
         }
 

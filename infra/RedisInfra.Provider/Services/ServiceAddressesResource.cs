@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Pulumi.Experimental;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
@@ -38,14 +39,15 @@ internal sealed class ServiceAddressesResource(ProviderEnvironment environment, 
         Change<ServiceAddressesInputs> change, IKubernetesObjects objects, string service,
         CancellationToken cancellationToken)
     {
-        var start = environment.Time.GetTimestamp();
         var limit = change.TimeoutOr(s_limit);
+        var wait = new Wait($"an address of {service}", limit, s_askAgain, environment.Time);
         while (true)
         {
             var found = await ReadAsync(change.Inputs, objects, service, cancellationToken);
             if (HostOf(found) is { } host)
                 return host;
-            if (environment.Time.GetElapsedTime(start) > limit)
+            log.Progress(change.Urn, $"{service}: no address from the load balancer yet");
+            if (!await wait.TryPauseAsync(cancellationToken))
             {
                 throw new DiagnosticException(new Diagnostic(
                     "RI4650", change.Inputs.Where(service),
@@ -53,9 +55,6 @@ internal sealed class ServiceAddressesResource(ProviderEnvironment environment, 
                     "clients outside of the Kubernetes cluster need a DNS name or an IPv4 address of each member",
                     "Check the controller of your load balancers, or use node ports. Running up again continues"));
             }
-
-            log.Progress(change.Urn, $"{service}: no address from the load balancer yet");
-            await Task.Delay(s_askAgain, environment.Time, cancellationToken);
         }
     }
 

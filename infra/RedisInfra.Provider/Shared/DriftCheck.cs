@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Provider.Shared;
@@ -21,14 +22,11 @@ internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
 
     private async Task<bool> LookAsync(Urn urn, IAsyncEnumerable<Drift> looks, CancellationToken cancellationToken)
     {
-        var start = environment.Time.GetTimestamp();
+        var wait = new Wait("the servers to agree", s_settleWithin, s_lookAgain, environment.Time);
         await foreach (var found in looks)
         {
-            if (found.HasWork is null && environment.Time.GetElapsedTime(start) < s_settleWithin)
-            {
-                await Task.Delay(s_lookAgain, environment.Time, cancellationToken);
+            if (found.HasWork is null && await wait.TryPauseAsync(cancellationToken))
                 continue;
-            }
             foreach (var warning in found.Warnings)
                 await log.WarnAsync(urn, EffectKind.Drift, warning.ToString());
             await log.UncheckedAsync(urn, found.Unchecked);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Shared;
 
@@ -9,6 +10,7 @@ internal sealed class VolumeClaims : IVolumeClaims
 {
     private const string Claim = "PersistentVolumeClaim";
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_deleteTimeout = TimeSpan.FromMinutes(5);
     private readonly KubeClient _client;
 
     private VolumeClaims(KubeClient client) => _client = client;
@@ -61,8 +63,10 @@ internal sealed class VolumeClaims : IVolumeClaims
         var options = new DeleteOptions { PropagationPolicy = "Orphan" };
         if (!await _client.DeleteAsync("apps/v1", "StatefulSet", null, statefulSet, options, cancellationToken))
             return;
+        var wait = new Wait(
+            $"the StatefulSet {statefulSet} to be deleted without its pods", s_deleteTimeout, s_pause, _client.Time);
         while (await _client.GetAsync("apps/v1", "StatefulSet", null, statefulSet, cancellationToken) is not null)
-            await Task.Delay(s_pause, cancellationToken);
+            await wait.PauseAsync(cancellationToken);
     }
 
     public ValueTask DisposeAsync() => _client.DisposeAsync();

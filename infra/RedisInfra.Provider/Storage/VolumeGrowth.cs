@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
@@ -89,15 +90,14 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         CancellationToken cancellationToken)
     {
         var sizes = plan.Waits.ToDictionary(pair => pair.Claim.Name, pair => pair.Size);
-        var start = environment.Time.GetTimestamp();
+        var wait = new Wait("the volumes to grow", timeout, s_pause, environment.Time);
         while (sizes.Count > 0)
         {
             var found = await claims.FindAsync(sizes.Keys, cancellationToken);
             var left = found.Where(claim => !claim.IsOf(sizes[claim.Name])).ToList();
             if (left.Count == 0)
                 return;
-            var waited = environment.Time.GetElapsedTime(start);
-            if (waited > s_nodeTimeout && left.All(claim => claim.IsForNode))
+            if (wait.Elapsed > s_nodeTimeout && left.All(claim => claim.IsForNode))
             {
                 // Some drivers grow a file system only when it is mounted again.
                 await log.WarnAsync(
@@ -105,7 +105,8 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
                     + $"the pods start again. {DestructiveAdvice.DeletePod("these pods", Evidence.None)}");
                 return;
             }
-            if (waited > timeout)
+            log.Progress(urn, $"waits for {left.Count} of {sizes.Count} volumes to grow");
+            if (!await wait.TryPauseAsync(cancellationToken))
             {
                 throw new DiagnosticException(new Diagnostic(
                     "RI4623", inputs.Where,
@@ -113,9 +114,6 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
                     $"they haven't: {Says(left)}",
                     "See kubectl describe pvc, correct the cause, and run up again: it continues from there"));
             }
-
-            log.Progress(urn, $"waits for {left.Count} of {sizes.Count} volumes to grow");
-            await Task.Delay(s_pause, environment.Time, cancellationToken);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
@@ -54,14 +55,17 @@ internal sealed class AliasServices(KubeClient client, AliasInputs inputs)
     /// <exception cref="IOException">It doesn't.</exception>
     public async Task AwaitAsync(Alias alias, IReadOnlySet<string> ours, TimeProvider time, CancellationToken token)
     {
-        for (var start = time.GetTimestamp(); alias.Namespace == inputs.Routes.Namespace;)
+        if (alias.Namespace != inputs.Routes.Namespace)
+            return;
+
+        var wait = new Wait($"{alias} to lead to the new pods", s_within, s_poll, time);
+        while (true)
         {
             var pods = await EndpointsAsync(alias, token);
             if (pods.Count > 0 && pods.All(ours.Contains))
                 return;
-            if (time.GetElapsedTime(start) > s_within)
+            if (!await wait.TryPauseAsync(token))
                 throw new IOException($"the EndpointSlices of {alias} have [{string.Join(", ", pods)}]");
-            await Task.Delay(s_poll, time, token);
         }
     }
 

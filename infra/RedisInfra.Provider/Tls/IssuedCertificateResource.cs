@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Preflight;
@@ -76,14 +77,17 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
     private async Task<CertificateFact> WaitAsync(
         Change<IssuedCertificateInputs> change, IKubernetesObjects objects, CancellationToken cancellationToken)
     {
-        var (inputs, start, limit) = (change.Inputs, environment.Time.GetTimestamp(), change.TimeoutOr(s_limit));
+        var inputs = change.Inputs;
+        var limit = change.TimeoutOr(s_limit);
+        var wait = new Wait($"the certificate {inputs.Certificate.Name}", limit, s_askAgain, environment.Time);
         while (true)
         {
             var files = CertificateFact.Read(
                 inputs.Secret.Name, await objects.GetAsync(inputs.Secret, cancellationToken));
             if (files.ProblemFor(inputs.Hosts, environment.Time.GetUtcNow()) is not var (why, _))
                 return files;
-            if (environment.Time.GetElapsedTime(start) > limit)
+            log.Progress(change.Urn, $"{inputs.Certificate.Name}: waiting for cert-manager");
+            if (!await wait.TryPauseAsync(cancellationToken))
             {
                 var output = Output(await objects.GetAsync(inputs.Certificate, cancellationToken));
                 throw new DiagnosticException(new Diagnostic(
@@ -91,9 +95,6 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
                     output is null ? "cert-manager doesn't report a reason" : $"cert-manager reports: {output}",
                     "Correct the issuer, and run up again: it continues"));
             }
-
-            log.Progress(change.Urn, $"{inputs.Certificate.Name}: waiting for cert-manager");
-            await Task.Delay(s_askAgain, environment.Time, cancellationToken);
         }
     }
 

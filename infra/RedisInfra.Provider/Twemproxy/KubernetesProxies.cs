@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
@@ -47,7 +48,7 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
     /// <summary>Null when the proxy has stopped serving the old ring; else the reason why that isn't certain.</summary>
     private async Task<string?> StopAsync(PodState proxy, CancellationToken cancellationToken)
     {
-        var start = time.GetTimestamp();
+        var wait = new Wait($"{proxy.Name} to stop serving the old ring", s_knownWithin, s_lookAgain, time);
         while (true)
         {
             var why = await AskAsync(proxy, isClosed: true, cancellationToken);
@@ -56,9 +57,8 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
             var pod = (await pods.PodsAsync(selector, cancellationToken)).FirstOrDefault(one => one.Name == proxy.Name);
             if (pod is null || pod.IsOver)
                 return null;
-            if (time.GetElapsedTime(start) > s_knownWithin)
+            if (!await wait.TryPauseAsync(cancellationToken))
                 return pod.IsRunning ? why : null;
-            await Task.Delay(s_lookAgain, time, cancellationToken);
         }
     }
 

@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Topology;
@@ -93,17 +94,17 @@ internal sealed class CredentialRotation(ProviderEnvironment environment, IKuber
     {
         var failed = new List<PodAnswer>();
         var left = await RunningAsync(cancellationToken);
-        var start = environment.Time.GetTimestamp();
+        var wait = new Wait($"the pods to use the revision {revision}", s_podTimeout, s_askAgain, environment.Time);
         while (left.Count > 0)
         {
-            var hadTimeToStart = environment.Time.GetElapsedTime(start) > s_startsWithin;
+            var hadTimeToStart = wait.Elapsed > s_startsWithin;
             var answers = await Concurrently.SelectAsync(
                 left, pod => CallAsync(pod, new AgentCall.Reload(revision), cancellationToken));
             var open = answers.Where(answer => !answer.IsDone && !(answer.HasNoServer && hadTimeToStart)).ToList();
             if (open.Count == 0)
                 break;
             var running = (await RunningAsync(cancellationToken)).ToDictionary(pod => pod.Name);
-            var isLate = environment.Time.GetElapsedTime(start) > s_podTimeout;
+            var isLate = wait.IsExpired;
             left = [];
             foreach (var answer in open.Where(answer => answer.IsRefused || running.ContainsKey(answer.Pod)))
             {
@@ -115,7 +116,7 @@ internal sealed class CredentialRotation(ProviderEnvironment environment, IKuber
             }
 
             if (left.Count > 0)
-                await Task.Delay(s_askAgain, environment.Time, cancellationToken);
+                await wait.TryPauseAsync(cancellationToken); // After the deadline, the next round reports the pods.
         }
 
         _silent.UnionWith(failed.Where(answer => !answer.IsRefused).Select(answer => answer.Pod));

@@ -56,6 +56,17 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
+    public async Task Update_ControllerNeverSeesTheChange_FailsAndRestartsNothing()
+    {
+        _cluster.Standing["StatefulSet prod/cache-1"]["metadata"]!["generation"] = 2L;
+
+        var timeout = await Assert.ThrowsAsync<TimeoutException>(() => UpdateAsync());
+
+        Assert.Contains("controller manager", timeout.Message);
+        Assert.Empty(_restarted);
+    }
+
+    [Fact]
     public async Task Update_PodThatDoesntBecomeReady_StopsAndTheNextOneContinues()
     {
         _cluster.WhyNotReady = value => (string?)value["metadata"]!["name"] == "cache-0-1"

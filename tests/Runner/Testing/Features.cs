@@ -36,7 +36,7 @@ internal static class Features
     public static IReadOnlyList<string> SharedFolders { get; } =
     [
         "Addresses", "Common", "Copying", "Diagnostics", "Nodes", "RedisInfra.Cli.Common", "Shared", "Tracking",
-        "commands", "images", "Harness", "Overview", "Reliability",
+        "commands", "images", "Harness", "Overview", "Reliability", "Waiting",
     ];
 
     /// <summary>

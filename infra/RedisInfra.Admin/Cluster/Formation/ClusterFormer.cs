@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net.Sockets;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
@@ -28,7 +29,7 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
     /// <exception cref="FormationFailedException">It didn't finish in time.</exception>
     public async Task<FormationOutcome> FormAsync(CancellationToken cancellationToken)
     {
-        var start = nodes.Time.GetTimestamp();
+        var wait = new Wait($"{desired.Name} to form", _options.Timeout, _options.RetryPause, nodes.Time);
         long? formingSince = null;
         var resumed = false;
         var reason = "";
@@ -45,10 +46,10 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
                     return Outcome(observed, resumed, [], formingSince);
                 case FormationResult.Adopt adopt:
                     return Outcome(observed, resumed, adopt.Differences, formingSince);
-                case FormationResult.NotReady wait:
-                    if (wait.Reason != reason)
-                        _options.Report?.Invoke($"waiting: {wait.Reason}");
-                    reason = wait.Reason;
+                case FormationResult.NotReady notReady:
+                    if (notReady.Reason != reason)
+                        _options.Report?.Invoke($"waiting: {notReady.Reason}");
+                    reason = notReady.Reason;
                     break;
                 case FormationResult.Steps plan:
                     resumed |= plan.IsResumed && _done.Count == 0;
@@ -58,9 +59,8 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
                     reason = failure;
                     break;
             }
-            if (nodes.Time.GetElapsedTime(start) > _options.Timeout)
+            if (!await wait.TryPauseAsync(cancellationToken))
                 throw new FormationFailedException(desired.Name, reason, [.. _done]);
-            await Task.Delay(_options.RetryPause, nodes.Time, cancellationToken);
         }
     }
 

@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
@@ -135,17 +136,16 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
 
     private async Task SettleAsync(Func<ObservedCluster, string?> unsettled, CancellationToken cancellationToken)
     {
-        var start = nodes.Time.GetTimestamp();
         // Each member lists all others. Asking a large cluster as often would keep it from settling.
         var pause = options.SettlePoll * Math.Clamp(Math.Pow(desired.Members.Count() / 12.0, 2), 1, 100);
+        var wait = new Wait("the members to agree", options.SettleTimeout, pause, nodes.Time);
         while (true)
         {
             var reason = unsettled(await nodes.ObserveAsync(desired, cancellationToken));
             if (reason is null)
                 return;
-            if (nodes.Time.GetElapsedTime(start) > options.SettleTimeout)
+            if (!await wait.TryPauseAsync(cancellationToken))
                 throw new TimeoutException(reason);
-            await Task.Delay(pause, nodes.Time, cancellationToken);
         }
     }
 

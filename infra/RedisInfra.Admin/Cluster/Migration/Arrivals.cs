@@ -81,7 +81,7 @@ internal sealed class Arrivals(MoveContext context)
     private async Task CatchUpAsync(ClusterMasters masters, Member master)
     {
         var behind = masters.ReplicasOf(master).ToList();
-        var start = context.Nodes.Time.GetTimestamp();
+        var wait = context.StartWait($"the replicas of {master.Name} to catch up", s_catchUpWithin);
         var offset = behind.Count == 0 ? 0 : (await AskAsync(master)).Number("master_repl_offset");
         while (behind.Count > 0)
         {
@@ -94,9 +94,8 @@ internal sealed class Arrivals(MoveContext context)
                 break;
             context.Stop.ThrowIfCancellationRequested();
             context.Tally.Waiting = $"{behind[0].Name} doesn't keep up with its master {master.Name}";
-            if (context.Nodes.Time.GetElapsedTime(start) > s_catchUpWithin)
+            if (!await wait.TryPauseAsync(context.Abort))
                 throw new MoveTroubleException(context.Tally.Waiting);
-            await context.DelayAsync(context.Options.SettlePoll);
         }
         lock (_lock)
             _followed.Add(master.Name);

@@ -78,12 +78,12 @@ internal sealed class AtomicTask(
     /// </summary>
     private async Task TrimmedAsync(long left)
     {
-        var since = context.Nodes.Time.GetTimestamp();
+        var wait = context.StartWait($"{window.To.Name} to delete the keys of a failed migration", s_trimWithin);
         while (left > 0)
         {
             context.Stop.ThrowIfCancellationRequested();
             context.Tally.Waiting = $"{window.To.Name} still holds {left} key(s) of slots that it doesn't own";
-            if (context.Nodes.Time.GetElapsedTime(since) > s_trimWithin)
+            if (!await wait.TryPauseAsync(context.Abort))
             {
                 throw new DiagnosticException(new Diagnostic("RI3251", window.ToString(),
                     $"{window.To.Name} holds {left} key(s) of them although it doesn't own them, and doesn't delete "
@@ -91,11 +91,10 @@ internal sealed class AtomicTask(
                     "slots can only move to a member that has no keys of them",
                     DestructiveAdvice.DeleteKeysOfSlots(window.To.Name)));
             }
-            await context.DelayAsync(context.Options.SettlePoll);
             var counts = await context.SendAsync(window.To, [.. window.Slots.Select(SlotCommands.CountKeys)]);
             var now = counts.Sum(count => count.Integer);
             if (now != left)
-                since = context.Nodes.Time.GetTimestamp();
+                wait.Renew();
             left = now;
         }
     }
@@ -107,10 +106,11 @@ internal sealed class AtomicTask(
     /// </summary>
     private async Task EpochIsKnownAsync()
     {
+        var wait = context.StartWait($"all masters to know the config epoch of {window.From.Name}");
         while (await UnawareAsync() is { } problem)
         {
             context.Tally.Waiting = problem;
-            await context.DelayAsync(context.Options.SettlePoll);
+            await wait.PauseAsync(context.Abort);
         }
     }
 
@@ -221,9 +221,10 @@ internal sealed class AtomicTask(
     private async Task CancelAsync(string id)
     {
         using var deadline = new CancellationTokenSource(s_cancelWithin, context.Nodes.Time);
+        var wait = context.StartWait($"the migration {id} to end", s_cancelWithin);
         try
         {
-            while (true)
+            do
             {
                 var replies = await context.Nodes.SendAsync(
                     dialect.Asked(window), [dialect.Cancel(id), dialect.Status(id)], default, deadline.Token);
@@ -232,8 +233,8 @@ internal sealed class AtomicTask(
                 var task = dialect.Read(replies[1]).FirstOrDefault(task => task.Id == id);
                 if (task is null or { HasEnded: true })
                     return;
-                await Task.Delay(context.Options.SettlePoll, context.Nodes.Time, deadline.Token);
             }
+            while (await wait.TryPauseAsync(deadline.Token));
         }
         catch (Exception exception)
             when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)

@@ -34,6 +34,7 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
     /// <exception cref="MoveTroubleException">The slots have another owner now, as after a failover.</exception>
     public async Task AgreeAsync(SlotWindow window, Func<Member, Task>? tell = null)
     {
+        var wait = context.StartWait($"all masters to know that {window.To.Name} owns its new slots");
         for (var round = 0; ; round++)
         {
             var views = await AskAsync();
@@ -44,7 +45,7 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
             if (round == 1 && tell is not null)
                 await Task.WhenAll(views.UnawareOfOwner(window).Select(tell));
             else if (round > 0)
-                await context.DelayAsync(context.Options.SettlePoll);
+                await wait.PauseAsync(context.Abort);
         }
     }
 

@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 
@@ -61,15 +62,19 @@ internal sealed class MigrationLock : INodes
     /// <exception cref="DiagnosticException">Another run has it and doesn't finish soon.</exception>
     public async Task EnterAsync(CancellationToken cancellationToken)
     {
-        var start = Time.GetTimestamp();
+        var wait = new Wait("another run to finish", _options.WaitForOthers, TimeSpan.Zero, Time);
         while (await LookAsync(Members, cancellationToken) is { IsEmpty: false } others)
         {
             // Two runs that have seen each other both step back, and try again at different times.
             await LeaveAsync();
-            if (Time.GetElapsedTime(start) > _options.WaitForOthers)
+            if (!wait.IsExpired)
+            {
+                _report?.Invoke($"another run is changing this cluster ({others[0]}): trying again soon");
+                wait.Interval = TimeSpan.FromMilliseconds(_random.Next(200, 1500));
+            }
+
+            if (!await wait.TryPauseAsync(cancellationToken))
                 throw Refusal(others);
-            _report?.Invoke($"another run is changing this cluster ({others[0]}): trying again soon");
-            await Task.Delay(TimeSpan.FromMilliseconds(_random.Next(200, 1500)), Time, cancellationToken);
         }
         IsHeld = true;
     }

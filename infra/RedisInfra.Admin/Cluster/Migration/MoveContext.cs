@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Cluster.Migration;
@@ -61,7 +62,17 @@ internal sealed class MoveContext(
         return Nodes.Time.GetElapsedTime(start);
     }
 
+    /// <summary>Pauses to slow the move down, or between two looks at work that the watchdog limits.</summary>
     public Task DelayAsync(TimeSpan time) => Task.Delay(time, Nodes.Time, abort);
+
+    public Wait StartWait(string description, TimeSpan timeout) =>
+        new(description, timeout, Options.SettlePoll, Nodes.Time);
+
+    /// <summary>
+    /// Starts a wait that <see cref="ProgressWatchdog"/> ends if the whole move stalls. The wait's own deadline is
+    /// later, and only matters while other slots keep moving.
+    /// </summary>
+    public Wait StartWait(string description) => StartWait(description, Options.StallTimeout * 2);
 
     /// <summary>Waits while the move is paused, unless it should stop.</summary>
     public async Task PauseAsync()

@@ -295,6 +295,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     {
         MoveTroubleException trouble => !trouble.IsFinal,
         RedisErrorException error => !s_accessErrors.Contains(error.Code),
+        TimeoutException => true,
         _ => NodeObserver.IsSilence(exception),
     };
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
@@ -48,8 +49,8 @@ public static class StrandedKeys
         var names = holders.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
         var masters = observed.Live.Where(view => names.Contains(view.Member.Name)
             && view is { KeyCount: > 0, Self: { IsMaster: true, Slots.IsEmpty: false } }).ToList();
-        var start = nodes.Time.GetTimestamp();
-        var since = start;
+        var deleted = new Wait("the masters to delete moved keys", s_atMost, s_poll, nodes.Time);
+        var changed = new Wait("the number of stranded keys to change", s_unchangedFor, s_poll, nodes.Time);
         var last = ImmutableArray<Finding>.Empty;
         while (true)
         {
@@ -57,8 +58,8 @@ public static class StrandedKeys
             if (found.IsEmpty)
                 return [];
             if (!found.Select(one => one.Count).SequenceEqual(last.Select(one => one.Count)))
-                since = nodes.Time.GetTimestamp();
-            if (nodes.Time.GetElapsedTime(since) >= s_unchangedFor || nodes.Time.GetElapsedTime(start) >= s_atMost)
+                changed.Renew();
+            if (deleted.IsExpired || !await changed.TryPauseAsync(cancellationToken))
             {
                 // If slots have moved since or are being moved, the result isn't valid.
                 var now = await nodes.ObserveAsync(observed.Views.Select(view => view.Member), cancellationToken);
@@ -67,7 +68,6 @@ public static class StrandedKeys
             }
             last = found;
             masters = [.. masters.Where(view => found.Any(one => one.Holder == view.Member))];
-            await Task.Delay(s_poll, nodes.Time, cancellationToken);
         }
     }
 

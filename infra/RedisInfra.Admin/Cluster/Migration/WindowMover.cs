@@ -36,17 +36,19 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
         IReadOnlyList<RespCommand> opening =
             [.. window.Slots.Select(slot => SlotCommands.Migrating(slot, window.ToId))];
         var left = counts;
+        var wait = context.StartWait($"the remaining keys to leave {window.From.Name}");
         while (true)
         {
+            var movedBefore = keys.Moved;
             await keys.MoveAsync(left, opening);
             opening = [];
-            var before = keys.Moved;
             left = await new WindowCommit(context, masters, window).TryAsync();
             if (left.Count == 0)
                 break;
+            if (keys.Moved > movedBefore)
+                wait.Renew();
             // Keys that are listed but don't move (such as expired ones while clients are paused) need time.
-            if (keys.Moved == before)
-                await context.DelayAsync(context.Options.SettlePoll);
+            await wait.PauseAsync(context.Abort);
         }
         context.Tally.Slots(window.From, window.To, window.Slots, keys.Moved,
             (long)(keys.Moved * window.BytesPerKey), window.IsResumed);

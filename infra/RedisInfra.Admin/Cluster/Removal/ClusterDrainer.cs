@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Removal;
@@ -54,7 +55,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     private async Task<DrainOutcome> LoopAsync(CancellationToken cancellationToken)
     {
         var start = _nodes.Time.GetTimestamp();
-        var step = start;
+        var nextStep = new Wait("the next step of the removal", _options.StallTimeout, _options.Poll, _nodes.Time);
         var output = "";
         while (true)
         {
@@ -91,7 +92,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
                 case RemovalResult.Steps steps:
                     if (await TryAsync(observed, steps, cancellationToken) is not { } failure)
                     {
-                        step = _nodes.Time.GetTimestamp();
+                        nextStep.Renew();
                         continue;
                     }
                     reason = failure;
@@ -101,10 +102,9 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             if (reason != output)
                 _options.Report?.Invoke($"waiting: {reason}");
             output = reason;
-            var patience = IsCopying(observed) ? _options.CopyTimeout : _options.StallTimeout;
-            if (_nodes.Time.GetElapsedTime(step) > patience)
+            nextStep.Timeout = IsCopying(observed) ? _options.CopyTimeout : _options.StallTimeout;
+            if (!await nextStep.TryPauseAsync(cancellationToken))
                 throw new DrainStoppedException(request.Staying.Name, reason, [.. _done]);
-            await Task.Delay(_options.Poll, _nodes.Time, cancellationToken);
         }
     }
 

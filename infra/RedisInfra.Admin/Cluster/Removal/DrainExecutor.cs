@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Removal;
@@ -30,19 +31,16 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     {
         var best = await nodes.FurthestAsync(step.Candidates, cancellationToken);
         await nodes.ExecuteAsync(best, [RespCommand.Of("CLUSTER", "FAILOVER")], cancellationToken);
-        var start = nodes.Time.GetTimestamp();
-        while (true)
+        var wait = new Wait(
+            $"{best.Name} to replace {step.From.Name} as the master", options.HandOverTimeout, options.Poll,
+            nodes.Time);
+        await wait.UntilAsync(HasSwitchedAsync, cancellationToken);
+
+        async Task<bool> HasSwitchedAsync()
         {
             var views = await nodes.ObserveAsync([best, step.From], cancellationToken);
-            if (views.Of(best) is { Self: { IsMaster: true, Slots.IsEmpty: false } }
-                && views.Of(step.From) is { Self.Slots.IsEmpty: true })
-            {
-                return;
-            }
-
-            if (nodes.Time.GetElapsedTime(start) > options.HandOverTimeout)
-                throw new TimeoutException($"{best.Name} didn't take over from {step.From.Name} in time");
-            await Task.Delay(options.Poll, nodes.Time, cancellationToken);
+            return views.Of(best) is { Self: { IsMaster: true, Slots.IsEmpty: false } }
+                && views.Of(step.From) is { Self.Slots.IsEmpty: true };
         }
     }
 
@@ -61,20 +59,14 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     {
         await HasNoClientsAsync(member, cancellationToken);
         await nodes.ExecuteAsync(member, [RespCommand.Of("CLUSTER", "RESET", "HARD")], cancellationToken);
-        var start = nodes.Time.GetTimestamp();
-        while (true)
-        {
-            if (await nodes.ObserveAsync(member, cancellationToken) is NodeView.Live
-                { Records.Length: 1, KeyCount: 0, Self: { IsMaster: true, Slots.IsEmpty: true } })
-            {
-                break;
-            }
-
-            if (nodes.Time.GetElapsedTime(start) > options.HandOverTimeout)
-                throw new TimeoutException($"{member.Name} was reset but isn't alone and empty");
-            await Task.Delay(options.Poll, nodes.Time, cancellationToken);
-        }
+        var wait = new Wait(
+            $"{member.Name} to be alone and empty after its reset", options.HandOverTimeout, options.Poll, nodes.Time);
+        await wait.UntilAsync(IsAloneAndEmptyAsync, cancellationToken);
         await nodes.ExecuteAsync(member, [RespCommand.Of("FLUSHALL")], cancellationToken);
+
+        async Task<bool> IsAloneAndEmptyAsync() =>
+            await nodes.ObserveAsync(member, cancellationToken) is NodeView.Live
+            { Records.Length: 1, KeyCount: 0, Self: { IsMaster: true, Slots.IsEmpty: true } };
     }
 
     /// <summary>
@@ -83,18 +75,25 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     /// </summary>
     private async Task HasNoClientsAsync(Member member, CancellationToken cancellationToken)
     {
-        var start = nodes.Time.GetTimestamp();
-        var (answered, since) = ("", start);
-        while (nodes.Time.GetElapsedTime(start) < options.ClientsTimeout)
+        var wait = new Wait($"the clients of {member.Name} to leave", options.ClientsTimeout, options.Poll, nodes.Time);
+        var lastRedirects = "";
+        var lastRedirectAt = nodes.Time.GetTimestamp();
+        while (!wait.IsExpired)
         {
             var replies = await nodes.ExecuteAsync(
                 member, [RespCommand.Of("INFO", "errorstats")], cancellationToken);
-            var now = InfoText.Parse(replies[0].Text).Text("errorstat_MOVED");
-            if (now != answered)
-                (answered, since) = (now, nodes.Time.GetTimestamp());
-            else if (nodes.Time.GetElapsedTime(since) >= options.ClientsGoneFor)
+            var redirects = InfoText.Parse(replies[0].Text).Text("errorstat_MOVED");
+            if (redirects != lastRedirects)
+            {
+                lastRedirects = redirects;
+                lastRedirectAt = nodes.Time.GetTimestamp();
+            }
+            else if (nodes.Time.GetElapsedTime(lastRedirectAt) >= options.ClientsGoneFor)
+            {
                 return;
-            await Task.Delay(options.Poll, nodes.Time, cancellationToken);
+            }
+
+            await wait.TryPauseAsync(cancellationToken);
         }
     }
 

@@ -3,6 +3,7 @@ using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Repair;
 using RedisInfra.Model.Cluster.Topology;
@@ -67,7 +68,7 @@ public sealed class ClusterRepairer(
     private async Task<ImmutableArray<Diagnostic>> LoopAsync(CancellationToken cancellationToken)
     {
         var taken = new Dictionary<string, long>(StringComparer.Ordinal);
-        var quiet = _nodes.Time.GetTimestamp();
+        var nextStep = new Wait("the next step of the repair", _options.SettleTimeout, _options.Poll, _nodes.Time);
         var output = "";
         while (true)
         {
@@ -88,21 +89,21 @@ public sealed class ClusterRepairer(
                     return [.. plan.Left, .. refused];
                 if (!taken.ContainsKey(RepairFormatter.Step(step)))
                 {
-                    quiet = _nodes.Time.GetTimestamp();
+                    nextStep.Renew();
                     _done.Add(step);
                     _options.StepDone?.Invoke(step);
                 }
                 taken[RepairFormatter.Step(step)] = _nodes.Time.GetTimestamp();
             }
             var reason = plan.Waiting ?? $"this step has had no effect yet: {RepairFormatter.Step(plan.Steps[0])}";
-            if (_nodes.Time.GetElapsedTime(quiet) > _options.SettleTimeout)
-                return [.. plan.Left, Unsettled(reason)];
             if (due.Count == 0 && reason != output)
             {
                 output = reason;
                 _options.Report?.Invoke($"waiting: {reason}");
             }
-            await Task.Delay(_options.Poll, _nodes.Time, cancellationToken);
+
+            if (!await nextStep.TryPauseAsync(cancellationToken))
+                return [.. plan.Left, Unsettled(reason)];
         }
     }
 

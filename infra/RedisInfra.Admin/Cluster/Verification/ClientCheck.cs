@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Slots;
 using StackExchange.Redis;
@@ -23,14 +24,14 @@ internal sealed class ClientCheck(
 
     public async Task<int> RunAsync(ObservedCluster observed, CancellationToken cancellationToken)
     {
-        var start = connections.Time.GetTimestamp();
+        var wait = new Wait("a client to use every shard", options.ClientTimeout, options.Poll, connections.Time);
         using var client = await ConnectAsync(observed, cancellationToken);
         try
         {
             var database = client.GetDatabase();
             var prefix = $"redisinfra:verify:{Guid.NewGuid():N}:";
             var owners = observed.Live.Where(view => !view.Self.Slots.IsEmpty).ToList();
-            await Task.WhenAll(owners.Select(owner => UntilAsync(owner.Member.Name, start,
+            await Task.WhenAll(owners.Select(owner => UntilAsync(owner.Member.Name, wait,
                 () => UseKeyAsync(database, KeyIn(prefix, owner.Self.Slots)), cancellationToken)));
             return owners.Count;
         }
@@ -85,7 +86,7 @@ internal sealed class ClientCheck(
     /// <summary>
     /// Right after forming, masters may refuse writes for a moment, and the client may know old roles.
     /// </summary>
-    private async Task UntilAsync(string member, long start, Func<Task> use, CancellationToken cancellationToken)
+    private async Task UntilAsync(string member, Wait wait, Func<Task> use, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -96,14 +97,13 @@ internal sealed class ClientCheck(
             }
             catch (Exception exception) when (exception is RedisException or TimeoutException)
             {
-                if (connections.Time.GetElapsedTime(start) > options.ClientTimeout)
+                if (!await wait.TryPauseAsync(cancellationToken))
                 {
                     var where = $"RI3022 Redis Cluster \"{cluster}\"";
                     throw new VerificationFailedException($"{where}: its members agree, but a client can't write and "
                         + $"read on the shard of {member}: {exception.Message}", exception);
                 }
             }
-            await Task.Delay(options.Poll, connections.Time, cancellationToken);
         }
     }
 

@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
@@ -35,19 +36,18 @@ public sealed class ClusterVerifier(
     /// <exception cref="VerificationFailedException">They weren't in time.</exception>
     public async Task<ObservedCluster> AgreeAsync(CancellationToken cancellationToken)
     {
-        var start = connections.Time.GetTimestamp();
+        var wait = new Wait($"{desired.Name} to be healthy", _options.HealthTimeout, _options.Poll, connections.Time);
         while (true)
         {
             var observed = await connections.ObserveAsync(desired, cancellationToken);
             var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
             if (errors.Count == 0)
                 return observed;
-            if (connections.Time.GetElapsedTime(start) > _options.HealthTimeout)
+            if (!await wait.TryPauseAsync(cancellationToken))
             {
                 throw new VerificationFailedException($"RI3021 Redis Cluster \"{desired.Name}\" isn't healthy after "
                     + $"{_options.HealthTimeout.TotalSeconds:0} s: {string.Join("; ", errors.Take(6))}");
             }
-            await Task.Delay(_options.Poll, connections.Time, cancellationToken);
         }
     }
 

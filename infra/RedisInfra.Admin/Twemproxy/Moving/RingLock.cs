@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 
@@ -47,7 +48,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
     /// <exception cref="DiagnosticException">Another run uses these servers and doesn't finish soon.</exception>
     public async Task EnterAsync(CancellationToken cancellationToken)
     {
-        var start = Time.GetTimestamp();
+        var wait = new Wait("another run to finish", options.WaitForOthers, TimeSpan.Zero, Time);
         while (true)
         {
             foreach (var member in members)
@@ -61,11 +62,12 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
             if (others.Count == 0)
                 return;
             await LeaveAsync();
-            if (Time.GetElapsedTime(start) > options.WaitForOthers)
+            if (!wait.IsExpired)
+                options.Report?.Invoke($"another run is active at {others[0].Member.Name}: trying again soon");
+            // Two runs that have seen each other must try again at different times.
+            wait.Interval = TimeSpan.FromMilliseconds(RandomNumberGenerator.GetInt32(200, 1500));
+            if (!await wait.TryPauseAsync(cancellationToken))
                 throw Refusal(others);
-            options.Report?.Invoke($"another run is active at {others[0].Member.Name}: trying again soon");
-            await Task.Delay(
-                TimeSpan.FromMilliseconds(RandomNumberGenerator.GetInt32(200, 1500)), Time, cancellationToken);
         }
     }
 

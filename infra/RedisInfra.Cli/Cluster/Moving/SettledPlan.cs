@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Cli.Cluster.Commands;
 
 namespace RedisInfra.Cli.Cluster.Moving;
@@ -5,7 +6,7 @@ namespace RedisInfra.Cli.Cluster.Moving;
 /// <summary>Makes a plan. When nodes don't agree yet, it waits some seconds for them.</summary>
 internal static class SettledPlan
 {
-    private const int MaxTries = 50;
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(200);
 
     /// <param name="make">Observes the cluster and plans.</param>
@@ -17,19 +18,18 @@ internal static class SettledPlan
         Func<CancellationToken, Task<T>> make, Func<T, string?> waiting, CommandOutput output,
         CancellationToken cancellationToken)
     {
+        var wait = new Wait("the nodes to agree", s_timeout, s_retryPause, TimeProvider.System);
         for (var tries = 1; ; tries++)
         {
             var plan = await make(cancellationToken);
             if (waiting(plan) is not { } reason)
                 return plan;
 
-            if (tries >= MaxTries)
-                throw new TimeoutException($"the cluster isn't ready: {reason}. Nothing was changed.");
-
             if (tries == 1)
                 output.Say($"waiting: {reason}");
 
-            await Task.Delay(s_retryPause, cancellationToken);
+            if (!await wait.TryPauseAsync(cancellationToken))
+                throw new TimeoutException($"the cluster isn't ready: {reason}. Nothing was changed.");
         }
     }
 }
