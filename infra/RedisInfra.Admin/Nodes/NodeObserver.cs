@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
@@ -65,10 +64,6 @@ internal static class NodeObserver
         var detail = exception is RedisErrorException answered ? answered.Error : exception.Message;
         return new NodeView.Silent(member, reason, detail);
     }
-
-    /// <summary>Whether an exception means that a member doesn't answer, not a bug or a cancellation.</summary>
-    public static bool IsSilence(Exception exception) =>
-        exception is RedisErrorException or RedisConnectionException or IOException or SocketException;
 
     private static NodeView ReadAnswers(Member member, RespValue[] replies)
     {

@@ -69,7 +69,7 @@ public static class NodesExtensions
             var replies = await nodes.SendAsync(member, NodeObserver.Questions, default, cancellationToken);
             return NodeObserver.Read(member, replies);
         }
-        catch (Exception exception) when (NodeObserver.IsSilence(exception))
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
             return NodeObserver.Silent(member, exception);
         }

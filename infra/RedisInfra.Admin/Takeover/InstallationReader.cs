@@ -104,7 +104,7 @@ public sealed class InstallationReader
                 Neighbours = [.. nodes is [] ? OfReplication(lead, server.Info, clients) : OfCluster(lead, nodes)],
             };
         }
-        catch (Exception exception) when (ServerAccess.IsSilence(exception))
+        catch (Exception exception) when (exception.IsRequestFailure() || exception is FormatException)
         {
             return new(lead) { Why = exception.Message };
         }

@@ -202,7 +202,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             {
                 return await act(server) ? null : server;
             }
-            catch (Exception exception) when (ServerAccess.IsSilence(exception))
+            catch (Exception exception) when (exception.IsRequestFailure() || exception is FormatException)
             {
                 return server;
             }

@@ -29,10 +29,6 @@ public sealed record ServerAccess
     /// <summary>The login that is tried if that is refused.</summary>
     public Login? SentinelLogin { get; init; }
 
-    /// <summary>Whether an exception says that a server can't be asked.</summary>
-    public static bool IsSilence(Exception exception) =>
-        exception is RedisConnectionException or RedisErrorException or IOException or FormatException;
-
     /// <summary>Whether a server lets clients in without a password.</summary>
     public async Task<bool> IsOpenAsync(ServerPlace place, CancellationToken token)
     {

@@ -22,7 +22,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     private static readonly TimeSpan s_recordTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>The errors of servers that restart, fail over or move slots.</summary>
-    private static readonly string[] s_passing =
+    private static readonly string[] s_temporaryErrors =
         ["MOVED", "ASK", "TRYAGAIN", "CLUSTERDOWN", "LOADING", "READONLY", "NOREPLICAS", "MASTERDOWN", "BUSY"];
 
     private readonly TakeoverRecovery _recovery = new(site, request, time);
@@ -77,14 +77,15 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             {
                 return await CopyAsync(record, attempt == 1 ? Patience : s_healthy, token);
             }
-            catch (Exception failure) when (failure is ChangedServersException || ServerAccess.IsSilence(failure))
+            catch (Exception failure)
+                when (failure.IsRequestFailure() || failure is ChangedServersException or FormatException)
             {
-                var isPassing = failure is ChangedServersException or RedisConnectionException
-                    || (failure is RedisErrorException error && s_passing.Contains(error.Code));
+                var mayRetry = failure is ChangedServersException or RedisConnectionException
+                    || (failure is RedisErrorException error && s_temporaryErrors.Contains(error.Code));
                 var stopped = new Diagnostic(
                     "RI8014", request.Target.Name, $"the keys of {request.Source} should be copied",
                     failure.Message.TrimEnd('.'), "Clients still use the source. Run up again: it starts a new copy");
-                if (!isPassing || attempt == MostCopies)
+                if (!mayRetry || attempt == MostCopies)
                     throw new DiagnosticException(stopped);
                 await Warn(stopped with { Fix = "The copy starts again", Severity = Severity.Warning });
             }
@@ -293,7 +294,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             if (isOwn && stored!.Stage == TakeoverStage.Copying)
                 await site.WriteAsync(stored with { TargetWrites = target.ExpectedWrites }, deadline.Token);
         }
-        catch (Exception exception) when (exception is OperationCanceledException || ServerAccess.IsSilence(exception))
+        catch (Exception exception) when (exception is OperationCanceledException || exception.IsRequestFailure())
         {
             // The next attempt then refuses to delete the keys, which is safe.
         }

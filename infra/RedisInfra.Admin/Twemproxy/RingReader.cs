@@ -53,8 +53,11 @@ public static class RingReader
         var found = await Task.WhenAll(members.Select(member => LookAsync(nodes, member, cancellationToken)));
         var problems = found.Select(one => one.Problem).OfType<Diagnostic>().ToList();
         problems.AddRange(Twins(members, [.. found.Select(one => one.Info?.Text("run_id"))]));
-        if (problems.Count > 0)
+        var unreachable = found.Count(server => server.Info is null);
+        if (problems.Count > unreachable)
             throw new DiagnosticException(problems);
+        if (unreachable > 0)
+            throw new UnreachableException(problems);
         return [.. found.Select(one => one.Info!)];
     }
 

@@ -1,5 +1,5 @@
-using System.Net.Sockets;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Zookeeper;
 
@@ -32,7 +32,7 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
             await using var stream = await Reach.ConnectAsync(MemberOf(server), either.Token);
             return await FourLetterWord.AskAsync(stream, word, either.Token);
         }
-        catch (Exception exception) when (IsPassing(exception, cancellationToken))
+        catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
             return "";
         }
@@ -49,7 +49,7 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
             await connection.EndSessionAsync(cancellationToken);
             return ZookeeperConfiguration.Read(text);
         }
-        catch (Exception exception) when (exception is ZookeeperException || IsPassing(exception, cancellationToken))
+        catch (Exception exception) when (exception is ZookeeperException || GaveNoAnswer(exception, cancellationToken))
         {
             return null;
         }
@@ -75,7 +75,7 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
         {
             return refused.Error;
         }
-        catch (Exception exception) when (IsPassing(exception, cancellationToken))
+        catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
             // It may have been done: a leader that loses its vote closes the connection.
             return null;
@@ -93,7 +93,8 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
     private static Member MemberOf(ZookeeperServer server) =>
         new(server.Pod, 0, server.Id - 1, server.Host, ZookeeperServer.ClientPort);
 
-    private static bool IsPassing(Exception exception, CancellationToken cancellationToken) =>
-        !cancellationToken.IsCancellationRequested && exception is IOException or SocketException
-            or InvalidDataException or OperationCanceledException;
+    /// <summary>A cancellation that the caller didn't ask for is the time limit of the request.</summary>
+    private static bool GaveNoAnswer(Exception exception, CancellationToken cancellationToken) =>
+        !cancellationToken.IsCancellationRequested
+        && (exception.IsUnreachable() || exception is InvalidDataException or OperationCanceledException);
 }

@@ -21,7 +21,7 @@ internal static class BackupCommand
         }
         catch (DiagnosticException failure)
         {
-            JobPod.Log.Write(LogLine.Fail, failure.Message);
+            JobPod.Log.Write(failure is UnreachableException ? LogLine.Unreachable : LogLine.Fail, failure.Message);
             return 1;
         }
     }

@@ -54,7 +54,8 @@ internal static class BackupRun
 
                 why = string.Join("; ", plan.Obstacles);
             }
-            catch (Exception exception) when (CutAttempt.IsExpected(exception))
+            catch (Exception exception)
+                when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)
             {
                 why = exception.Message;
             }

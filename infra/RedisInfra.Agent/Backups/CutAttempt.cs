@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Backups;
@@ -19,10 +18,6 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
     private readonly ConcurrentDictionary<BackupServer, BackupConnection> _servers = [];
     private readonly ConcurrentBag<IAsyncDisposable> _open = [];
 
-    /// <summary>Whether the next attempt may succeed.</summary>
-    public static bool IsExpected(Exception exception) =>
-        Supervisor.IsExpected(exception) || exception is SocketException or OperationCanceledException;
-
     /// <summary>Reads all servers. The reasons of those that don't answer come after the obstacles, if any.</summary>
     public async Task<CutPlan> PlanAsync()
     {
@@ -35,7 +30,8 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
                 return await (_servers[server] = Keep(new BackupConnection(connection, server, settings.Topology)))
                     .ReadAsync();
             }
-            catch (Exception exception) when (IsExpected(exception))
+            catch (Exception exception)
+                when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)
             {
                 silent.Add(exception.Message);
                 return null;

@@ -48,7 +48,7 @@ internal sealed class Rclone(string target) : IDisposable
             why = $"it doesn't answer: {exception.GetBaseException().Message}";
         }
 
-        throw new DiagnosticException(new Diagnostic(
+        throw new UnreachableException(new Diagnostic(
             "RI7002", target, what, $"rclone has failed: {why}",
             "Check that the target exists and has room, and its credentials and key"));
     }

@@ -59,7 +59,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
                 await target.ConnectAsync();
                 return await AttemptAsync(target);
             }
-            catch (Exception exception) when (CutAttempt.IsExpected(exception))
+            catch (Exception exception)
+                when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)
             {
                 if (exception.Message != last)
                     JobPod.Log.Write("wait", last = exception.Message);

@@ -51,7 +51,7 @@ internal sealed class ClusterResponder(
                 .WaitAsync(s_answerTimeout, _pod.Time);
             return status with { Declines = status.Declines || _pod.IsLeaving };
         }
-        catch (Exception exception) when (Supervisor.IsExpected(exception) || exception is TimeoutException)
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
             return statusWithoutServer();
         }

@@ -48,7 +48,7 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
             var mayStillServe = files.State.HasLoaded && files.IsServerRunning;
             return mayStillServe ? MemberPhase.Silent : MemberPhase.Stopped;
         }
-        catch (Exception exception) when (Supervisor.IsExpected(exception) || exception is TimeoutException)
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
             return MemberPhase.Silent;
         }

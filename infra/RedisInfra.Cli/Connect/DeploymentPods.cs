@@ -94,7 +94,7 @@ internal sealed class DeploymentPods(
         {
             return await WithinAsync(pod, ReadAsync, cancellationToken);
         }
-        catch (Exception silent) when (silent is IOException or RedisConnectionException)
+        catch (Exception silent) when (silent.IsUnreachable())
         {
             return new(pod, silent.Message);
         }

@@ -71,7 +71,7 @@ internal static class ClusterStatusReader
             var replies = await connections.ExecuteAsync(member, [RespCommand.Of("INFO")], cancellationToken);
             return (member.Name, InfoText.Parse(replies[0].Text));
         }
-        catch (Exception lost) when (lost is RedisConnectionException or RedisErrorException)
+        catch (Exception lost) when (lost.IsRequestFailure())
         {
             return (member.Name, null); // it answered a moment ago: its row shows what is known
         }

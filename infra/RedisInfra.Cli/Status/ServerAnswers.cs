@@ -33,7 +33,7 @@ internal sealed record ServerAnswers(InfoText? Info, PersistenceState Persistenc
             var save = replies[1].Items is [_, var value] ? value.Text : null;
             return new ServerAnswers(info, PersistenceState.Of(info, save), ServerNote.TextOf(replies[2]), "");
         }
-        catch (Exception lost) when (lost is RedisConnectionException or RedisErrorException)
+        catch (Exception lost) when (lost.IsRequestFailure())
         {
             return Silent(lost.Message);
         }

@@ -16,15 +16,16 @@ public sealed record ClusterIdentity(KubeContext Context, string? Uid)
     /// <exception cref="DiagnosticException">RI4010.</exception>
     public void Require(string expected)
     {
-        if (Uid == expected)
-            return;
-        throw new DiagnosticException(new Diagnostic(
-            "RI4010", $"namespace \"{Context.Namespace}\"",
-            $"it was deployed to the cluster with the identity {expected}",
-            $"context \"{Context.Name}\" ({Context.Server}) has "
-            + (Uid is null ? "no such namespace, or no ServiceAccount \"default\" in it" : $"the identity {Uid}"),
-            $"Select the cluster that it was deployed to. If that one was rebuilt or is gone, {WayOut}"));
+        if (Uid != expected)
+            throw new DiagnosticException(Mismatch(expected));
     }
+
+    internal Diagnostic Mismatch(string expected) => new(
+        "RI4010", $"namespace \"{Context.Namespace}\"",
+        $"it was deployed to the cluster with the identity {expected}",
+        $"context \"{Context.Name}\" ({Context.Server}) has "
+        + (Uid is null ? "no such namespace, or no ServiceAccount \"default\" in it" : $"the identity {Uid}"),
+        $"Select the cluster that it was deployed to. If that one was rebuilt or is gone, {WayOut}");
 
     /// <summary>The finding that the identity can't be read.</summary>
     /// <param name="namespace">The namespace.</param>

@@ -46,7 +46,7 @@ public sealed partial class KubeClient : IAsyncDisposable
     public TimeProvider Time => _time;
 
     /// <summary>Logs in to the cluster of <paramref name="target"/> and checks that it answers.</summary>
-    /// <exception cref="Model.Diagnostics.DiagnosticException">
+    /// <exception cref="Model.Diagnostics.UnreachableException">
     /// RI4001 to RI4006: no login plugin, kubeconfig or context, no answer within 30 s, or not accepted. RI4010 and
     /// RI4011: it isn't known to have the identity of the target.
     /// </exception>
@@ -125,11 +125,14 @@ public sealed partial class KubeClient : IAsyncDisposable
     {
         try
         {
-            (RecentIdentity ?? await IdentityAsync(cancellationToken)).Require(identity);
+            // The context leads elsewhere, so the wanted cluster can't be reached. It may have been replaced.
+            var found = RecentIdentity ?? await IdentityAsync(cancellationToken);
+            if (found.Uid != identity)
+                throw new Model.Diagnostics.UnreachableException(found.Mismatch(identity));
         }
         catch (KubeException exception)
         {
-            throw new Model.Diagnostics.DiagnosticException(
+            throw new Model.Diagnostics.UnreachableException(
                 ClusterIdentity.Unread(Context.Namespace, exception.Message, identity));
         }
     }

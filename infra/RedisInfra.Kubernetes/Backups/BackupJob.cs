@@ -94,7 +94,8 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <param name="report">Gets what the pod waits for, and then what the agent does.</param>
     /// <param name="cancellationToken">Ends the Job, unless it is kept.</param>
     /// <returns>The agent's last words.</returns>
-    /// <exception cref="DiagnosticException">It has failed.</exception>
+    /// <exception cref="DiagnosticException">The agent has refused, or its command has failed.</exception>
+    /// <exception cref="UnreachableException">The Job couldn't run, or couldn't use its target.</exception>
     public async Task<string> RunAsync(
         KubeClient client, IReadOnlyList<string> command, Action<string> report,
         CancellationToken cancellationToken)
@@ -124,12 +125,12 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
             await waiting;
             return last is { IsLast: true } && broken is null ? last.Reason
                 : IsKept ? $"Job {Name} has succeeded, but its log is gone"
-                : throw Failure(job, broken ?? "its log can't be read");
+                : throw Failure(job, broken ?? "its log can't be read", last);
         }
         catch (ReadinessException exception)
         {
-            var why = last is { Decision: LogLine.Fail } ? last.Reason : exception.Message;
-            throw Failure(job, broken is null ? why : $"{broken.TrimEnd('.')}. {why}");
+            var why = last is { Decision: LogLine.Fail or LogLine.Unreachable } ? last.Reason : exception.Message;
+            throw Failure(job, broken is null ? why : $"{broken.TrimEnd('.')}. {why}", last);
         }
         finally
         {
@@ -160,9 +161,15 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     private static JsonObject? VariableIn(JsonNode spec) =>
         AgentIn(spec)["env"].Items().FirstOrDefault(variable => variable["name"].Text() == BackupLayout.Settings);
 
-    private static DiagnosticException Failure(JsonObject job, string why) => new(new Diagnostic(
-        "RI7006", $"Job {job.Namespace()}/{job.Name()}", "it should succeed", Hasnt + why.TrimEnd('.'),
-        "Run the command again when that is solved"));
+    /// <summary>Only the agent can refuse. A Job that couldn't run has found out nothing about the backups.</summary>
+    internal static DiagnosticException Failure(JsonObject job, string why, LogLine? lastLine)
+    {
+        var failure = new Diagnostic(
+            "RI7006", $"Job {job.Namespace()}/{job.Name()}", "it should succeed", Hasnt + why.TrimEnd('.'),
+            "Run the command again when that is solved");
+        var isRefused = lastLine is { Decision: LogLine.Fail };
+        return isRefused ? new DiagnosticException(failure) : new UnreachableException(failure);
+    }
 
     private static async Task<string?> PodAsync(KubeClient client, JsonObject job, CancellationToken token) =>
         (await client.ListAsync("v1", "Pod", job.Namespace(), new(Selectors.PodsOf(job)), token)).Items

@@ -8,9 +8,12 @@ public sealed record LogLine(string Decision, string Reason)
     /// <summary>The decisions with which a Job ends.</summary>
     public const string Done = "done", Fail = "fail";
 
+    /// <summary>The last decision of a Job that has failed because it can't use its target.</summary>
+    public const string Unreachable = "unreachable";
+
     /// <summary>The decision of a Job that waits for a tunnel: see <see cref="BackupTransfer"/>.</summary>
     public const string Listen = "listen";
 
     /// <summary>Whether the Job ends with it.</summary>
-    public bool IsLast => Decision is Done or Fail;
+    public bool IsLast => Decision is Done or Fail or Unreachable;
 }

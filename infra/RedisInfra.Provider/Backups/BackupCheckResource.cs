@@ -68,7 +68,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             }
             catch (DiagnosticException failure)
             {
-                throw new DiagnosticException(failure.Diagnostics[0] with { Fix = fix });
+                throw failure.WithFix(fix);
             }
         }
     }

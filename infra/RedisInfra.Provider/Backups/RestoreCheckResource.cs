@@ -18,8 +18,6 @@ namespace RedisInfra.Provider.Backups;
 internal sealed class RestoreCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.RestoreCheck, RestoreInputs>
 {
-    private const string HasKeys = "RI7030";
-
     /// <summary>A node may have to pull three images.</summary>
     private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(3);
 
@@ -34,16 +32,8 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
             async token =>
             {
                 await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, token);
-                try
-                {
-                    var old = await change.Inputs.RecordAsync(objects, token);
-                    await ReportAsync(change.Urn, await PlanAsync(objects, change, old, token));
-                }
-                catch (DiagnosticException failure) when (IsRefusal(failure.Diagnostics[0]))
-                {
-                    // A DiagnosticException would count as a cluster that can't be reached.
-                    throw new InvalidOperationException(failure.Message);
-                }
+                var old = await change.Inputs.RecordAsync(objects, token);
+                await ReportAsync(change.Urn, await PlanAsync(objects, change, old, token));
             },
             why => UncheckedAsync(change.Urn, why), cancellationToken);
 
@@ -97,12 +87,6 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
             await log.WarnAsync(urn, warning.ToString());
     }
 
-    /// <summary>
-    /// Whether the update would fail, too. rclone may only fail in a preview, which can lack the Job's identity.
-    /// </summary>
-    private static bool IsRefusal(Diagnostic failure) =>
-        failure.Code == HasKeys || BackupJob.CodeOfAgent(failure) is not (null or "RI7002");
-
     /// <summary>The record that the declared restore should have. One that has begun isn't questioned again.</summary>
     private async Task<RestoreRecord> PlanAsync(
         IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old, CancellationToken token)
@@ -112,8 +96,9 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
         if (same is { HasBegun: true })
             return same;
         await RefuseKeysAsync(change, old, token);
+        // The target can't be reached without them. A preview only warns, because the update may create them.
         if (await objects.MissingAsync(inputs.Job, inputs.Needs, token) is [_, ..] missing)
-            throw new DiagnosticException(missing);
+            throw new UnreachableException(missing);
 
         // A preview comes before the ServiceAccount and the agent's Secret.
         var job = same is null ? inputs.Job : inputs.JobFor(same.Plan);
@@ -130,7 +115,7 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
         }
         catch (DiagnosticException failure)
         {
-            throw new DiagnosticException(failure.Diagnostics[0] with { Fix = "No key was written" });
+            throw failure.WithFix("No key was written");
         }
     }
 
@@ -147,7 +132,7 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
         {
             var from = old is { HasBegun: true, IsFinished: false } ? $", perhaps from {old.Request}" : "";
             throw new DiagnosticException(new Diagnostic(
-                HasKeys, change.Inputs.Id, "a restore needs servers without keys", Amounts.List(full) + from,
+                "RI7030", change.Inputs.Id, "a restore needs servers without keys", Amounts.List(full) + from,
                 RestorePlanner.AdviceForExistingKeys));
         }
 

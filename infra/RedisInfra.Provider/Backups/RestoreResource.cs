@@ -59,12 +59,11 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
         {
             // The Job has refused before its first write, so there is nothing that the next update could continue.
             await inputs.WriteAsync(objects, record with { HasBegun = false }, token);
-            throw new DiagnosticException(failure.Diagnostics[0] with { Fix = RestorePlanner.AdviceForExistingKeys });
+            throw failure.WithFix(RestorePlanner.AdviceForExistingKeys);
         }
         catch (DiagnosticException failure)
         {
-            throw new DiagnosticException(
-                failure.Diagnostics[0] with { Fix = "The Job stays until the next up, which continues the restore" });
+            throw failure.WithFix("The Job stays until the next up, which continues the restore");
         }
     }
 }

@@ -227,7 +227,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
                 if (Undeclared(desired, observed) is not { } found)
                     return;
                 if (!preview)
-                    throw new InvalidOperationException(found.ToString());
+                    throw new DiagnosticException(found);
                 await log.WarnAsync(change.Urn, found.ToString());
             },
             _ => Task.CompletedTask, cancellationToken);

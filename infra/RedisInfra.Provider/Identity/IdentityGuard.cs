@@ -29,7 +29,7 @@ internal sealed class IdentityGuard(
     /// <summary>What a cluster says about its identity: either <paramref name="Found"/> or why there is none.</summary>
     private sealed record Look(ClusterIdentity? Found, Diagnostic? Unread)
     {
-        public ClusterIdentity Answer => Found ?? throw new DiagnosticException(Unread!);
+        public ClusterIdentity Answer => Found ?? throw new UnreachableException(Unread!);
     }
 
     /// <summary>
@@ -167,7 +167,7 @@ internal sealed class IdentityGuard(
         }
         while (await wait.TryPauseAsync(cancellationToken));
 
-        throw new DiagnosticException(ClusterIdentity.Unread(
+        throw new UnreachableException(ClusterIdentity.Unread(
             settings.Namespace, "the namespace doesn't exist, or has no ServiceAccount \"default\""));
     }
 

@@ -36,7 +36,7 @@ internal static class LostState
         }
         catch (KubeException exception)
         {
-            throw new DiagnosticException(new Diagnostic(
+            throw new UnreachableException(new Diagnostic(
                 "RI4705", needs.Subject, "it must not exist yet",
                 $"that couldn't be checked: {exception.Message.TrimEnd('.')}",
                 "Correct the cause, and run up again. Nothing was changed"));

@@ -31,8 +31,7 @@ internal sealed record Change<TInputs>(
         if (found.Count > 0
             && PropertyValues.Same(OldOutputs.Find("workloads"), Outputs.GetValueOrDefault("workloads")))
         {
-            // A DiagnosticException would count as servers that can't be reached.
-            throw new InvalidOperationException(string.Join(Environment.NewLine, found));
+            throw new DiagnosticException(found);
         }
     }
 }

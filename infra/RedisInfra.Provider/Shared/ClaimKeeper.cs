@@ -84,8 +84,8 @@ internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log
             await log.InfoAsync(urn,
                 $"deletes {claims.Count} claim(s) with their data, as declared: {string.Join(", ", claims)}");
         }
-        catch (Exception exception) when (settings.KeepsClaims && ProviderEnvironment.IsUnreachable(exception)
-            && !cancellationToken.IsCancellationRequested)
+        catch (Exception exception)
+            when (settings.KeepsClaims && ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
         {
             await log.WarnAsync(urn, $"the claims of {whose} are kept, but can't be listed: "
                 + $"{exception.Message}. To see them: kubectl get pvc -n {settings.Namespace} -l {selector}");

@@ -15,7 +15,8 @@ internal static class KubernetesFailures
         }
         catch (KubeException exception)
         {
-            throw new DiagnosticException(explain(exception.Message.TrimEnd('.')));
+            // A failed request says nothing about the objects, with or without an explanation.
+            throw new UnreachableException(explain(exception.Message.TrimEnd('.')));
         }
     }
 
@@ -32,7 +33,7 @@ internal static class KubernetesFailures
         {
             objects = await environment.OpenObjects(kubernetes, cancellationToken);
         }
-        catch (DiagnosticException exception)
+        catch (UnreachableException exception)
         {
             await unreachable(exception.Message);
             return;

@@ -1,7 +1,5 @@
-using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -46,7 +44,7 @@ internal sealed record ProviderEnvironment(
         {
             return await ask(either.Token);
         }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested && IsUnreachable(exception))
+        catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
             await unasked(deadline.IsCancellationRequested
                 ? $"it gave no answer within {timeout.TotalSeconds} s" : exception.Message.TrimEnd('.'));
@@ -71,11 +69,14 @@ internal sealed record ProviderEnvironment(
             },
             undone, cancellationToken);
 
-    /// <summary>Whether an exception says that servers or the cluster they run in can't be reached.</summary>
-    public static bool IsUnreachable(Exception exception) =>
-        exception is IOException or SocketException or TimeoutException
-        or HttpRequestException or OperationCanceledException or RedisConnectionException or DiagnosticException
-        || KubernetesPods.IsError(exception);
+    /// <summary>
+    /// Whether a question got no answer: the other side is unreachable, the API server has failed the request, or a
+    /// time limit has ended it. A refusal is an answer, and fails a preview.
+    /// </summary>
+    public static bool GaveNoAnswer(Exception exception, CancellationToken cancellationToken) =>
+        !cancellationToken.IsCancellationRequested
+        && (exception.IsUnreachable()
+            || exception is KubeException or HttpRequestException or OperationCanceledException);
 
     private const string PlanFolderVariable = "REDISINFRA_PLAN_FOLDER";
 

@@ -36,6 +36,7 @@ internal sealed class ServerWithoutAgent(
             }
             catch (Exception exception) when (exception is RedisConnectionException or RedisErrorException)
             {
+                // Only failures of this connection are caught: one of the API server says nothing about the server.
                 if (!IsRefused(exception))
                     failure ??= exception.Message;
             }

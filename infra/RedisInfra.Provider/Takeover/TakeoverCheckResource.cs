@@ -48,18 +48,10 @@ internal sealed class TakeoverCheckResource(ProviderEnvironment environment, Eng
 
     private async Task PreviewAsync(Urn urn, TakeoverRun run, CancellationToken token)
     {
-        try
-        {
-            if (await run.PlanAsync(TimeSpan.Zero, token) is { } plan)
-                await ReportAsync(urn, plan);
-            else if (await run.HasWorkAsync(token))
-                await log.InfoAsync(urn, EffectKind.Data, "finishes the switch, or fences an old server again");
-        }
-        catch (DiagnosticException refusal) when (refusal.Diagnostics[0].Code is [_, _, '3' or '8', ..])
-        {
-            // Those about Redis and takeovers. A DiagnosticException would count as a cluster that can't be reached.
-            throw new InvalidOperationException(refusal.Message);
-        }
+        if (await run.PlanAsync(TimeSpan.Zero, token) is { } plan)
+            await ReportAsync(urn, plan);
+        else if (await run.HasWorkAsync(token))
+            await log.InfoAsync(urn, EffectKind.Data, "finishes the switch, or fences an old server again");
     }
 
     private async Task ReportAsync(Urn urn, TakeoverPlan plan)

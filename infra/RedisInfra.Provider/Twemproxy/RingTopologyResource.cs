@@ -26,8 +26,22 @@ internal sealed class RingTopologyResource(ProviderEnvironment environment, Engi
             environment, inputs, inputs, inputs.Access, Timeouts.Preview, cancellationToken);
         if (await RingWork.UnseenAsync(session, inputs, cancellationToken) is [_, ..] unseen)
             yield return Drift.Unknown(unseen);
-        else if (await _work.LookAsync(session, inputs, inputs, cancellationToken) is { Steps.IsEmpty: false })
-            yield return Drift.Work;
+        else
+            yield return await DriftOfAsync(session, inputs, cancellationToken);
+    }
+
+    private async Task<Drift> DriftOfAsync(RingSession session, RingInputs inputs, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var view = await _work.LookAsync(session, inputs, inputs, cancellationToken);
+            return view is { Steps.IsEmpty: false } ? Drift.Work : Drift.None;
+        }
+        catch (DiagnosticException refused) when (refused is not UnreachableException)
+        {
+            // The update may repair the shards first. If it doesn't, it is refused here.
+            return Drift.Stuck(refused.Diagnostics) with { HasWork = true };
+        }
     }
 
     protected override Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken) =>

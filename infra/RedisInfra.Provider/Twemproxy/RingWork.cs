@@ -79,8 +79,9 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
                 {
                     view = await LookAsync(session, inputs, old, token);
                 }
-                catch (DiagnosticException refused)
+                catch (DiagnosticException refused) when (refused is not UnreachableException)
                 {
+                    // The update may repair the shards before it asks them again.
                     await log.WarnAsync(urn, EffectKind.Data, refused.Message);
                 }
 

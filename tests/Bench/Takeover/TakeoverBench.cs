@@ -64,7 +64,7 @@ internal sealed class TakeoverBench(ServerBuild build, CancellationToken token)
                 waits.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
             }
         }
-        catch (Exception closed) when (ServerAccess.IsSilence(closed))
+        catch (Exception closed) when (closed.IsRequestFailure())
         {
             // The switch has come.
         }

@@ -27,7 +27,7 @@ public sealed class ConnectTests
 
         Assert.Same(first, await KubeClient.ShareAsync(target, default));
         Assert.NotSame(first, await KubeClient.ShareAsync(target with { Namespace = "default" }, default));
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(
+        var refused = await Assert.ThrowsAsync<UnreachableException>(
             () => KubeClient.ShareAsync(target with { Identity = "another" }, default));
         Assert.Contains("RI4010", refused.Message);
     }
@@ -52,5 +52,5 @@ public sealed class ConnectTests
     }
 
     private static async Task<string> RefusedAsync(KubeTarget target) =>
-        (await Assert.ThrowsAsync<DiagnosticException>(() => KubeClient.ConnectAsync(target))).Message;
+        (await Assert.ThrowsAsync<UnreachableException>(() => KubeClient.ConnectAsync(target))).Message;
 }

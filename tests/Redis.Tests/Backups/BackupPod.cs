@@ -109,10 +109,10 @@ internal sealed class BackupPod : IAsyncDisposable
     public Task PassesAsync(string id = "") => SucceedsAsync($"{BackupLayout.TestCommand} {id}");
 
     /// <summary>Runs a Job that must fail with a message that matches.</summary>
-    public async Task FailsAsync(string command, string pattern)
+    public async Task FailsAsync(string command, string pattern, string decision = "fail")
     {
         Assert.True(await RunAsync(command) == 1, Log);
-        Assert.Matches($"\"decision\":\"fail\",\"reason\":\"{pattern}", Log);
+        Assert.Matches($"\"decision\":\"{decision}\",\"reason\":\"{pattern}", Log);
     }
 
     /// <returns>The exit code.</returns>

@@ -206,8 +206,8 @@ public sealed class StoreTests : IDisposable
         else
             pod.Environment[variable] = value;
 
-        await pod.FailsAsync(CheckCommand, "RI7002 ");
-        await pod.FailsAsync(RunCommand, $"RI7002 .*{reason}");
+        await pod.FailsAsync(CheckCommand, "RI7002 ", LogLine.Unreachable);
+        await pod.FailsAsync(RunCommand, $"RI7002 .*{reason}", LogLine.Unreachable);
 
         Assert.DoesNotContain("a-wrong-secret", pod.Log);
     }

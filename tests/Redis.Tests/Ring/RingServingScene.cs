@@ -57,7 +57,7 @@ public abstract class RingServingScene : IAsyncLifetime
         }
         catch (Exception exception) when (exception is IOException or RingMoveStoppedException
             or RedisInfra.Admin.Resp.RedisConnectionException or OperationCanceledException
-            || (exception is DiagnosticException found && found.Diagnostics.All(one => one.Code == "RI3432")))
+            || exception is UnreachableException)
         {
             // Killed.
         }

@@ -50,7 +50,7 @@ internal sealed class CountingClient : IAsyncDisposable
                 (_counters[number], number, unsure) = (value, (number + 1) % _counters.Length, 0);
                 Interlocked.Add(ref _atTarget, ports == target ? 1 : 0);
             }
-            catch (Exception failure) when (ServerAccess.IsSilence(failure))
+            catch (Exception failure) when (failure.IsRequestFailure())
             {
                 // It may have been done without an answer.
                 unsure += failure is RedisConnectionException ? 1 : 0;

@@ -21,7 +21,7 @@ public sealed class PodPlaceTests
         }
 
         await using var client = await Recorded("the-identity").ConnectAsync(deadline.Token);
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(
+        var refused = await Assert.ThrowsAsync<UnreachableException>(
             () => Recorded("another").ConnectAsync(deadline.Token));
 
         Assert.StartsWith("RI4010", refused.Message);

@@ -125,7 +125,7 @@ public sealed class KubeLoginTests
     internal static async Task<string> RefusedAsync(string kubeconfig)
     {
         var target = new KubeTarget(kubeconfig);
-        return (await Assert.ThrowsAsync<DiagnosticException>(() => KubeClient.ConnectAsync(target))).Message;
+        return (await Assert.ThrowsAsync<UnreachableException>(() => KubeClient.ConnectAsync(target))).Message;
     }
 
     /// <summary>Gives back what a port-forward sends, after the port's number on both channels.</summary>

@@ -41,16 +41,16 @@ public sealed class KubeTargetTests : IDisposable
             kind: Config
             contexts: [{name: prod, context: {cluster: k}}, {name: staging, context: {cluster: k}}]
             """);
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => new KubeTarget(path).ResolveAsync(default));
+        var refused = await Assert.ThrowsAsync<UnreachableException>(() => new KubeTarget(path).ResolveAsync(default));
         Assert.Equal(
             $"RI4003 kubeconfig {path}: no context is named, but the file has no current one "
             + "(it has prod, staging). "
             + "Set kubernetes:context, or run kubectl config use-context.",
             refused.Message);
-        refused = await Assert.ThrowsAsync<DiagnosticException>(
+        refused = await Assert.ThrowsAsync<UnreachableException>(
             () => new KubeTarget(path, "stagign").ResolveAsync(default));
         Assert.EndsWith("Did you mean \"staging\"? If not, name one that exists.", refused.Message);
-        refused = await Assert.ThrowsAsync<DiagnosticException>(
+        refused = await Assert.ThrowsAsync<UnreachableException>(
             () => new KubeTarget(path, "prod").ResolveAsync(default));
         Assert.StartsWith(
             "RI4004 context \"prod\": its cluster is \"k\", but the kubeconfig gives no server", refused.Message);
@@ -87,15 +87,15 @@ public sealed class KubeTargetTests : IDisposable
     public async Task ResolveAsync_NoKubeconfig_SaysSo(string text)
     {
         var missing = Path.Combine(_folder, "none");
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(
+        var refused = await Assert.ThrowsAsync<UnreachableException>(
             () => new KubeTarget(missing).ResolveAsync(default));
         Assert.StartsWith($"RI4002 kubeconfig {missing}: ", refused.Message);
         var broken = Write("broken", text);
-        refused = await Assert.ThrowsAsync<DiagnosticException>(() => new KubeTarget(broken).ResolveAsync(default));
+        refused = await Assert.ThrowsAsync<UnreachableException>(() => new KubeTarget(broken).ResolveAsync(default));
         Assert.StartsWith(
             $"RI4002 kubeconfig {broken}: it should contain the cluster's address, but it can't be read: ",
             refused.Message);
-        refused = await Assert.ThrowsAsync<DiagnosticException>(
+        refused = await Assert.ThrowsAsync<UnreachableException>(
             () => new KubeTarget("token: secret\n" + text).ResolveAsync(default));
         Assert.DoesNotContain("secret", refused.Message);
     }

@@ -57,12 +57,12 @@ public sealed class RestoreTests
     [InlineData("Job prod/x can't become ready", false)]
     public async Task Plan_Fails_APreviewOnlyFailsIfUpWould(string why, bool isRefused)
     {
-        Fail(why);
+        Fail(why, isRefused);
 
         var failure = await Record.ExceptionAsync(() => CheckAsync(s_latest, preview: true));
 
         Assert.Contains(why, isRefused ? failure.Message : Assert.Single(_engine.Unchecked));
-        await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(s_latest));
+        await Assert.ThrowsAnyAsync<DiagnosticException>(() => CheckAsync(s_latest));
         Assert.Empty(_cluster.Standing);
     }
 
@@ -215,8 +215,11 @@ public sealed class RestoreTests
     private static ImmutableDictionary<string, PropertyValue> CheckInputs(BackupSettings settings) =>
         Inputs(settings).Add("pods", new("a=b"));
 
-    private void Fail(string why) =>
-        _cluster.JobFailure = new(new Diagnostic("RI7006", "Job", "it should succeed", $"it hasn't: {why}", "Again"));
+    private void Fail(string why, bool isRefused = true)
+    {
+        var failure = new Diagnostic("RI7006", "Job", "it should succeed", $"it hasn't: {why}", "Again");
+        _cluster.JobFailure = isRefused ? new DiagnosticException(failure) : new UnreachableException(failure);
+    }
 
     private void AddKeys()
     {

@@ -31,7 +31,7 @@ public sealed class PodFilesTests
         CancellationToken.None)
     {
         OpenObjects = (_, _) => _isGone
-            ? throw new DiagnosticException(new Diagnostic("RI4003", "lab", "it is asked", "no answer", "Start it"))
+            ? throw new UnreachableException(new Diagnostic("RI4003", "lab", "it is asked", "no answer", "Start it"))
             : Task.FromResult<IKubernetesObjects>(_cluster),
     });
 

@@ -212,7 +212,7 @@ public sealed class IdentityGuardTests : IDisposable
         Bags.Map(("namespace", new PropertyValue("prod")), ("kubeconfig", new PropertyValue(kubeconfig)));
 
     private static async Task<string> RefusalAsync(Func<Task> act) =>
-        (await Assert.ThrowsAsync<DiagnosticException>(act)).Message;
+        (await Assert.ThrowsAnyAsync<DiagnosticException>(act)).Message;
 
     private static UpdateRequest Update(Urn urn, Bag state, Bag inputs, bool preview = false) =>
         new(urn, "id", state, inputs, TimeSpan.Zero, [], preview, inputs);

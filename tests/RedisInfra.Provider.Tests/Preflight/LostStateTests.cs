@@ -101,7 +101,7 @@ public sealed class LostStateTests
     {
         _cluster.Forbidden = ["Secret"];
 
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Bags.Preflight()));
+        var refused = await Assert.ThrowsAsync<UnreachableException>(() => CreateAsync(Bags.Preflight()));
 
         Assert.StartsWith("RI4705", refused.Message);
     }

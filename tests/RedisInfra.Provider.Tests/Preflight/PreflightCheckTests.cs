@@ -64,7 +64,7 @@ public sealed class PreflightCheckTests
     [Fact]
     public async Task Check_ClusterDoesntAnswer_SaysSoAndRefusesOnlyWhatIsWrongAnywhere()
     {
-        _answer = () => throw new DiagnosticException(new Diagnostic("RI4005", "context", "a", "no answer", "b"));
+        _answer = () => throw new UnreachableException(new Diagnostic("RI4005", "context", "a", "no answer", "b"));
 
         Assert.Empty(await CheckAsync(Needs()));
 

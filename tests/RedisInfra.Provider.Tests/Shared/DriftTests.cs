@@ -49,7 +49,7 @@ public sealed class DriftTests
     {
         var inputs = TopologyBags.Of(kind).SetItem("kubernetes", Bags.Kubernetes());
         var provider = Provider(() => isClusterThere ? new FakePods()
-            : throw new DiagnosticException(new Diagnostic("RI4005", "context", "a", "no answer", "b")));
+            : throw new UnreachableException(new Diagnostic("RI4005", "context", "a", "no answer", "b")));
 
         await provider.Create(new CreateRequest(UrnOf(kind), inputs, TimeSpan.Zero, preview: true), default);
         Assert.DoesNotContain(_engine.Lines, line => line.Severity == LogSeverity.Warning);
@@ -57,6 +57,22 @@ public sealed class DriftTests
             new UpdateRequest(UrnOf(kind), "prod/cache", inputs, inputs, TimeSpan.Zero, [], true, inputs), default);
 
         Assert.NotEmpty(_engine.Unchecked);
+    }
+
+    [Theory]
+    [InlineData("ClusterTopology")]
+    [InlineData("RingTopology")]
+    [InlineData("ZookeeperTopology")]
+    public async Task Preview_IsRefused_Fails(string kind)
+    {
+        var inputs = TopologyBags.Of(kind).SetItem("kubernetes", Bags.Kubernetes());
+        var refusal = new DiagnosticException(new Diagnostic("RI4707", "Secret", "a", "it is foreign", "b"));
+        var preview = new UpdateRequest(UrnOf(kind), "prod/cache", inputs, inputs, TimeSpan.Zero, [], true, inputs);
+
+        var failure = await Record.ExceptionAsync(() => Provider(() => throw refusal).Update(preview, default));
+
+        Assert.Same(refusal, failure);
+        Assert.Empty(_engine.Unchecked);
     }
 
     [Theory]

@@ -64,7 +64,7 @@ public sealed class ServerClaimTests
         await CreateAsync(inputs);
         _cluster.Forbidden = ["StatefulSet", "Deployment"];
 
-        await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(inputs));
+        await Assert.ThrowsAsync<UnreachableException>(() => DeleteAsync(inputs));
 
         Assert.Contains(Claim, _cluster.Standing);
     }

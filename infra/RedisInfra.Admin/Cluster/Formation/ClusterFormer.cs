@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Net.Sockets;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Waiting;
@@ -83,7 +82,7 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
             finished = true;
             return null;
         }
-        catch (Exception exception) when (IsTransient(exception))
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
             return exception.Message;
         }
@@ -107,7 +106,8 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
             {
                 await executor.RunPhaseAsync(observed, [step], _ => { }, deadline.Token);
             }
-            catch (Exception exception) when (IsTransient(exception) || exception is OperationCanceledException)
+            catch (Exception exception)
+                when (exception.IsRequestFailure() || exception is OperationCanceledException)
             {
                 // The member can't be reached now; the next plan will see and correct its timeout.
             }
@@ -121,8 +121,4 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
             _done.Add(step);
         _options.StepDone?.Invoke(step);
     }
-
-    private static bool IsTransient(Exception exception) =>
-        exception is RedisErrorException or RedisConnectionException or TimeoutException or IOException
-            or SocketException;
 }

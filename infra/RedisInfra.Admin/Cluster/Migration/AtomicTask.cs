@@ -1,4 +1,3 @@
-using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Diagnostics;
@@ -237,7 +236,7 @@ internal sealed class AtomicTask(
             while (await wait.TryPauseAsync(deadline.Token));
         }
         catch (Exception exception)
-            when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+            when (exception.IsRequestFailure() || exception is OperationCanceledException)
         {
             // The next run will find the migration, or its result.
         }

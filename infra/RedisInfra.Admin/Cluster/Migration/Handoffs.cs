@@ -107,7 +107,7 @@ internal sealed class Handoffs(MoveContext context)
                     await context.Nodes.ExecuteAsync(source, [set], deadline.Token);
             }
             catch (Exception exception)
-                when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+                when (exception.IsRequestFailure() || exception is OperationCanceledException)
             {
                 // A server that restarts reads its file again.
             }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Cluster.Migration;
@@ -107,7 +108,7 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
                     await Task.Delay(between, nodes.Time, end);
                 }
                 catch (Exception exception)
-                    when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+                    when (exception.IsRequestFailure() || exception is OperationCanceledException)
                 {
                     // The mover notices a node that doesn't answer.
                     lock (_lock)

@@ -92,7 +92,7 @@ internal sealed class MigrationLock : INodes
                 await _nodes.UnnameAsync(member, _name, deadline.Token);
             }
             catch (Exception exception)
-                when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+                when (exception.IsRequestFailure() || exception is OperationCanceledException)
             {
                 // A connection that doesn't answer is closed, and its name is removed with it.
             }
@@ -222,7 +222,7 @@ internal sealed class MigrationLock : INodes
         {
             return await look;
         }
-        catch (Exception exception) when (NodeObserver.IsSilence(exception))
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
             // It is named and checked before the next command.
             return null;

@@ -43,7 +43,7 @@ internal static class OpenSlotReader
             return await nodes.SendAsync(
                 member, [.. slots.Select(SlotCommands.CountKeys), SlotCommands.Calls], default, cancellationToken);
         }
-        catch (Exception exception) when (NodeObserver.IsSilence(exception))
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
             return []; // The planner notices that these counts are missing.
         }
@@ -62,7 +62,7 @@ internal static class OpenSlotReader
                 await foreach (var (slot, _) in copies)
                     repeating.Add(new OpenSlotBystander(slot, some.Key.Member, some.Key.Owner));
             }
-            catch (Exception exception) when (NodeObserver.IsSilence(exception))
+            catch (Exception exception) when (exception.IsRequestFailure())
             {
                 // In this case they are counted.
             }

@@ -67,7 +67,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             throw Stopped(stop.Reason, exception);
         }
         catch (Exception exception)
-            when (exception is MoveTroubleException or DiagnosticException || NodeObserver.IsSilence(exception))
+            when (exception is MoveTroubleException or DiagnosticException || exception.IsRequestFailure())
         {
             throw Stopped(exception.Message, exception);
         }
@@ -148,7 +148,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                     continue;
                 }
             }
-            catch (Exception exception) when (IsTrouble(exception))
+            catch (Exception exception) when (MayRetry(exception))
             {
                 trouble = exception.Message;
                 if (_method is null && context.Failures.ReasonToGiveUp is { } why)
@@ -184,7 +184,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             losses.AddRange(await context.Handoffs.CheckAsync(observed));
             losses.AddRange(await context.TimedOut.CheckAsync(observed));
         }
-        catch (Exception exception) when (losses.Count > 0 && IsTrouble(exception))
+        catch (Exception exception) when (losses.Count > 0 && MayRetry(exception))
         {
             // What is known mustn't get lost with the next try.
         }
@@ -291,12 +291,11 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     }
 
     /// <summary>Whether observing again may help.</summary>
-    private static bool IsTrouble(Exception exception) => exception switch
+    private static bool MayRetry(Exception exception) => exception switch
     {
         MoveTroubleException trouble => !trouble.IsFinal,
         RedisErrorException error => !s_accessErrors.Contains(error.Code),
-        TimeoutException => true,
-        _ => NodeObserver.IsSilence(exception),
+        _ => exception.IsRequestFailure(),
     };
 
     /// <summary>The data of a cluster without stranded keys, in which slots have to move.</summary>

@@ -80,7 +80,7 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
                     deadline.Token);
             }
             catch (Exception exception)
-                when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+                when (exception.IsRequestFailure() || exception is OperationCanceledException)
             {
                 // A member that is gone has no setting to restore; one that restarts reads its file again.
             }

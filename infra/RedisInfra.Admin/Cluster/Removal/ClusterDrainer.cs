@@ -153,7 +153,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             await new Rebalancer(_nodes, all, options).RunAsync(cancellationToken);
             return null;
         }
-        catch (Exception exception) when (NodeObserver.IsSilence(exception))
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
             return exception.Message;
         }
@@ -212,7 +212,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             var all = (await PlanAsync(observed, cancellationToken)).Refusals;
             return all.IsEmpty ? refused.Diagnostics : all;
         }
-        catch (Exception exception) when (NodeObserver.IsSilence(exception))
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
             return refused.Diagnostics;
         }
@@ -243,7 +243,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             }));
             return null;
         }
-        catch (Exception exception) when (exception is TimeoutException || NodeObserver.IsSilence(exception))
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
             return exception.Message;
         }

@@ -54,7 +54,7 @@ public sealed class ClusterRepairer(
         {
             throw new RepairStoppedException(_where, "it was cancelled", [.. _done], exception);
         }
-        catch (Exception exception) when (exception is MoveStoppedException || NodeObserver.IsSilence(exception))
+        catch (Exception exception) when (exception is MoveStoppedException || exception.IsRequestFailure())
         {
             throw new RepairStoppedException(_where, exception.Message, [.. _done], exception);
         }

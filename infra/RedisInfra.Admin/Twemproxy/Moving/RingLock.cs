@@ -82,7 +82,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
                 await nodes.UnnameAsync(member, Name, deadline.Token);
             }
             catch (Exception exception)
-                when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+                when (exception.IsRequestFailure() || exception is OperationCanceledException)
             {
                 // The server removes the name with the connection.
             }

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Admin.Copying;
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
@@ -63,9 +64,12 @@ public sealed class RingMover(
             var outcome = await work(run, cancellationToken);
             return outcome with { Elapsed = run.Context.Tally.Progress.Elapsed };
         }
-        catch (Exception exception) when (NodeObserver.IsSilence(exception)
-            || exception is OperationCanceledException or TimeoutException
-            || (exception is DiagnosticException && run.Phase != RingMovePhase.None && run.HasBegun))
+        catch (DiagnosticException) when (run.Phase == RingMovePhase.None || !run.HasBegun)
+        {
+            throw; // Nothing was changed.
+        }
+        catch (Exception exception)
+            when (exception.IsRequestFailure() || exception is OperationCanceledException or DiagnosticException)
         {
             var why = cancellationToken.IsCancellationRequested ? "it was cancelled"
                 : exception.Message.TrimEnd('.');

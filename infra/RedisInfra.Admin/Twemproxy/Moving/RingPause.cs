@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Resp;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
@@ -34,7 +35,7 @@ internal sealed class RingPause(RingContext context, IReadOnlyList<RingKeyMover>
         {
             await EndAsync(deadline.Token);
         }
-        catch (Exception exception) when (NodeObserver.IsSilence(exception) || exception is OperationCanceledException)
+        catch (Exception exception) when (exception.IsRequestFailure() || exception is OperationCanceledException)
         {
             // The pause ends by itself.
         }

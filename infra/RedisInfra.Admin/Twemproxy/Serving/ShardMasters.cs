@@ -67,7 +67,7 @@ public sealed class ShardMasters(
             var replies = await _asking.ExecuteAsync(server, [RespCommand.Of("ROLE")], cancellationToken);
             return replies[0].Items[0].Text;
         }
-        catch (Exception exception) when (exception is RedisConnectionException or IOException)
+        catch (Exception exception) when (exception.IsUnreachable())
         {
             return exception.Message;
         }

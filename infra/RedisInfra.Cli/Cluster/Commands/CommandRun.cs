@@ -44,8 +44,8 @@ internal static class CommandRun
         OperationCanceledException when isLate => (ExitCodes.Failed, "not finished within --timeout"),
         OperationCanceledException => (ExitCodes.Failed, "cancelled"),
         RingMoveStoppedException or MoveStoppedException or DrainStoppedException or RepairStoppedException
-            or FormationFailedException or SentinelStoppedException or RedisConnectionException or RedisErrorException
-            or TimeoutException or IOException => (ExitCodes.Failed, exception.Message),
+            or FormationFailedException or SentinelStoppedException => (ExitCodes.Failed, exception.Message),
+        _ when exception.IsRequestFailure() => (ExitCodes.Failed, exception.Message),
         _ => null,
     };
 
