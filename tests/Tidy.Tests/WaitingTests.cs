@@ -13,11 +13,11 @@ public class WaitingTests
         // A fixed time passes, because there is no condition that could be checked.
         "Admin.Common/Copying/DurabilityWait", "Admin/Cluster/Migration/ForeignMoveCheck", "Admin/Takeover/OldServers",
         "Admin/Takeover/SourceSurveyor", "Admin/Takeover/TakeoverRecovery", "Agent/Sentinel/SetMemberSupervisor",
-        "Provider/Takeover/KubernetesSite",
+        "Admin/Takeover/OldClusterClients", "Provider/Takeover/KubernetesSite",
 
         // Throttling.
         "Admin/Cluster/Migration/LatencyWatch", "Admin/Cluster/Migration/MoveContext",
-        "Admin/Twemproxy/Moving/RingContext", "Agent/Twemproxy/MasterSwitches",
+        "Agent/Twemproxy/MasterSwitches",
 
         // A pause between retries, whose number is limited.
         "Admin/Cluster/Migration/Rebalancer", "Kubernetes/Api/KubeClient.Watch", "Kubernetes/Api/RetryPolicy",
@@ -31,10 +31,6 @@ public class WaitingTests
 
         // Cli.Common references no project, so that `test` and `lab` start while the product doesn't compile.
         "Cli.Common/Tools/ToolInstaller",
-
-        // Not converted yet.
-        "Admin/Sentinel/Declared/SentinelSetRunner", "Admin/Sentinel/Declared/SentinelSetSteps",
-        "Admin/Sentinel/SentinelHandover", "Admin/Sentinel/SentinelPruner",
     ];
 
     private static IEnumerable<string> Listed => s_mayDelay.Select(name => $"infra/RedisInfra.{name}.cs");

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
@@ -42,8 +43,8 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
             promoted = await PromotionAsync(set, old, candidates, cancellationToken);
             await FollowAsync(old, promoted, cancellationToken);
         }
-        catch (Exception failed) when (failed is RedisConnectionException or RedisErrorException
-            or SentinelStoppedException or OperationCanceledException)
+        catch (Exception failed)
+            when (failed.IsRequestFailure() || failed is SentinelStoppedException or OperationCanceledException)
         {
             // After a failover was requested, a replica may still be promoted, so the pause must continue without this
             // process.
@@ -152,7 +153,7 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
             await nodes.AskServerAsync(old.Endpoint, CancellationToken.None, "CLIENT", "UNPAUSE");
             return true;
         }
-        catch (Exception failed) when (failed is RedisConnectionException or RedisErrorException)
+        catch (Exception failed) when (failed.IsRequestFailure())
         {
             return false; // the pause ends by itself
         }
@@ -161,12 +162,8 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
     private async Task UntilAsync(
         TimeSpan limit, Func<Task<bool>> isDone, Func<string> tooLate, CancellationToken cancellationToken)
     {
-        var began = nodes.Time.GetTimestamp();
-        while (!await isDone())
-        {
-            if (nodes.Time.GetElapsedTime(began) > limit)
-                throw new SentinelStoppedException(tooLate());
-            await Task.Delay(s_poll, nodes.Time, cancellationToken);
-        }
+        var wait = new Wait("the next stage of the switchover", limit, s_poll, nodes.Time);
+        if (!await wait.TryUntilAsync(isDone, cancellationToken))
+            throw new SentinelStoppedException(tooLate());
     }
 }

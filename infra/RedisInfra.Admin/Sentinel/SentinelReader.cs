@@ -75,7 +75,7 @@ public static class SentinelReader
         {
             return new ObservedSentinel(endpoint) { Problem = "it is a Redis server, not a Sentinel" };
         }
-        catch (Exception failed) when (failed is RedisErrorException or RedisConnectionException)
+        catch (Exception failed) when (failed.IsRequestFailure())
         {
             return new ObservedSentinel(endpoint)
             {
@@ -94,7 +94,7 @@ public static class SentinelReader
             var reply = await nodes.AskServerAsync(endpoint, cancellationToken, "INFO");
             return SentinelReplies.Server(endpoint, InfoText.Parse(reply.Text));
         }
-        catch (Exception failed) when (failed is RedisErrorException or RedisConnectionException)
+        catch (Exception failed) when (failed.IsRequestFailure())
         {
             return new ObservedServer(endpoint)
             {

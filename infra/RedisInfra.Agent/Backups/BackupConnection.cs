@@ -27,7 +27,8 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
             Password = access.Read(settings.Restore is null ? BackupLayout.Password : BackupLayout.RestorePassword),
             Tls = access.Read("internal") == "tls" && access.Certificates is { } own
                 ? new() { CaCertificate = own.Authority, Own = (own.Certificate, own.Key) } : null,
-            Connect = async token => await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), token),
+            Connect = async token =>
+                await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), token),
         };
     }
 

@@ -14,7 +14,8 @@ internal static class BackupRun
     {
         var (manifest, folder) = await CutAsync(settings);
         var id = StoredBackup.NewId(manifest.Time, Guid.NewGuid());
-        JobPod.Log.Write("store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
+        JobPod.Log.Write(
+            "store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
         await store.AddAsync(id, manifest, folder);
         try
         {
@@ -47,8 +48,8 @@ internal static class BackupRun
                     if (plan.Shards.FirstOrDefault(shard => shard.Master.Restore != "")?.Master is { } master)
                         throw new DiagnosticException(RestorePlanner.Unfinished($"{master.Server}", master.Restore));
                     var sources = plan.Shards.Select(shard => shard.Source.Server);
-                    JobPod.Log.Write("cut", $"writes pause for {pauses.Peek().TotalMilliseconds} ms, and snapshots come from "
-                        + string.Join(", ", sources));
+                    JobPod.Log.Write("cut", $"writes pause for {pauses.Peek().TotalMilliseconds} ms, "
+                        + $"and snapshots come from {string.Join(", ", sources)}");
                     return (await cut.TakeAsync(plan.Shards, pauses.Dequeue(), folder), folder);
                 }
 
@@ -75,7 +76,11 @@ internal static class BackupRun
     {
         var stored = await store.ListAsync();
         foreach (var backup in stored.Where(backup => backup.IsUnreadable))
-            JobPod.Log.Write("keep", $"the manifest or the test of {backup.Id} is damaged, or isn't signed with the key");
+        {
+            JobPod.Log.Write(
+                "keep", $"the manifest or the test of {backup.Id} is damaged, or isn't signed with the key");
+        }
+
         foreach (var id in settings.Keep.Expired(stored, taken))
         {
             JobPod.Log.Write("delete", $"no rule keeps {id}");

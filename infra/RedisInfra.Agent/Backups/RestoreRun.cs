@@ -129,7 +129,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     /// <summary>The last file comes first, because the survey has left it loaded.</summary>
     private async Task CopyAsync(RestoreTarget target, RestoreSurvey survey)
     {
-        var (done, shown) = (0L, -1L);
+        var copiedKeys = 0L;
+        var reportedPercent = -1L;
         foreach (var (index, file) in survey.Files.Index().Reverse())
         {
             await source.LoadAsync(index);
@@ -141,11 +142,19 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
                     async (part, token) =>
                     {
                         await target.Masters[part.Owner].Writer.AddAsync(source.Server, copier, part, token);
-                        if (100 * (done += part.Keys.Count) / Math.Max(1, survey.Keys) is var share && share != shown)
-                            JobPod.Log.Write("copy", $"restoring {Amounts.Count(survey.Keys, "key")}: {shown = share} %");
+                        copiedKeys += part.Keys.Count;
+                        ReportProgress();
                     },
                     default);
             }
+        }
+
+        void ReportProgress()
+        {
+            var percent = 100 * copiedKeys / Math.Max(1, survey.Keys);
+            if (percent != reportedPercent)
+                JobPod.Log.Write("copy", $"restoring {Amounts.Count(survey.Keys, "key")}: {percent} %");
+            reportedPercent = percent;
         }
     }
 

@@ -32,7 +32,7 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
             Patience = s_patience,
             Step = step => log.Progress(urn, SentinelSetStepText.Of(
                 step, endpoint => inputs.NameOf(endpoint, before?.Members.Concat(before.Sentinels)))),
-            Say = line => log.Progress(urn, line),
+            Report = line => log.Progress(urn, line),
         };
         var runner = new SentinelSetRunner(
             session.Nodes, token => session.LookAsync(inputs.Set, before, token), plan, options);

@@ -30,7 +30,7 @@ public sealed class DeadlineTests
         var job = new BackupJob("here", "restore", spec) { IsKept = true };
 
         var timeout = await Assert.ThrowsAsync<TimeoutException>(
-            () => job.RunAsync(client, ["restore"], new Progress<string>(), CancellationToken.None));
+            () => job.RunAsync(client, ["restore"], _ => { }, CancellationToken.None));
 
         Assert.Contains("Job here/restore", timeout.Message);
         Assert.DoesNotContain(server.Asked, request => request.StartsWith("PATCH", StringComparison.Ordinal));

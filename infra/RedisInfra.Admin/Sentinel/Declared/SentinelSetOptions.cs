@@ -15,5 +15,5 @@ public sealed record SentinelSetOptions
     public Action<SentinelSetStep> Step { get; init; } = _ => { };
 
     /// <summary>Receives reasons for waiting.</summary>
-    public Action<string> Say { get; init; } = _ => { };
+    public Action<string> Report { get; init; } = _ => { };
 }

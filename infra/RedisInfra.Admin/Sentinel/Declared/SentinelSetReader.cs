@@ -77,7 +77,7 @@ public static class SentinelSetReader
                 foreach (var (name, value) in SentinelReplies.Fields(reply))
                     settings[name] = value;
             }
-            catch (Exception failed) when (failed is RedisErrorException or RedisConnectionException)
+            catch (Exception failed) when (failed.IsRequestFailure())
             {
                 break; // CONFIG may be forbidden: then settings aren't compared
             }

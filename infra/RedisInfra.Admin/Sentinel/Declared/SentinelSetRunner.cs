@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
@@ -27,7 +28,7 @@ public sealed class SentinelSetRunner(
     public async Task<SentinelSetOutcome> RunAsync(CancellationToken cancellationToken)
     {
         var began = nodes.Time.GetTimestamp();
-        var progressed = began;
+        var nextStep = new Wait("the next step of the Sentinel set", options.Patience, s_poll, nodes.Time);
         while (true)
         {
             var seen = await look(cancellationToken);
@@ -38,31 +39,30 @@ public sealed class SentinelSetRunner(
                 case SentinelSetPlan.Refused refused:
                     throw new DiagnosticException(refused.Reasons);
                 case SentinelSetPlan.NotReady waiting:
-                    await WaitAsync(waiting.Reasons, progressed, cancellationToken);
+                    await WaitAsync(waiting.Reasons, nextStep, cancellationToken);
                     break;
                 case SentinelSetPlan.Steps steps:
                     if (await DoAsync(seen, steps.All, cancellationToken))
-                        progressed = nodes.Time.GetTimestamp();
+                        nextStep.Renew();
                     else
-                        await WaitAsync([], progressed, cancellationToken);
+                        await WaitAsync([], nextStep, cancellationToken);
                     break;
             }
         }
     }
 
-    private async Task WaitAsync(ImmutableArray<Diagnostic> reasons, long since, CancellationToken cancellationToken)
+    private async Task WaitAsync(ImmutableArray<Diagnostic> reasons, Wait wait, CancellationToken cancellationToken)
     {
-        if (nodes.Time.GetElapsedTime(since) > options.Patience)
-        {
-            var what = reasons.IsEmpty ? "The last step had no effect." : string.Join(' ', reasons);
-            throw new SentinelStoppedException($"RI3538 there was no progress for {Amounts.About(options.Patience)}: "
-                + $"{what} Correct this, and run it again: it continues.");
-        }
-        var first = reasons.IsEmpty ? "" : $"waiting: {reasons[0].Where}: {reasons[0].What}";
-        if (first.Length > 0 && first != _waited)
-            options.Say(first);
-        _waited = first;
-        await Task.Delay(s_poll, nodes.Time, cancellationToken);
+        var message = reasons.IsEmpty ? "" : $"waiting: {reasons[0].Where}: {reasons[0].What}";
+        if (message.Length > 0 && message != _waited)
+            options.Report(message);
+        _waited = message;
+        if (await wait.TryPauseAsync(cancellationToken))
+            return;
+
+        var what = reasons.IsEmpty ? "The last step had no effect." : string.Join(' ', reasons);
+        throw new SentinelStoppedException($"RI3538 there was no progress for {Amounts.About(options.Patience)}: "
+            + $"{what} Correct this, and run it again: it continues.");
     }
 
     /// <summary>
@@ -80,7 +80,7 @@ public sealed class SentinelSetRunner(
             {
                 await _steps.RunAsync(seen, step, cancellationToken);
             }
-            catch (Exception failed) when (failed is RedisErrorException or RedisConnectionException)
+            catch (Exception failed) when (failed.IsRequestFailure())
             {
                 throw new SentinelStoppedException($"RI3538 stopped: {SentinelSetStepText.Of(step, name => name)}: "
                     + $"{failed.Message.TrimEnd('.')}. Run it again: it continues.", failed);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 
@@ -38,25 +39,22 @@ internal sealed class SentinelSetSteps(SentinelNodes nodes, SentinelSetOptions o
     private async Task HeardAsync(
         ObservedSet seen, ImmutableArray<string> servers, CancellationToken cancellationToken)
     {
-        var began = nodes.Time.GetTimestamp();
+        var wait = new Wait("the Sentinels to learn the priorities", s_heardWithin, s_poll, nodes.Time);
         var ids = servers.Select(seen.Identity).ToHashSet();
-        foreach (var sentinel in seen.Watching.Select(one => one.Endpoint))
+        foreach (var sentinel in seen.Watching.Select(watching => watching.Endpoint))
         {
-            while (true)
-            {
-                var now = await SentinelReader.ReadSentinelAsync(nodes, sentinel, seen.MasterName, cancellationToken);
-                var has = now.Problem is null && now.Replicas.All(
-                    one => one.Priority == 0 || !ids.Contains(seen.Identity(one.Endpoint)));
-                if (has)
-                    break;
-                if (nodes.Time.GetElapsedTime(began) > s_heardWithin)
-                {
-                    throw new SentinelStoppedException($"RI3538 sentinel {sentinel} hasn't learned within "
-                        + $"{s_heardWithin.TotalSeconds:0} s that {string.Join(", ", servers)} must not be promoted. "
-                        + "Check its log, and run it again: it continues.");
-                }
-                await Task.Delay(s_poll, nodes.Time, cancellationToken);
-            }
+            if (await wait.TryUntilAsync(() => HasLearnedAsync(sentinel), cancellationToken))
+                continue;
+            throw new SentinelStoppedException($"RI3538 sentinel {sentinel} hasn't learned within "
+                + $"{s_heardWithin.TotalSeconds:0} s that {string.Join(", ", servers)} must not be promoted. "
+                + "Check its log, and run it again: it continues.");
+        }
+
+        async Task<bool> HasLearnedAsync(string sentinel)
+        {
+            var view = await SentinelReader.ReadSentinelAsync(nodes, sentinel, seen.MasterName, cancellationToken);
+            var leaving = view.Replicas.Where(replica => ids.Contains(seen.Identity(replica.Endpoint)));
+            return view.Problem is null && leaving.All(replica => replica.Priority == 0);
         }
     }
 

@@ -4,7 +4,6 @@ using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Removal;
 using RedisInfra.Admin.Cluster.Repair;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Diagnostics;
@@ -44,7 +43,7 @@ internal static class CommandRun
         OperationCanceledException when isLate => (ExitCodes.Failed, "not finished within --timeout"),
         OperationCanceledException => (ExitCodes.Failed, "cancelled"),
         RingMoveStoppedException or MoveStoppedException or DrainStoppedException or RepairStoppedException
-            or FormationFailedException or SentinelStoppedException => (ExitCodes.Failed, exception.Message),
+            or FormationFailedException => (ExitCodes.Failed, exception.Message),
         _ when exception.IsRequestFailure() => (ExitCodes.Failed, exception.Message),
         _ => null,
     };
