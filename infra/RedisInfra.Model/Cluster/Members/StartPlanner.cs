@@ -6,191 +6,245 @@ namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>
 /// Decides when a member of a Redis Cluster starts. Replicas copy whatever their master has (redis.io, "Replication"),
-/// so a master that lacks data only starts when one of them has taken over. Pure: ShardSimulationTests runs it.
+/// so a master that lacks data only starts after one of its replicas was promoted. ShardSimulationTests runs this
+/// planner with faults at any moment.
 /// </summary>
 public static class StartPlanner
 {
-    private const int OthersAtOnce = 10;
+    private const int MaxOthersPerRound = 10;
 
     /// <summary>Votes take milliseconds, unless most masters are gone.</summary>
-    private static readonly TimeSpan s_votesWithin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_voteTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>After this time, an order to a replica can't lead to a promotion any more.</summary>
+    private static readonly TimeSpan s_orderTimeout = NodeOrder.Lasts + s_voteTimeout;
 
     /// <summary>The members whose answers <see cref="Next"/> needs.</summary>
-    public static IReadOnlyList<string> Hosts(StartTurn turn) => turn switch
+    public static IReadOnlyList<string> Hosts(StartTurn input) => input switch
     {
-        // Also itself, because others will only find it if its name leads here.
-        { Known.IsMember: false, Saved: SavedData.None } => [turn.Names.Host, .. turn.Names.Mates, .. SomeOthers(turn)],
+        // The member also queries itself, because the others will only find it if its name leads to this pod.
+        { Known.IsMember: false, Saved: SavedData.None } =>
+            [input.Names.Host, .. input.Names.Mates, .. SomeOthers(input)],
         { Known.Self.HasSlots: true, Saved.IsEmpty: true, IsElectionOver: true } =>
-            [.. turn.Shard, .. SomeOthers(turn)],
+            [.. input.Shard, .. SomeOthers(input)],
         { Saved: SavedData.Log, Mark: null } => [],
-        { Known.Self.HasSlots: true } or { Saved: SavedData.None or SavedData.Damaged } => turn.Shard,
+        { Known.Self.HasSlots: true } or { Saved: SavedData.None or SavedData.Damaged } => input.Shard,
         _ => [],
     };
 
     /// <summary>The next step.</summary>
-    /// <param name="turn">What the agent knows.</param>
-    /// <param name="answers">By host, of those that have answered.</param>
-    public static NodeDecision Next(StartTurn turn, Answers answers) => turn switch
+    /// <param name="input">What the agent knows.</param>
+    /// <param name="answers">The reports of the hosts that have answered.</param>
+    public static NodeDecision Next(StartTurn input, Answers answers) => input switch
     {
-        { Known.IsMember: false, Saved: SavedData.None } => Recall(turn.Names, answers),
+        { Known.IsMember: false, Saved: SavedData.None } => PlanMemberWithoutDisk(input.Names, answers),
         { Known: { IsMember: true, Self: { HasSlots: true } self } } =>
-            Follow(turn, self, answers) ?? Yield(turn, self, answers),
-        { Known.Self: { Master: not null } self, Saved: SavedData.None } => Confirm(turn, self, answers),
+            FollowSuccessor(input, self, answers) ?? PlanMaster(input, self, answers),
+        { Known.Self: { Master: not null } self, Saved: SavedData.None } => PlanEmptyReplica(input, self, answers),
         _ => new(NodeStep.Start, "no replica can lose data by it"),
     };
 
-    /// <summary>The member of the shard that is its master and has data. A replica may be outdated.</summary>
-    public static string? CopyOf(NodeTable known, Answers answers) => answers.FirstOrDefault(
-        answer => answer.Value is { HasData: true, Nodes.Self: { HasSlots: true } other }
-            && known.Mates.Any(mate => mate.Id == other.Id)
-            && (known.Self is not { HasSlots: true } self || other.ConfigEpoch > self.ConfigEpoch)).Key;
-
-    private static string[] SomeOthers(StartTurn turn) =>
-        turn.Names.Others.Chunk(OthersAtOnce).ToList() is [_, ..] groups ? groups[turn.Round % groups.Count] : [];
-
-    /// <summary>
-    /// If it has lost its disk, others know it by its name. It is only new if its whole shard has answered. Until then
-    /// it isn't ready, or an update would go on with the next pod, which may be the last one with the data.
-    /// </summary>
-    private static NodeDecision Recall(MemberNames names, Answers answers)
+    /// <summary>The host of the shard's master, if that has data. A replica doesn't count: it may be behind.</summary>
+    public static string? CopyOf(NodeTable known, Answers answers)
     {
-        var members = answers.Where(answer => !IsOutsider(answer.Value, answers));
-        foreach (var (host, report) in members.OrderByDescending(answer => answer.Value.Nodes?.CurrentEpoch))
+        foreach (var (host, report) in answers)
         {
-            var lines = report.Nodes?.Lines ?? [];
-            var identities = lines.Where(line => !line.IsMyself && names.Of(line) == names.Host);
-            if (identities.MaxBy(line => line.PongReceivedMs) is { } self)
-            {
-                var owner = lines.LastOrDefault(line => line.HasSlots && names.Mates.Contains(names.Of(line)));
-                return new(NodeStep.Recall, $"this member has lost its disk: {host} knows it as {self.Id}")
-                {
-                    Nodes = report.Nodes!.For(self, owner),
-                };
-            }
+            if (report is not { HasData: true, Nodes.Self: { HasSlots: true } master })
+                continue;
+            var hasLaterClaim = known.Self is not { HasSlots: true } self || master.ConfigEpoch > self.ConfigEpoch;
+            if (hasLaterClaim && known.Mates.Any(peer => peer.Id == master.Id))
+                return host;
         }
 
-        var silent = names.Mates.Prepend(names.Host)
-            .Where(host => answers.GetValueOrDefault(host) is not ({ IsNew: true } or { Nodes: not null })).ToList();
-        return silent is [] ? new(NodeStep.Start, "this member is new")
-            : Wait($"this member is new or has lost its disk. No answer from {string.Join(' ', silent)}");
+        return null;
+    }
+
+    /// <summary>Members of other shards. Each round takes the next few.</summary>
+    private static string[] SomeOthers(StartTurn input)
+    {
+        var groups = input.Names.Others.Chunk(MaxOthersPerRound).ToList();
+        return groups.Count == 0 ? [] : groups[input.Round % groups.Count];
     }
 
     /// <summary>
-    /// Whether most members that have answered don't know this one. It may have started with the nodes.conf of an
-    /// earlier cluster, whose members had the same names and may have had higher epochs.
+    /// If a member has lost its disk, the others still know it by its name. It is only new if its whole shard has
+    /// answered. Until then it isn't ready, or an update would go on with a pod that may have the last copy.
+    /// </summary>
+    private static NodeDecision PlanMemberWithoutDisk(MemberNames names, Answers answers)
+    {
+        var latestFirst = answers.Where(answer => !IsOutsider(answer.Value, answers))
+            .OrderByDescending(answer => answer.Value.Nodes?.CurrentEpoch);
+        foreach (var (host, report) in latestFirst)
+        {
+            if (report.Nodes is not { } nodes)
+                continue;
+            var identities = nodes.Lines.Where(line => !line.IsMyself && names.Of(line) == names.Host);
+            if (identities.MaxBy(line => line.PongReceivedMs) is not { } self)
+                continue;
+            var master = nodes.Lines.LastOrDefault(line => line.HasSlots && names.Mates.Contains(names.Of(line)));
+            var reason = $"this member has lost its disk: {host} knows it as {self.Id}";
+            return RecoverIdentity(nodes.For(self, master), reason);
+        }
+
+        var unreachable = names.Mates.Prepend(names.Host)
+            .Where(host => answers.GetValueOrDefault(host) is not ({ IsNew: true } or { Nodes: not null })).ToList();
+        return unreachable.Count == 0
+            ? new(NodeStep.Start, "this member is new")
+            : Wait($"this member is new or has lost its disk. No answer from {string.Join(' ', unreachable)}");
+    }
+
+    /// <summary>
+    /// Whether most members that have answered don't know the author of this report. It may have started with the
+    /// nodes.conf of an earlier cluster, whose members had the same names and may have had higher epochs.
     /// </summary>
     private static bool IsOutsider(NodeReport report, Answers answers)
     {
-        var tables = answers.Values.Select(answer => answer.Nodes).OfType<NodeTable>().Where(nodes => nodes.IsMember)
-            .ToList();
+        var tables = TablesOf(answers).Where(nodes => nodes.IsMember).ToList();
         var unaware = tables.Count(nodes => nodes.Find(report.Nodes?.Self?.Id) is null);
         return 2 * unaware > tables.Count;
     }
 
     /// <summary>
-    /// The member from which an empty replica has its nodes.conf may have missed its election. Others would then tell
-    /// it that it is the master. The wait has no limit: without its master, it has nothing to do anyway.
+    /// An empty replica may have its nodes.conf from a member that has missed this replica's election. The others would
+    /// then tell it that it is the master. The wait has no limit, because without its master it has nothing to do.
     /// </summary>
-    private static NodeDecision Confirm(StartTurn turn, NodeRecord self, Answers answers)
+    private static NodeDecision PlanEmptyReplica(StartTurn input, NodeRecord self, Answers answers)
     {
-        var epoch = turn.Known.Find(self.Master)?.ConfigEpoch ?? 0;
+        var epoch = input.Known.Find(self.Master)?.ConfigEpoch ?? 0;
         foreach (var (host, report) in answers)
         {
             if (report.Nodes?.Find(self.Id) is { HasSlots: true } elected && elected.ConfigEpoch > epoch)
-                return new(NodeStep.Recall, $"{host} has it as master") { Nodes = report.Nodes.For(elected, null) };
+                return RecoverIdentity(report.Nodes.For(elected, null), $"{host} has it as master");
         }
 
-        var silent = turn.Mates.Where(mate => AnswerOf(turn.Names, mate, answers) is null)
-            .Select(turn.Names.Of).ToList();
-        return silent is [] || answers.Values.Any(report => report.Nodes?.Self is { HasSlots: true } master
-            && master.ConfigEpoch >= epoch && turn.Mates.Any(mate => mate.Id == master.Id))
+        var unreachable = input.Mates.Where(peer => AnswerOf(input.Names, peer, answers) is null)
+            .Select(input.Names.Of).ToList();
+        var hasMasterAnswered = TablesOf(answers).Any(nodes => nodes.Self is { HasSlots: true } master
+            && master.ConfigEpoch >= epoch && input.Mates.Any(peer => peer.Id == master.Id));
+        return unreachable.Count == 0 || hasMasterAnswered
             ? new(NodeStep.Start, "it has no data, and copies its master")
-            : Wait($"this replica has no data. No answer from {string.Join(' ', silent)}");
+            : Wait($"this replica has no data. No answer from {string.Join(' ', unreachable)}");
     }
 
-    /// <summary>Null unless another member of its shard has its slots now.</summary>
-    private static NodeDecision? Follow(StartTurn turn, NodeRecord self, Answers answers)
+    /// <summary>Null unless another member of this former master's shard has its slots now.</summary>
+    private static NodeDecision? FollowSuccessor(StartTurn input, NodeRecord self, Answers answers)
     {
-        // Otherwise a former master with an older epoch learns of this one's election, and becomes its replica.
-        var isForgotten = turn.Saved.IsEmpty && turn.Shard.All(answers.ContainsKey)
-            && answers.Any(answer => !turn.Shard.Contains(answer.Key) && answer.Value.Nodes is not null)
-            && !answers.Values.Any(report => report.Nodes?.Find(self.Id) is { HasSlots: true });
-        return (
-            from nodes in answers.Values.Select(report => report.Nodes)
-            where nodes?.Find(self.Id) is { HasSlots: false }
-            from owner in nodes!.Lines
-            where owner.HasSlots && (owner.ConfigEpoch > self.ConfigEpoch || isForgotten)
-            let name = turn.Names.Of(owner)
-            where turn.Shard.Contains(name)
-            orderby owner.ConfigEpoch descending
-            select new NodeDecision(NodeStep.Recall, $"{name} has taken over, so this member follows it")
-            {
-                Nodes = nodes.For(nodes.Find(self.Id)!, owner),
-            }).FirstOrDefault();
+        // An empty master whose election nobody knows must give up its claim, although its epoch is higher. Otherwise
+        // the previous master would learn of that election, and copy the empty member.
+        var hasOtherShardAnswered =
+            answers.Any(answer => !input.Shard.Contains(answer.Key) && answer.Value.Nodes is not null);
+        var isClaimKnown = TablesOf(answers).Any(nodes => nodes.Find(self.Id) is { HasSlots: true });
+        var isForgotten =
+            input.Saved.IsEmpty && input.Shard.All(answers.ContainsKey) && hasOtherShardAnswered && !isClaimKnown;
+
+        var (table, successor) = TablesOf(answers)
+            .Where(nodes => nodes.Find(self.Id) is { HasSlots: false })
+            .SelectMany(nodes => nodes.Lines.Where(IsSuccessor), (nodes, line) => (Table: nodes, Line: line))
+            .OrderByDescending(claim => claim.Line.ConfigEpoch)
+            .FirstOrDefault();
+        if (successor is null)
+            return null;
+        var reason = $"{input.Names.Of(successor)} has taken over, so this member follows it";
+        return RecoverIdentity(table.For(table.Find(self.Id)!, successor), reason);
+
+        bool IsSuccessor(NodeRecord line) => line.HasSlots && (line.ConfigEpoch > self.ConfigEpoch || isForgotten)
+            && input.Shard.Contains(input.Names.Of(line));
     }
 
-    private static NodeDecision Yield(StartTurn turn, NodeRecord self, Answers answers)
+    /// <summary>A master only starts if no replica has more data. Otherwise that replica is promoted first.</summary>
+    private static NodeDecision PlanMaster(StartTurn input, NodeRecord self, Answers answers)
     {
-        var silent = turn.Mates.Where(mate => IsSilent(turn.Names, self, mate, answers))
-            .Select(turn.Names.Of).ToList();
-        var (best, report) = answers.Where(answer => answer.Value.Follows(self) && IsBetter(turn, answer.Value))
-            .OrderByDescending(answer => answer.Value.Offset).ThenByDescending(one => one.Key == turn.Order?.Replica)
-            .ThenBy(answer => answer.Value.Declines).FirstOrDefault();
+        var unreachable = input.Mates.Where(peer => IsUnaccountedFor(input.Names, self, peer, answers))
+            .Select(input.Names.Of).ToList();
+        var (best, bestReport) = answers.Where(answer => answer.Value.Follows(self) && IsBetter(input, answer.Value))
+            .OrderByDescending(answer => answer.Value.Offset)
+            .ThenByDescending(answer => answer.Key == input.Order?.Replica)
+            .ThenBy(answer => answer.Value.Declines)
+            .FirstOrDefault();
+        var lacksData = input.Saved is SavedData.None or SavedData.Snapshot;
+        if (best is not null)
+        {
+            // Before Redis has had the time for its own election, there must be no doubt about the successor.
+            var isCertain = unreachable.Count == 0 && CanReplaceAtOnce(bestReport, self);
+            if (input.IsElectionOver ? lacksData : isCertain)
+                return Promote(input, best);
+        }
 
-        // Nobody else can be the master, and the replica would claim exactly the slots that this one has.
-        var isCertain = report is { IsLinkUp: false, Declines: false, HasDiskError: false } && silent is []
-            && !self.HasOpenSlots && self.Slots.Equals(report.Nodes!.Find(self.Id)?.Slots);
-        var lacksData = turn.Saved is SavedData.None or SavedData.Snapshot;
-        if (best is not null && (turn.IsElectionOver ? lacksData : isCertain))
-            return Promote(turn, best);
-        if (turn.Order is { } order && order.Age <= NodeOrder.Lasts + s_votesWithin)
+        if (input.Order is { } order && order.Age <= s_orderTimeout)
             return Wait($"{order.Replica} may still take over");
 
-        // A snapshot is better than waiting for ever. Without any data, a replica that returns would lose its own.
-        var awaited = turn.Saved.IsEmpty || !turn.IsElectionOver ? silent : [];
-        return !lacksData || (best is null && awaited is []) ? new(NodeStep.Start, "no replica has more data")
-            : Wait("this master lacks data and waits for a replica to take over: "
-                + string.Join(' ', awaited.Prepend(best).OfType<string>())
-                + (turn.IsElectionOver ? $". {DestructiveAdvice.DeleteVolume("that replica", Evidence.None)}" : ""));
+        // A snapshot is better than waiting for ever. But without any data, a replica that returns would lose its own.
+        var awaited = input.Saved.IsEmpty || !input.IsElectionOver ? unreachable : [];
+        if (best is not null)
+            awaited.Insert(0, best);
+        if (!lacksData || awaited.Count == 0)
+            return new(NodeStep.Start, "no replica has more data");
+
+        var reason = $"this master lacks data and waits for a replica to take over: {string.Join(' ', awaited)}";
+        var advice = DestructiveAdvice.DeleteVolume("that replica", Evidence.None);
+        return Wait(input.IsElectionOver ? $"{reason}. {advice}" : reason);
     }
 
-    private static NodeDecision Promote(StartTurn turn, string best) => turn.Order switch
-    {
-        { } order when order.Age < (order.Replica == best ? s_votesWithin : NodeOrder.Lasts + s_votesWithin) =>
-            Wait($"{order.Replica} may still take over"),
-        null when !turn.IsElectionOver =>
-            new(NodeStep.Elect, $"the master has ended, and {best} has the most data", best),
-        _ => new(NodeStep.TakeOver, $"no replica was elected, so {best} takes over now", best),
-    };
+    /// <summary>Whether the replica is willing, and would claim exactly the slots that the master has.</summary>
+    private static bool CanReplaceAtOnce(NodeReport replica, NodeRecord master) =>
+        replica is { IsLinkUp: false, Declines: false, HasDiskError: false }
+        && !master.HasOpenSlots && master.Slots.Equals(replica.Nodes!.Find(master.Id)?.Slots);
 
-    /// <summary>Whether the shard loses less, or nothing, if this replica is its master.</summary>
-    private static bool IsBetter(StartTurn turn, NodeReport replica) => turn.Saved switch
+    private static NodeDecision Promote(StartTurn input, string replica)
+    {
+        if (input.Order is { } order && order.Age < (order.Replica == replica ? s_voteTimeout : s_orderTimeout))
+            return Wait($"{order.Replica} may still take over");
+        if (input.Order is null && !input.IsElectionOver)
+            return new(NodeStep.Elect, $"the master has ended, and {replica} has the most data", replica);
+        return new(NodeStep.TakeOver, $"no replica was elected, so {replica} takes over now", replica);
+    }
+
+    /// <summary>Whether the shard loses less, or nothing, if this replica becomes its master.</summary>
+    private static bool IsBetter(StartTurn input, NodeReport replica) => input.Saved switch
     {
         { IsEmpty: true } => replica.HasData,
-        SavedData.Snapshot saved when !replica.HasRestarted => replica.HasData && replica.Offset > saved.Offset,
-        // It may have loaded a history that the shard has given up. A master that is long alone saves no offset.
-        SavedData.Snapshot saved => replica.HasData && saved.ReplicationId is not null
-            && Math.Max(replica.OffsetIn(saved.ReplicationId), replica.OffsetIn(turn.ReplicationId)) > saved.Offset,
-        SavedData.Log log => turn.Mark?.IsReachedBy(replica, log) is true,
-        _ => turn.Mark?.IsReachedBy(replica) is true,
+        SavedData.Snapshot snapshot => replica.HasData && IsAhead(replica, snapshot, input.ReplicationId),
+        SavedData.Log aof => input.Mark?.IsReachedBy(replica, aof) is true,
+        _ => input.Mark?.IsReachedBy(replica) is true,
     };
 
-    /// <summary>Whether it may have data, and doesn't say so as a replica of this master.</summary>
-    private static bool IsSilent(MemberNames names, NodeRecord self, NodeRecord mate, Answers answers) =>
-        AnswerOf(names, mate, answers) switch
-        {
-            null => true,
-            // For a while, a name may lead to the pod of another member.
-            { Nodes.Self: { } other } when other.Id != mate.Id =>
-                names.Of(other) != names.Of(mate) && names.Mates.Concat(names.Others).Contains(names.Of(other)),
-            // It will learn that this one was elected, and follow it.
-            var report => report.HasData && !report.Follows(self) && report.Nodes?.Find(self.Id) is { HasSlots: false },
-        };
+    private static bool IsAhead(NodeReport replica, SavedData.Snapshot snapshot, string? lastReplicationId)
+    {
+        if (!replica.HasRestarted)
+            return replica.Offset > snapshot.Offset;
 
-    /// <summary>By its id if possible, because nodes.conf may lack its name, and have an old address.</summary>
-    private static NodeReport? AnswerOf(MemberNames names, NodeRecord mate, Answers answers) =>
-        answers.Values.FirstOrDefault(report => report.Nodes?.Self?.Id == mate.Id)
-        ?? answers.GetValueOrDefault(names.Of(mate));
+        // A restarted replica may have loaded a history that the shard has given up, so the replication ids must match.
+        // The snapshot of a master that was long alone has neither an id nor an offset.
+        var offset = Math.Max(replica.OffsetIn(snapshot.ReplicationId), replica.OffsetIn(lastReplicationId));
+        return snapshot.ReplicationId is not null && offset > snapshot.Offset;
+    }
+
+    /// <summary>Whether a member of the shard may have data that it doesn't report as this master's replica.</summary>
+    private static bool IsUnaccountedFor(MemberNames names, NodeRecord self, NodeRecord peer, Answers answers)
+    {
+        if (AnswerOf(names, peer, answers) is not { } report)
+            return true;
+        if (report.Nodes?.Self is { } author && author.Id != peer.Id)
+        {
+            // For a while, a name may lead to the pod of another member.
+            var isDeclared = names.Mates.Concat(names.Others).Contains(names.Of(author));
+            return isDeclared && names.Of(author) != names.Of(peer);
+        }
+
+        // A peer that has missed this master's election will learn of it, and then copy this master.
+        return report.HasData && !report.Follows(self) && report.Nodes?.Find(self.Id) is { HasSlots: false };
+    }
+
+    /// <summary>Finds it by the id if possible, because nodes.conf may lack the name, or have an old address.</summary>
+    private static NodeReport? AnswerOf(MemberNames names, NodeRecord peer, Answers answers) =>
+        answers.Values.FirstOrDefault(report => report.Nodes?.Self?.Id == peer.Id)
+        ?? answers.GetValueOrDefault(names.Of(peer));
+
+    private static IEnumerable<NodeTable> TablesOf(Answers answers) =>
+        answers.Values.Select(report => report.Nodes).OfType<NodeTable>();
+
+    private static NodeDecision RecoverIdentity(NodeTable nodes, string reason) =>
+        new(NodeStep.Recall, reason) { Nodes = nodes };
 
     private static NodeDecision Wait(string reason) => new(NodeStep.Wait, reason);
 }

@@ -4,8 +4,8 @@ using static RedisInfra.Model.Sentinel.Failover.MemberDecision;
 namespace RedisInfra.Model.Sentinel.Failover;
 
 /// <summary>
-/// Decides whether a member makes itself the master while none answers. A member that is loading, silent or away may
-/// have data, and one that is silent or away may be the master.
+/// Decides whether a member promotes itself while no master answers. A member that is loading, unreachable or away may
+/// have data, and a member that is unreachable or away may even be the master.
 /// </summary>
 public static class MasterElection
 {
@@ -13,79 +13,100 @@ public static class MasterElection
         + $"may have newer data. {DestructiveAdvice.DeleteVolume("that member", Evidence.None)}";
 
     /// <summary>The next step of a replica.</summary>
-    public static MemberDecision Next(MemberTurn turn)
+    public static MemberDecision Next(MemberTurn input)
     {
-        var (self, set) = (turn.Self, turn.Set);
-        if (set.Running.Any(one => one.IsLinkUp && set.Running.All(other => other.Host != one.Upstream)))
+        var self = input.Self;
+        var set = input.Set;
+        var running = set.Running.ToList();
+        if (running.Any(replica => replica.IsLinkUp && running.All(member => member.Host != replica.Upstream)))
             return Hold("no master answers, but a replica still has its link");
-        if (set.Running.MaxBy(one => Rank(one, set))!.Host is var best && best != self.Host)
-            return Hold($"no master answers, and {best} has the newest data of those that do");
-        if (self.IsLeaving || turn.Others.Any(one => one.IsCandidate || one.IsHandingOver))
+
+        var best = running.MaxBy(member => Rank(member, set))!;
+        if (best.Host != self.Host)
+            return Hold($"no master answers, and {best.Host} has the newest data of those that do");
+        if (self.IsLeaving || input.Others.Any(member => member.IsCandidate || member.IsHandingOver))
             return Hold("no master answers, and another member is about to become it");
-        // Sentinels whose votes are split take 10 seconds to give up. If one has won, its term is the earlier one.
+
+        // Sentinels whose votes are split take 10 seconds to give up, which is too long after a certain crash. If a
+        // Sentinel has won meanwhile, its term is earlier than the term of this member's promotion.
         if (set.IsPromoting && !HasSeenMasterEnd(self, set))
             return Hold(s_missing);
 
-        // Each candidate says so before it asks again. So of two that hear each other, at least one gives up.
-        var decision = Permission(turn);
-        return decision.Step == MemberStep.Stand && decision == turn.Last
-            ? decision with { Step = MemberStep.Promote, Term = turn.NextTerm } : decision;
+        // A candidate announces itself, and then queries its peers again. So of two candidates that hear each other, at
+        // least one gives up.
+        var decision = PlanCampaign(input);
+        var isConfirmed = decision.Step == MemberStep.Stand && decision == input.Last;
+        return isConfirmed ? decision with { Step = MemberStep.Promote, Term = input.NextTerm } : decision;
     }
 
-    private static MemberDecision Permission(MemberTurn turn)
+    /// <summary>Whether the member with the newest known data may campaign, although others may be missing.</summary>
+    private static MemberDecision PlanCampaign(MemberTurn input)
     {
-        var (self, set) = (turn.Self, turn.Set);
+        var self = input.Self;
+        var set = input.Set;
         if (set.IsComplete)
-            return Stand("it has the newest data of all members");
+            return Campaign("it has the newest data of all members");
         if (self.Contents != Contents.Keys)
             return Hold(s_missing);
         if (HasSeenMasterEnd(self, set))
-            return Stand($"the server of {self.Term.Master} has ended, and it was up to date");
-        if (set.Members.Any(one => one.Phase == MemberPhase.Loading && !self.Term.IsAfter(one.Term)))
+            return Campaign($"the server of {self.Term.Master} has ended, and it was up to date");
+        if (set.Members.Any(member => member.Phase == MemberPhase.Loading && !self.Term.IsAfter(member.Term)))
             return Hold("no master answers, and a member that may have newer data loads it");
-        if (set.Sentinels.Any(one => one.Term == set.Named && !one.IsMasterDown) && MayLead(set.Named.Master, set))
-            return Hold($"{set.Named.Master} doesn't answer, but a Sentinel considers it up");
-        // Its snapshot may be older than that of a replica.
-        if (set.Latest.Master == self.Host && self.IsFromLog
-            && IsMajority(set.Sentinels.Count(one => one.Term.Master == self.Host), set.DeclaredSentinels))
-        {
-            return turn.After(10, s_missing, Stand("the Sentinels haven't replaced it"));
-        }
 
-        // Nobody knows the last master, as after a destroy: the files of all that answer may be outdated.
-        if (set.Named == Term.None && !set.Running.Any(member => member.HasJoined))
+        var named = set.Named;
+        var isNamedMasterUp = set.Sentinels.Any(sentinel => sentinel.Term == named && !sentinel.IsMasterDown);
+        if (isNamedMasterUp && MayBeMaster(named.Master, set))
+            return Hold($"{named.Master} doesn't answer, but a Sentinel considers it up");
+
+        // Only an AOF has all of a master's writes. Its snapshot may be older than the data of a replica.
+        var hasAllWrites = set.Latest.Master == self.Host && self.IsFromLog;
+        var supporters = set.Sentinels.Count(sentinel => sentinel.Term.Master == self.Host);
+        if (hasAllWrites && IsMajority(supporters, set.DeclaredSentinels))
+            return input.After(10, s_missing, Campaign("the Sentinels haven't replaced it"));
+
+        // If nobody knows the last master, as after a destroy, the files of all members that answer may be outdated.
+        if (named == Term.None && !set.Running.Any(member => member.HasJoined))
             return Hold(s_missing);
 
-        // If all that answer have restarted, the master may have taken writes after they had stopped.
-        var hasWitness = set.Running.Any(one => one.HasJoined || one.Host == set.Latest.Master);
-        return hasWitness && IsMajority(set.Running.Count(), set.DeclaredMembers)
-            ? turn.After(30, s_missing, Stand("it has the newest data of most members")) : Hold(s_missing);
+        // If all members that answer have restarted, the master may have taken writes after they had stopped.
+        var hasWitness = set.Running.Any(member => member.HasJoined || member.Host == set.Latest.Master);
+        if (hasWitness && IsMajority(set.Running.Count(), set.DeclaredMembers))
+            return input.After(30, s_missing, Campaign("it has the newest data of most members"));
+        return Hold(s_missing);
     }
 
-    /// <summary>Agents know at once what Sentinels only conclude after a long silence.</summary>
-    private static bool HasSeenMasterEnd(MemberReport self, SentinelObservation set) =>
-        self.HasJoined && !set.Latest.IsAfter(self.Term) && !set.DeclaredMembers.Any(host => MayLead(host, set))
-        && set.Members.Any(old => old.Host == self.Term.Master && old.Phase != MemberPhase.Running
-            && old.InSync?.Contains(self.Host) is true);
+    /// <summary>
+    /// Whether the master's agent reports that its server has ended while this replica was in sync. Sentinels only
+    /// conclude that after a long timeout.
+    /// </summary>
+    private static bool HasSeenMasterEnd(MemberReport self, SentinelObservation set)
+    {
+        var isUpToDate = self.HasJoined && !set.Latest.IsAfter(self.Term);
+        if (!isUpToDate || set.DeclaredMembers.Any(host => MayBeMaster(host, set)))
+            return false;
+        return set.Members.Any(master => master.Host == self.Term.Master && master.Phase != MemberPhase.Running
+            && master.InSync?.Contains(self.Host) is true);
+    }
 
-    private static bool MayLead(string host, SentinelObservation set) =>
+    /// <summary>Whether nobody can say what this member's server is doing.</summary>
+    private static bool MayBeMaster(string host, SentinelObservation set) =>
         !set.Members.Any(member => member.Host == host && member.Phase != MemberPhase.Silent);
 
-    /// <summary>
-    /// Higher for newer data. The append-only file of a master has all writes of its term, but no offset. Its agent may
-    /// not have noted the term that the Sentinels have promoted it for.
-    /// </summary>
-    private static (Contents, long Term, bool HasAll, long Offset, bool IsPromotable, int Order) Rank(
-        MemberReport one, SentinelObservation set)
+    /// <summary>Higher for newer data. The parts are compared in their order.</summary>
+    private static (Contents Contents, long Term, bool HasAllWrites, long Offset, bool IsPromotable, int Order) Rank(
+        MemberReport member, SentinelObservation set)
     {
-        var hasLog = one is { IsFromLog: true, Contents: Contents.Keys };
-        var term = hasLog && !one.HasJoined && set.Named.Master == one.Host
-            ? Term.Latest([one.Term, set.Named]) : one.Term;
-        return (one.Contents, term.Number, hasLog && term.Master == one.Host, one.Offset, one.IsPromotable,
-            -set.DeclaredMembers.TakeWhile(host => host != one.Host).Count());
+        // The AOF of a master has all writes of its term, but no offset. Its agent may not have recorded the term for
+        // which the Sentinels have promoted it.
+        var hasAof = member is { IsFromLog: true, Contents: Contents.Keys };
+        var isRestartedMaster = hasAof && !member.HasJoined && set.Named.Master == member.Host;
+        var term = isRestartedMaster ? Term.Latest([member.Term, set.Named]) : member.Term;
+        var hasAllWrites = hasAof && term.Master == member.Host;
+        var ordinal = set.DeclaredMembers.TakeWhile(host => host != member.Host).Count();
+        return (member.Contents, term.Number, hasAllWrites, member.Offset, member.IsPromotable, -ordinal);
     }
 
     private static bool IsMajority(int count, IReadOnlyList<string> all) => 2 * count > all.Count;
 
-    private static MemberDecision Stand(string reason) => new(MemberStep.Stand, reason);
+    private static MemberDecision Campaign(string reason) => new(MemberStep.Stand, reason);
 }

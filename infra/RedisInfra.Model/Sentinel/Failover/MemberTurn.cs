@@ -16,8 +16,14 @@ public sealed record MemberTurn(
     /// <summary>A new term with this member as the master.</summary>
     public Term NextTerm => Set.NextTerm(Self.Host, Now);
 
-    /// <summary>Waits with a reason. When that has lasted for so many seconds, something else is decided.</summary>
-    public MemberDecision After(int seconds, string reason, MemberDecision then) =>
-        (Last == then && then.Step is MemberStep.Stand or MemberStep.Stop)
-        || (Last == MemberDecision.Hold(reason) && Since.TotalSeconds >= seconds) ? then : MemberDecision.Hold(reason);
+    /// <summary>Waits with the reason, and decides <paramref name="then"/> when the wait is over.</summary>
+    public MemberDecision After(int seconds, string reason, MemberDecision then)
+    {
+        var wait = MemberDecision.Hold(reason);
+        var isWaitOver = Last == wait && Since.TotalSeconds >= seconds;
+
+        // These two steps change nothing in the server, so they must be repeated without waiting again.
+        var isRepeated = Last == then && then.Step is MemberStep.Stand or MemberStep.Stop;
+        return isWaitOver || isRepeated ? then : wait;
+    }
 }

@@ -1,14 +1,14 @@
 namespace RedisInfra.Model.Sentinel.Failover;
 
 /// <summary>
-/// Keeps a Sentinel informed. It doesn't listen to the channel of the members at which Sentinels usually find each
-/// other, because applications can publish there. Pure, and simulated with <see cref="MemberPlanner"/>.
+/// Keeps a Sentinel informed about the master and the other Sentinels. Sentinels usually learn this from a channel on
+/// the members. Ours aren't allowed to subscribe to that channel, because applications can publish there.
 /// </summary>
 public static class SentinelPlanner
 {
     /// <summary>
-    /// What a Sentinel should monitor; <see cref="Term.None"/> if nobody knows. The notes of members that aren't the
-    /// master don't count, because those of absent ones may be later.
+    /// What a Sentinel should monitor; <see cref="Term.None"/> if nobody knows. While no master answers, the
+    /// terms of the members don't count, because an absent member may have a later term.
     /// </summary>
     public static Term ToMonitor(SentinelObservation set) => set.Master is null ? set.Named : set.Latest;
 
@@ -19,24 +19,30 @@ public static class SentinelPlanner
     public static SentinelDecision Next(
         SentinelReport self, IReadOnlyList<(SentinelAddress Address, bool IsDown)> known, SentinelObservation set)
     {
-        var others = set.Sentinels.Select(one => one.Address).Where(one => one != self.Address).ToList();
-        if (ToMonitor(set) is var term && term.Number > self.Term.Number)
+        var others = set.Sentinels.Select(sentinel => sentinel.Address).Where(other => other != self.Address).ToList();
+        var term = ToMonitor(set);
+        if (term.Number > self.Term.Number)
         {
+            // A Sentinel only accepts a new master in the name of another Sentinel, or from its configuration.
             var reason = $"{term.Master} is the master in term {term.Number}";
-            return others.FirstOrDefault() is { } sender
-                ? new(SentinelStep.Tell, reason, sender, term) : new(SentinelStep.Restart, reason);
+            return others is [var sender, ..]
+                ? new(SentinelStep.Tell, reason, sender, term)
+                : new(SentinelStep.Restart, reason);
         }
 
         // A Sentinel only asks its master for the role every 10 seconds. Until then it would consider a master that has
         // been promoted again to be down, and could replace that master while it takes writes.
-        if (self.HasSeenReplica && set.Master?.Host == self.Term.Master)
+        var isMasterRunning = set.Master?.Host == self.Term.Master;
+        if (self.HasSeenReplica && isMasterRunning)
             return new(SentinelStep.Reset, $"it still takes the master {self.Term.Master} for a replica");
-        if (others.Except(known.Select(one => one.Address)).FirstOrDefault() is { } unknown)
+        if (others.Except(known.Select(sentinel => sentinel.Address)).FirstOrDefault() is { } unknown)
             return new(SentinelStep.Tell, $"it doesn't know the Sentinel {unknown.Host}", unknown, self.Term);
-        // They count for the majority. Only a master that answers can tell it the replicas again.
-        var undeclared = known.Where(one => one.IsDown).Select(one => one.Address.Host).Except(set.DeclaredSentinels);
-        return set.Master?.Host == self.Term.Master && undeclared.FirstOrDefault() is { } host
-            ? new(SentinelStep.Reset, $"it knows the Sentinel {host}, which isn't declared and doesn't answer")
-            : new(SentinelStep.Stay, $"it monitors {self.Term.Master}");
+
+        // Removed Sentinels still count for the majority. After a reset, only a running master names the replicas.
+        var removed = known.Where(sentinel => sentinel.IsDown).Select(sentinel => sentinel.Address.Host)
+            .Except(set.DeclaredSentinels).FirstOrDefault();
+        if (isMasterRunning && removed is not null)
+            return new(SentinelStep.Reset, $"it knows the Sentinel {removed}, which isn't declared and doesn't answer");
+        return new(SentinelStep.Stay, $"it monitors {self.Term.Master}");
     }
 }
