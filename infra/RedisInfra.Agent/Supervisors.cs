@@ -10,7 +10,7 @@ internal static class Supervisors
     public static Supervisor Create(Pod pod, ServerKind kind)
     {
         // A test pod has the variables of the declared pod, but none of its volumes.
-        var folders = kind == ServerKind.Trial ? [] : OwnedFolder.FindAll(pod);
+        var folders = kind == ServerKind.TestPod ? [] : OwnedFolder.FindAll(pod);
         return folders.Count == 0
             ? CreateForServer(pod, kind)
             : new FolderSupervisor(pod, kind, folders, () => CreateForServer(pod, kind));

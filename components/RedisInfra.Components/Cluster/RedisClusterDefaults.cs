@@ -19,7 +19,7 @@ internal static class RedisClusterDefaults
     /// The grace period. It is longer than handover and shutdown together, so that the kubelet doesn't interrupt them.
     /// </summary>
     public static readonly int GraceSeconds =
-        (int)HandoverPlanner.StopWithin.TotalSeconds + ServerDefaults.ShutdownSeconds + 10;
+        (int)SwitchoverPlanner.StopTimeout.TotalSeconds + ServerDefaults.ShutdownSeconds + 10;
 
     public static readonly TimeSpan NodeTimeout = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan MinNodeTimeout = TimeSpan.FromSeconds(1);

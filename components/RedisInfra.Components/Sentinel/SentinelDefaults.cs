@@ -37,7 +37,7 @@ internal static class SentinelDefaults
 
     /// <summary>The grace period, which is longer than handover and shutdown together.</summary>
     public static readonly int GraceSeconds =
-        (int)MemberPlanner.StopWithin.TotalSeconds + ServerDefaults.ShutdownSeconds + 25;
+        (int)MemberPlanner.StopTimeout.TotalSeconds + ServerDefaults.ShutdownSeconds + 25;
 
     public const int SentinelGraceSeconds = 20;
     public const int ProxyGraceSeconds = 30;

@@ -14,7 +14,7 @@ internal sealed class ClusterFiles(ServerFiles server)
 
     private readonly Pod _pod = server.Pod;
 
-    /// <inheritdoc cref="StartTurn.ReplicationId"/>
+    /// <inheritdoc cref="StartInput.ReplicationId"/>
     public string? ReplicationId { get => field ??= ReadOptional(ReplicationIdFile); private set; }
 
     public MemberNames Names => MemberNames.Parse(_pod.Host, _pod.ReadMountedList(PodLayout.Members)) with
@@ -70,11 +70,11 @@ internal sealed class ClusterFiles(ServerFiles server)
         var dataFiles = server.Data.List();
         var isAofDeclared = server.Declared("appendonly", "no") == "yes";
         var isPersistent = isAofDeclared || server.Declared("save", "") != "";
-        if (dataFiles is { HasLog: false, HasSnapshot: false } || !isPersistent)
+        if (dataFiles is { HasAof: false, HasSnapshot: false } || !isPersistent)
             return new SavedData.None();
 
         // An AOF that is being converted to a snapshot may have been closed before the last writes.
-        if (dataFiles.HasLog)
+        if (dataFiles.HasAof)
             return isAofDeclared ? MeasureAof() : new SavedData.Snapshot(0);
 
         using var snapshot = _pod.Files.OpenRead(server.Data.SnapshotFile);
@@ -96,7 +96,7 @@ internal sealed class ClusterFiles(ServerFiles server)
         _pod.Log.Write("empty", "this member has left the cluster");
     }
 
-    private SavedData.Log MeasureAof()
+    private SavedData.Aof MeasureAof()
     {
         var parts = _pod.Files.List(server.Data.AofFolder)
             .Where(file => file.Name.StartsWith("appendonly.aof.", StringComparison.Ordinal)).ToList();

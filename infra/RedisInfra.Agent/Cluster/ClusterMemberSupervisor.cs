@@ -57,7 +57,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     public override Task MayStop => _switchover.MayStop;
 
-    public override TimeSpan StopTimeout => HandoverPlanner.StopWithin;
+    public override TimeSpan StopTimeout => SwitchoverPlanner.StopTimeout;
 
     protected override string? OtherCopy => _state.OtherCopy;
 
@@ -112,7 +112,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _state = _state with { PeerWithData = null };
         try
         {
-            if (server is ServerObservation.Silent silent && silent.For > s_suspectedHang)
+            if (server is ServerObservation.Unreachable unreachable && unreachable.For > s_suspectedHang)
                 await FindOtherCopyAsync();
             var isStopped = server is ServerObservation.Waiting or ServerObservation.Absent;
             if (isStopped && !Pod.IsLeaving)
@@ -138,7 +138,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private async Task FindOtherCopyAsync()
     {
         var known = _clusterFiles.ReadNodes();
-        var answers = await _peers.QueryAsync([.. known.Mates.Select(_clusterFiles.Names.Of)], s_answerTimeout);
+        var answers = await _peers.QueryAsync([.. known.ShardPeers.Select(_clusterFiles.Names.Of)], s_answerTimeout);
         _state = _state with { OtherCopy = StartPlanner.CopyOf(known, answers) };
     }
 
@@ -172,7 +172,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         return decision with { Reason = next.Reason };
     }
 
-    private StartTurn ObserveStoppedMember(bool isDamaged)
+    private StartInput ObserveStoppedMember(bool isDamaged)
     {
         if (_state.StoppedAt is null)
             _actions.Reset();
@@ -190,7 +190,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         return new(_clusterFiles.Names, known, saved, _clusterFiles.NodeTimeout, Pod.Time.GetElapsedTime(stoppedAt))
         {
             Round = round,
-            Mark = _state.Mark,
+            LastPosition = _state.LastPosition,
             ReplicationId = _clusterFiles.ReplicationId,
             Order = _actions.LastOrder,
         };
@@ -203,7 +203,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         {
             case ServerObservation.Answering { Persistence: var info } when info.Number("loading") == 0:
                 return await WatchRunningMemberAsync();
-            case null or ServerObservation.Silent or ServerObservation.Refusing:
+            case null or ServerObservation.Unreachable or ServerObservation.Refusing:
                 return false;
             default:
                 _switchover.Skip();
@@ -218,7 +218,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         if (replies[0].IsError)
             return false;
         var info = InfoText.Parse(replies[0].Text);
-        _state = _state with { Mark = MasterMark.Of(info) };
+        _state = _state with { LastPosition = MasterPosition.From(info) };
         RejoinOnce();
 
         var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
@@ -282,10 +282,10 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         /// <summary>Whether the current step has queried other members.</summary>
         public bool HasQueriedPeers { get; init; }
 
-        /// <inheritdoc cref="StartTurn.Mark"/>
-        public MasterMark? Mark { get; init; }
+        /// <inheritdoc cref="StartInput.LastPosition"/>
+        public MasterPosition? LastPosition { get; init; }
 
-        /// <inheritdoc cref="StartTurn.Round"/>
+        /// <inheritdoc cref="StartInput.Round"/>
         public int Round { get; init; }
 
         /// <summary>The timestamp since which no server has run; null once a server may start.</summary>

@@ -20,7 +20,7 @@ internal sealed class ClusterResponder(
     private static readonly TimeSpan s_promotionPollInterval = TimeSpan.FromMilliseconds(1);
 
     /// <summary>An election that begins just before the order ends still has to collect its votes.</summary>
-    private static readonly TimeSpan s_promotionTimeout = NodeOrder.Lasts * 2;
+    private static readonly TimeSpan s_promotionTimeout = NodeOrder.Timeout * 2;
 
     private readonly Pod _pod = files.Pod;
     private string _ticket = NewTicket();

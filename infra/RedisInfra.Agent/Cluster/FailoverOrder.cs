@@ -11,7 +11,7 @@ internal sealed record FailoverOrder(NodeStep Step, string Ticket, Dictionary<st
     public static string[] CommandFor(NodeStep step) => step switch
     {
         NodeStep.Elect => ["CLUSTER", "FAILOVER", "FORCE"],
-        NodeStep.TakeOver => ["CLUSTER", "FAILOVER", "TAKEOVER"],
+        NodeStep.ForcePromotion => ["CLUSTER", "FAILOVER", "TAKEOVER"],
         _ => ["CLUSTER", "FAILOVER"],
     };
 }

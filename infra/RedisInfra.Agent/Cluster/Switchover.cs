@@ -4,8 +4,8 @@ using RedisInfra.Model.Servers;
 namespace RedisInfra.Agent;
 
 /// <summary>
-/// Prepares the stop of a cluster's member, and executes the decisions of <see cref="HandoverPlanner"/>. A master that
-/// can't write its files also switches over.
+/// Prepares the stop of a cluster's member, and executes the decisions of <see cref="SwitchoverPlanner"/>. A master
+/// that can't write its files also switches over.
 /// </summary>
 internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterPeers peers, ClusterActions actions)
 {
@@ -60,16 +60,16 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
             _state = _state with { SlotsOpenAt = _pod.Time.GetTimestamp() };
         var replicas = replication.Replicas.Where(replica => replica.Text("state") == "online")
             .Select(replica => replica.Text("ip")).ToList();
-        var input = new HandoverTurn(self, isLeaving, replicas, _pod.Time.GetElapsedTime(_state.StartedAt!.Value))
+        var input = new SwitchoverInput(self, isLeaving, replicas, _pod.Time.GetElapsedTime(_state.StartedAt!.Value))
         {
             ClosedFor = _pod.Time.GetElapsedTime(_state.SlotsOpenAt),
             Order = actions.LastOrder,
         };
-        var decision = HandoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
+        var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
         await actions.ExecuteAsync(decision, self: self);
         if (decision.Step == NodeStep.Stop)
             _mayStop.TrySetResult();
-        return isLeaving || input.Waited < NodeOrder.Lasts;
+        return isLeaving || input.Waited < NodeOrder.Timeout;
     }
 
     /// <summary>

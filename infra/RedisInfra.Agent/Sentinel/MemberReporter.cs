@@ -13,7 +13,7 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
 
     /// <summary>What the server last said while it was running. Reports repeat it while the server is down.</summary>
     public MemberReport LastRunning { get; private set; } =
-        new(files.Pod.Host, MemberPhase.Silent, terms.History.Of(null));
+        new(files.Pod.Host, MemberPhase.Unreachable, terms.History.Of(null));
 
     public async Task<MemberReport> ReportAsync()
     {
@@ -23,7 +23,7 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
         {
             Phase = phase,
             PastTerms = terms.History.Numbers(),
-            IsFromLog = state.IsFromLog,
+            IsFromAof = state.IsFromAof,
             HasJoined = state.HasJoined,
             IsLeaving = files.Pod.IsLeaving,
         };
@@ -40,17 +40,17 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
                 return MemberPhase.Loading;
 
             // A server that has loaded an AOF has a new replication id, which belongs to no term.
-            LastRunning = report with { Term = terms.History.Of(state.IsFromLog ? null : report.ReplicationId) };
+            LastRunning = report with { Term = terms.History.Of(state.IsFromAof ? null : report.ReplicationId) };
             return MemberPhase.Running;
         }
         catch (RedisConnectionException failure) when (LocalServer.IsClosed(failure))
         {
             var mayStillServe = files.State.HasLoaded && files.IsServerRunning;
-            return mayStillServe ? MemberPhase.Silent : MemberPhase.Stopped;
+            return mayStillServe ? MemberPhase.Unreachable : MemberPhase.Stopped;
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
-            return MemberPhase.Silent;
+            return MemberPhase.Unreachable;
         }
     }
 }

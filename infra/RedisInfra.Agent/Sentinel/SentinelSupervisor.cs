@@ -43,7 +43,7 @@ internal sealed class SentinelSupervisor : RedisSupervisor
                 return await StartAsync();
             case ServerObservation.Closed:
                 return WaitingInterval;
-            case ServerObservation.Silent silent when silent.For >= ServerPlanner.DefaultHangTimeout:
+            case ServerObservation.Unreachable unreachable when unreachable.For >= ServerPlanner.DefaultHangTimeout:
                 Restart(Unreachable);
                 return WaitingInterval;
             case ServerObservation.Refusing refusing:

@@ -104,7 +104,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         var decision = Decide(self, set);
         await ExecuteAsync(decision, self);
 
-        var isReplica = self is { Phase: MemberPhase.Running, IsMaster: false, IsHandingOver: false };
+        var isReplica = self is { Phase: MemberPhase.Running, IsMaster: false, IsSwitchingOver: false };
         if (_state.HasClientsOfMaster && isReplica)
             await DisconnectClientsAsync(delay: s_announcementTime - Pod.Time.GetElapsedTime(startedAt));
         if (decision.Step is MemberStep.Stay or MemberStep.Stop)
@@ -119,7 +119,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     {
         var isRunning = self.Phase == MemberPhase.Running;
         var isDown = self.Phase is MemberPhase.Stopped or MemberPhase.Loading;
-        var isSteadyMaster = isRunning && self is { IsMaster: true, IsHandingOver: false };
+        var isSteadyMaster = isRunning && self is { IsMaster: true, IsSwitchingOver: false };
         if (isRunning && (self.IsMaster || self.IsLinkUp))
             _state = _state with { LinkedAt = Pod.Time.GetTimestamp() };
         if (isDown || isSteadyMaster)
@@ -157,7 +157,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
     private async Task ExecuteAsync(MemberDecision decision, MemberReport self)
     {
-        if (self.IsMaster && decision.Step is MemberStep.HandOver or MemberStep.Detach)
+        if (self.IsMaster && decision.Step is MemberStep.SwitchOver or MemberStep.Detach)
             _state = _state with { HasClientsOfMaster = true };
         switch (decision.Step)
         {
@@ -181,14 +181,14 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
                 var replicationId = (await Server.InfoAsync("replication")).Text("master_replid");
                 _terms.Add(decision.Term! with { ReplicationId = replicationId });
                 break;
-            case MemberStep.NoteTerm:
+            case MemberStep.RecordTerm:
                 _terms.Add(decision.Term! with { ReplicationId = self.ReplicationId! });
                 break;
-            case MemberStep.HandOver:
-                var timeoutMs = $"{MemberPlanner.CatchUp.TotalMilliseconds}";
+            case MemberStep.SwitchOver:
+                var timeoutMs = $"{MemberPlanner.CatchUpTimeout.TotalMilliseconds}";
                 await Server.SendAsync("FAILOVER", "TO", decision.Other!, $"{Port}", "TIMEOUT", timeoutMs);
                 break;
-            case MemberStep.AbortHandover:
+            case MemberStep.AbortSwitchover:
                 await Server.SendAsync("FAILOVER", "ABORT");
                 break;
             case MemberStep.Stop:
@@ -226,7 +226,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private async Task<MemberReport> ReportAsync()
     {
         var report = await _reporter.ReportAsync();
-        return report with { IsCandidate = _state.Decision.Step is MemberStep.Stand or MemberStep.Promote };
+        return report with { IsCandidate = _state.Decision.Step is MemberStep.Campaign or MemberStep.Promote };
     }
 
     /// <summary>Only the supervisor's loop writes this state.</summary>

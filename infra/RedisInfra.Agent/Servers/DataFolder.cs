@@ -56,7 +56,7 @@ internal sealed class DataFolder(Pod pod)
         return new(HasSnapshot: snapshotTime is not null, hasManifest)
         {
             HasLooseParts = aofParts.Count > 0 && !hasManifest && TimeOf(AofBegunMarker) is null,
-            IsLogOutdated = aofParts.Count > 0 && snapshotTime >= aofEnd
+            IsAofOutdated = aofParts.Count > 0 && snapshotTime >= aofEnd
                 && aofParts.TrueForAll(part => part.Modified <= aofEnd),
         };
 
@@ -69,12 +69,12 @@ internal sealed class DataFolder(Pod pod)
         _files.Delete(AofEndedMarker);
         if (_files.Exists(AofBegunMarker))
         {
-            if (!List().HasLog && _files.Exists(AofFolder))
+            if (!List().HasAof && _files.Exists(AofFolder))
                 DeleteAof();
             _files.Delete(AofBegunMarker);
         }
 
-        if (conversion == Conversion.ToLog)
+        if (conversion == Conversion.ToAof)
             _files.WriteEmpty(AofBegunMarker);
     }
 
@@ -115,8 +115,8 @@ internal sealed class DataFolder(Pod pod)
         var files = List();
         if (files.HasLooseParts)
             return new FileCheck("the manifest of the append-only file is missing");
-        if (files.HasLog)
-            return LogFormat.Check(_files.ReadRequired(AofManifest), OpenAofPart, loadsTruncated);
+        if (files.HasAof)
+            return AofFormat.Check(_files.ReadRequired(AofManifest), OpenAofPart, loadsTruncated);
         if (!files.HasSnapshot)
             return FileCheck.Intact;
 

@@ -44,9 +44,9 @@ internal sealed class LocalServer(ServerFiles files)
             when (failure.Failure is ConnectionFailure.TimedOut or ConnectionFailure.Connect)
         {
             _unreachableSince = firstAttempt;
-            return new ServerObservation.Silent(
+            return new ServerObservation.Unreachable(
                 _pod.Time.GetElapsedTime(firstAttempt), IsSaving: HasOpenFile(".rdb") ?? true,
-                HasLogOpen: HasOpenFile(".aof") ?? false);
+                HasAofOpen: HasOpenFile(".aof") ?? false);
         }
         catch (RedisConnectionException) when (wasConnected)
         {

@@ -32,7 +32,7 @@ internal abstract class RedisSupervisor : Supervisor
                 AgentCall.CheckSettings check => await _reloader.CheckSettingsAsync(check.Lines),
                 AgentCall.Reload reload => await ChangeAsync(() => ReloadForUpdateAsync(reload.Revision)),
                 AgentCall.FindDrift => await ChangeAsync(_reloader.FindDriftAsync),
-                AgentCall.RewriteLog rewrite => await RewriteAofAsync(rewrite.IsFirst),
+                AgentCall.RewriteAof rewrite => await RewriteAofAsync(rewrite.IsFirst),
                 AgentCall.Repair repair => await ChangeAsync(() => Task.FromResult(Repair(repair.Discard))),
                 _ => await base.AnswerAsync(call),
             };

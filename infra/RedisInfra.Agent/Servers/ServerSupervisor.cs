@@ -59,7 +59,7 @@ internal class ServerSupervisor : RedisSupervisor
         var server = await Server.ObserveAsync();
         if (server is ServerObservation.Answering { Persistence: var info })
         {
-            if (ServerPlanner.HasEndedLog(Files.State, info))
+            if (ServerPlanner.HasDisabledAof(Files.State, info))
                 Files.Data.MarkEndOfAof();
             Files.Save(ServerPlanner.Seen(Files.State, info));
         }
@@ -106,7 +106,7 @@ internal class ServerSupervisor : RedisSupervisor
             case ServerStep.CheckFiles:
                 CheckFiles();
                 break;
-            case ServerStep.SetLogAside:
+            case ServerStep.SetAofAside:
                 Files.Data.SetAofAside();
                 break;
             case ServerStep.Discard:
@@ -118,16 +118,16 @@ internal class ServerSupervisor : RedisSupervisor
             case ServerStep.Start:
                 Pod.Processes.OpenGate()?.Dispose();
                 break;
-            case ServerStep.EnableLog:
+            case ServerStep.EnableAof:
                 await Server.SetAsync("appendonly", "yes");
                 break;
-            case ServerStep.DisableLog:
+            case ServerStep.DisableAof:
                 await Server.SetAsync("appendonly", "no");
                 break;
             case ServerStep.Snapshot:
                 await Server.SendAsync("BGSAVE");
                 break;
-            case ServerStep.DeleteLog:
+            case ServerStep.DeleteAof:
                 Files.Data.DeleteAof();
                 break;
             case ServerStep.Open:
@@ -172,7 +172,7 @@ internal class ServerSupervisor : RedisSupervisor
     {
         Files.Data.DeleteTemporaryFiles();
         var dataFiles = Files.Data.List();
-        if (dataFiles is { HasLog: false, HasSnapshot: false })
+        if (dataFiles is { HasAof: false, HasSnapshot: false })
             OnEmptyStart();
         var prepared = ServerPlanner.Prepared(Files.State, process, dataFiles, IsDeclared("appendonly", "yes"));
         var configuration = Files.Configure(prepared);

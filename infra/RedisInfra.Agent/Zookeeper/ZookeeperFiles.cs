@@ -21,7 +21,7 @@ internal sealed class ZookeeperFiles(Pod pod)
     public int DeclaredSize =>
         int.Parse(pod.ReadMounted($"{PodLayout.SetFolder}/{PodLayout.Servers}"), CultureInfo.InvariantCulture);
 
-    /// <inheritdoc cref="JoinTurn.FormedSize"/>
+    /// <inheritdoc cref="JoinInput.FormedSize"/>
     public int FormedSize => int.Parse(
         _files.Read(pod.PathOf($"{PodLayout.FoundedFolder}/{PodLayout.Founded}")) ?? "0", CultureInfo.InvariantCulture);
 

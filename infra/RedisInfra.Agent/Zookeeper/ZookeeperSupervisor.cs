@@ -100,14 +100,14 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         return ServingInterval;
     }
 
-    private async Task<JoinTurn> ObserveAsync(SavedState own)
+    private async Task<JoinInput> ObserveAsync(SavedState own)
     {
         var declared = _files.DeclaredSize;
         var others = Enumerable.Range(0, declared).Except([Ordinal]).Select(HostOf).ToList();
         var configurations = QueryAllAsync(others, (host, deadline) => QueryServerAsync(host, "conf", deadline));
         var statuses = QueryAllAsync(others, (host, deadline) => QueryServerAsync(host, "srvr", deadline));
         var peers = QueryAllAsync(others, QueryAgentAsync);
-        return new JoinTurn(own, HostOf(Ordinal), declared)
+        return new JoinInput(own, HostOf(Ordinal), declared)
         {
             Configurations = await configurations,
             Statuses = await statuses,

@@ -14,7 +14,7 @@ namespace RedisInfra.Model.Agents;
 [JsonDerivedType(typeof(CheckSettings), "checkSettings")]
 [JsonDerivedType(typeof(Reload), "reload")]
 [JsonDerivedType(typeof(FindDrift), "findDrift")]
-[JsonDerivedType(typeof(RewriteLog), "rewriteLog")]
+[JsonDerivedType(typeof(RewriteAof), "rewriteLog")]
 [JsonDerivedType(typeof(Repair), "repair")]
 [JsonDerivedType(typeof(FollowShards), "followShards")]
 public abstract record AgentCall
@@ -52,7 +52,7 @@ public abstract record AgentCall
 
     /// <summary>Has the server begin to write a new append-only file.</summary>
     /// <param name="IsFirst">Whether it has none yet. It then keeps writing one until it stops.</param>
-    public sealed record RewriteLog(bool IsFirst) : AgentCall;
+    public sealed record RewriteAof(bool IsFirst) : AgentCall;
 
     /// <summary>Cuts damaged files off before the damage, after copying them, and lets the server start.</summary>
     /// <param name="Discard">Whether the server starts without any data instead.</param>

@@ -68,7 +68,7 @@ public static class DataRules
     public static IEnumerable<string> MustRewrite(DeclaredServers declared, IEnumerable<RunningServer> servers) =>
         from one in Answered(servers)
         where one.Server is { Restarts: true, Pod.IsEphemeral: false }
-            && (one.Data.IsLogged ? CannotReplay(declared, one) : NeedsFirstAof(declared, one))
+            && (one.Data.WritesAof ? CannotReplay(declared, one) : NeedsFirstAof(declared, one))
         select one.Server.Pod.Name;
 
     private static bool NeedsFirstAof(DeclaredServers declared, Answer answer)
@@ -91,7 +91,7 @@ public static class DataRules
         var isSaved = !server.Pod.IsEphemeral && server.Pod.Server switch
         {
             // Without an append-only file, it writes one first: see MustRewrite.
-            Redis { IsLoading: false } redis => redis.IsSaved || (declared.IsOnVolume && !redis.IsLogged),
+            Redis { IsLoading: false } redis => redis.IsSaved || (declared.IsOnVolume && !redis.WritesAof),
             _ => server.Durability == Durability.Volume,
         };
         return declared.HasReplicas

@@ -14,7 +14,7 @@ public static class FinalSave
     /// <summary>Whether the pod's server depends on a final snapshot that may not be finished in time.</summary>
     public static bool MayBeTooSlow(PodData pod)
     {
-        if (pod.Server is not ServerData.Redis { IsSaved: true, IsLogged: false, IsEmpty: false } server)
+        if (pod.Server is not ServerData.Redis { IsSaved: true, WritesAof: false, IsEmpty: false } server)
             return false;
 
         // The other half is a margin for a busy disk, and for what the server does before it saves.

@@ -35,7 +35,7 @@ public abstract record ServerData
             FormerReplicationId = info.Text("master_replid2"),
             IsLoading = info.IsLoading,
             IsEmpty = !info.Contents.HasData,
-            IsLogged = hasAof,
+            WritesAof = hasAof,
             LastSaveDuration = TimeSpan.FromSeconds(Math.Max(0, saveSeconds)),
             IsSaved = hasAof
                 ? info.Text("aof_last_write_status") == "ok"
@@ -78,7 +78,7 @@ public abstract record ServerData
         public bool IsEmpty { get; init; }
 
         /// <summary>Whether it writes an append-only file.</summary>
-        public bool IsLogged { get; init; }
+        public bool WritesAof { get; init; }
 
         /// <summary>Whether its files have all data once it has stopped: persistence is on, and it works.</summary>
         public bool IsSaved { get; init; }

@@ -10,7 +10,7 @@ public enum Conversion
     None,
 
     /// <summary>The server loads the snapshot, and writes an append-only file.</summary>
-    ToLog,
+    ToAof,
 
     /// <summary>The server loads the append-only file and writes a snapshot. Then the former is deleted.</summary>
     ToSnapshot,

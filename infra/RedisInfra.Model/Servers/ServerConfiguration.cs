@@ -78,7 +78,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
             // The server loads the files that are there.
             State.Conversion switch
             {
-                Conversion.ToLog => "appendonly no",
+                Conversion.ToAof => "appendonly no",
                 Conversion.ToSnapshot => "appendonly yes",
                 _ => "",
             },
@@ -89,7 +89,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 masteruser {PodLayout.ReplicaUser}
                 masterauth {ConfigText.Quote(Access.PeerPassword)}
                 """,
-            Kind == ServerKind.Trial ? "cluster-enabled no" : "",
+            Kind == ServerKind.TestPod ? "cluster-enabled no" : "",
             // A master hands over to this address, which a Service may hide from it.
             Announcement is null ? "" : $"""
                 replica-announce-ip {Announcement.PodIp}
@@ -148,7 +148,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         var plain = Kind == ServerKind.Sentinel ? PodLayout.SentinelPort : PodLayout.ServerPort;
 
         // A member of a cluster would report closed ports to the others, so it converts its files while it serves.
-        var isOpen = Kind == ServerKind.Cluster || (Kind != ServerKind.Trial && State.Conversion == Conversion.None);
+        var isOpen = Kind == ServerKind.Cluster || (Kind != ServerKind.TestPod && State.Conversion == Conversion.None);
         var ports = TlsFiles.ToDictionary(file => file.Directive, file => file.Path);
         if (ports.Count > 0)
         {

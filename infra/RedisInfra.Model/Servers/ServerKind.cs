@@ -7,7 +7,7 @@ public enum ServerKind
     Server,
 
     /// <summary>The empty server in a test pod. No client can connect.</summary>
-    Trial,
+    TestPod,
 
     /// <summary>The master or a replica of a Sentinel set.</summary>
     Member,

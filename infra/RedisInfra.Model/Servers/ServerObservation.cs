@@ -19,8 +19,8 @@ public abstract record ServerObservation
     /// <summary>The server listens, but doesn't answer.</summary>
     /// <param name="For">The time since the first question without an answer.</param>
     /// <param name="IsSaving">Whether it writes a snapshot in the foreground, as it does when it stops.</param>
-    /// <param name="HasLogOpen">Whether it has an append-only file open.</param>
-    public sealed record Silent(TimeSpan For, bool IsSaving, bool HasLogOpen) : ServerObservation;
+    /// <param name="HasAofOpen">Whether it has an append-only file open.</param>
+    public sealed record Unreachable(TimeSpan For, bool IsSaving, bool HasAofOpen) : ServerObservation;
 
     /// <summary>The server answers with an error.</summary>
     public sealed record Refusing(string Error) : ServerObservation;

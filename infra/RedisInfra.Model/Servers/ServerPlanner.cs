@@ -26,7 +26,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
             ServerObservation.Waiting waiting when waiting.Process == state.Process =>
                 new(ServerStep.Start, "the server's configuration is written"),
             ServerObservation.Waiting or ServerObservation.Absent => PlanStart(server, state, check, files(), copy),
-            ServerObservation.Silent unreachable => PlanUnreachable(unreachable, state, copy),
+            ServerObservation.Unreachable unreachable => PlanUnreachable(unreachable, state, copy),
             ServerObservation.Refusing refusing => PlanRefusing(refusing.Error, state),
             ServerObservation.Answering answering => PlanAnswering(answering.Persistence, state, files),
             _ => Wait("the server starts or stops"),
@@ -37,8 +37,8 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
         new(state.Password)
         {
             Process = process,
-            FailedToLoad = HasEndedWhileLoading(state) && (files.HasLog || files.HasSnapshot),
-            IsFromLog = files.HasLog,
+            FailedToLoad = HasEndedWhileLoading(state) && (files.HasAof || files.HasSnapshot),
+            IsFromAof = files.HasAof,
             Conversion = files.ConversionTo(isAofDeclared),
             Certificates = state.Certificates,
         };
@@ -51,20 +51,20 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
         var isWritingAof = info.Number("aof_enabled") == 1 && info.Text("aof_last_write_status") == "ok";
 
         // The first AOF is only complete when its rewrite has succeeded.
-        var isAofComplete = state.IsLogged || (!IsSaving(info) && info.Text("aof_last_bgrewrite_status") == "ok");
-        return state with { HasLoaded = true, FailedToLoad = false, IsLogged = isWritingAof && isAofComplete };
+        var isAofComplete = state.WritesAof || (!IsSaving(info) && info.Text("aof_last_bgrewrite_status") == "ok");
+        return state with { HasLoaded = true, FailedToLoad = false, WritesAof = isWritingAof && isAofComplete };
     }
 
     /// <summary>Whether somebody has switched the AOF off since the server last answered.</summary>
-    public static bool HasEndedLog(ServerState state, InfoText info) =>
-        state is { IsLogged: true, Conversion: Conversion.None } && info.Number("aof_enabled") == 0;
+    public static bool HasDisabledAof(ServerState state, InfoText info) =>
+        state is { WritesAof: true, Conversion: Conversion.None } && info.Number("aof_enabled") == 0;
 
     /// <summary>Reading all files takes time, so it is only done if there is a reason to suspect damage.</summary>
     private static ServerDecision PlanStart(
         ServerObservation server, ServerState state, FileCheck? check, DataFiles files, string? copy)
     {
-        if (files.IsLogOutdated)
-            return new(ServerStep.SetLogAside, "the append-only file was switched off, and the snapshot is newer");
+        if (files.IsAofOutdated)
+            return new(ServerStep.SetAofAside, "the append-only file was switched off, and the snapshot is newer");
         if (files.HasLooseParts && check is null)
             return new(ServerStep.CheckFiles, "the append-only file has no manifest");
         if (HasEndedWhileLoading(state) && check is null)
@@ -84,7 +84,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     private static bool HasEndedWhileLoading(ServerState state) => state is { Process: not null, HasLoaded: false };
 
     /// <summary>One long command looks like a hang, so without the user's consent a kill must lose nothing.</summary>
-    private ServerDecision PlanUnreachable(ServerObservation.Silent server, ServerState state, string? copy)
+    private ServerDecision PlanUnreachable(ServerObservation.Unreachable server, ServerState state, string? copy)
     {
         const string NoAnswer = "the server doesn't answer";
         var timeout = HangTimeout ?? DefaultHangTimeout;
@@ -93,7 +93,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
         if (server.IsSaving || !state.HasLoaded)
             return Wait($"{NoAnswer}, but it isn't killed while it saves or loads its data");
 
-        var isDataSafe = copy is not null || (state.IsLogged && server.HasLogOpen);
+        var isDataSafe = copy is not null || (state.WritesAof && server.HasAofOpen);
         if (HangTimeout is null && !isDataSafe)
             return Wait($"{NoAnswer}, but it isn't killed: without an append-only file, that would lose data");
         return new(ServerStep.Kill, $"the server hasn't answered for {timeout.TotalSeconds} s");
@@ -119,7 +119,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
             return Wait("the server loads its data");
         return state.Conversion switch
         {
-            Conversion.ToLog => ConvertToAof(info, files()),
+            Conversion.ToAof => ConvertToAof(info, files()),
             Conversion.ToSnapshot => ConvertToSnapshot(info, files()),
             _ => new(ServerStep.Serve, "the server answers"),
         };
@@ -128,8 +128,8 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     private static ServerDecision ConvertToAof(InfoText info, DataFiles files)
     {
         if (info.Number("aof_enabled") == 0)
-            return new(ServerStep.EnableLog, "an append-only file is declared, but the data is in a snapshot");
-        if (files.HasLog && !IsSaving(info))
+            return new(ServerStep.EnableAof, "an append-only file is declared, but the data is in a snapshot");
+        if (files.HasAof && !IsSaving(info))
             return new(ServerStep.Open, "the append-only file is complete");
         if (info.Text("aof_last_bgrewrite_status") == "ok")
             return Wait("the server writes its first append-only file");
@@ -142,7 +142,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     private static ServerDecision ConvertToSnapshot(InfoText info, DataFiles files)
     {
         const string Saved = "the snapshot has all data";
-        if (!files.HasLog)
+        if (!files.HasAof)
             return new(ServerStep.Open, Saved);
         if (IsSaving(info))
             return Wait("the server writes its files");
@@ -155,7 +155,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
 
         if (info.Number("rdb_saves") == 0)
             return new(ServerStep.Snapshot, "no append-only file is declared, but the data is in one");
-        return new(info.Number("aof_enabled") == 1 ? ServerStep.DisableLog : ServerStep.DeleteLog, Saved);
+        return new(info.Number("aof_enabled") == 1 ? ServerStep.DisableAof : ServerStep.DeleteAof, Saved);
     }
 
     private static bool IsSaving(InfoText info) => info.Number("rdb_bgsave_in_progress") > 0

@@ -19,10 +19,10 @@ public sealed record ServerState(string Password)
     public bool FailedToLoad { get; init; }
 
     /// <summary>Whether it wrote every change to an append-only file when it last answered.</summary>
-    public bool IsLogged { get; init; }
+    public bool WritesAof { get; init; }
 
     /// <summary>Whether it has started with an append-only file.</summary>
-    public bool IsFromLog { get; init; }
+    public bool IsFromAof { get; init; }
 
     /// <summary>Whether a member has had its set's data since its start.</summary>
     public bool HasJoined { get; init; }

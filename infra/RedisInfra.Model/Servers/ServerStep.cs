@@ -13,7 +13,7 @@ public enum ServerStep
     CheckFiles,
 
     /// <summary>Moves the append-only file away, so that the snapshot is loaded.</summary>
-    SetLogAside,
+    SetAofAside,
 
     /// <summary>Moves damaged files away, so that the server starts empty and copies another one.</summary>
     Discard,
@@ -25,16 +25,16 @@ public enum ServerStep
     Start,
 
     /// <summary>Has the server write an append-only file.</summary>
-    EnableLog,
+    EnableAof,
 
     /// <summary>Has the server write a snapshot.</summary>
     Snapshot,
 
     /// <summary>Has the server close its append-only file.</summary>
-    DisableLog,
+    DisableAof,
 
     /// <summary>Deletes the append-only file.</summary>
-    DeleteLog,
+    DeleteAof,
 
     /// <summary>Ends the conversion of the files, so that the ports open.</summary>
     Open,

@@ -59,7 +59,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         await using var review = await RestartReview.OpenAsync(environment, change.Inputs, either.Token);
         var restart = await review.LookAsync(change.Old, either.Token);
         Refuse(restart.Risks);
-        if (restart.NeedsTrial)
+        if (restart.NeedsTestPod)
         {
             restart = await review.TryAsync(restart, report, either.Token);
             Refuse(restart.Risks);
@@ -69,7 +69,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             await AssignFoldersAsync(change.Urn, folders, restart, either.Token);
         await review.PrepareAsync(restart, either.Token);
 
-        // The trial and the rewrites can take minutes. For a single server this is the last look, because Kubernetes
+        // The test pod and the rewrites can take minutes. For a single server this is the last look, because Kubernetes
         // itself deletes its pod.
         if (restart.Pods.Count > 0)
             Refuse((await review.LookAtDataAsync(change.Old, either.Token)).Risks);

@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Changes;
 /// <summary>The pod template of servers, and the pods with which it is tried. Pure.</summary>
 internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonObject Spec)
 {
-    private const decimal TrialMemory = 128 << 20;
+    private const decimal TestPodMemory = 128 << 20;
     private const int MaxLifetimeSeconds = 900;
 
     /// <summary>The volumes with files that a server reads when it starts. All others have data, or places in it.
@@ -87,7 +87,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     /// A small pod that is ready if the server starts. No Service or workload selects it. It has no sidecars, because
     /// they would take its empty server for a real one.
     /// </summary>
-    public JsonObject AsTrial(string @namespace, string name)
+    public JsonObject AsTestPod(string @namespace, string name)
     {
         var pod = Pod(
             @namespace, name,
@@ -111,7 +111,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         }
 
         var (requests, limits) = (server["resources"]!["requests"]!, server["resources"]!["limits"]!);
-        var memory = $"{Math.Min(TrialMemory, Amount(spec, "limits", "memory"))}";
+        var memory = $"{Math.Min(TestPodMemory, Amount(spec, "limits", "memory"))}";
         (requests["memory"], limits["memory"], requests["cpu"]) = (memory, memory, "10m");
         server["terminationMessagePolicy"] = "FallbackToLogsOnError";
         if (agent is null)
@@ -121,7 +121,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         // ZooKeeper needs the other servers, so only its images are tried. A pod that has ended well counts as ready.
         if (IsRedis)
         {
-            agent["args"] = new JsonArray(ServerKind.Trial.Command());
+            agent["args"] = new JsonArray(ServerKind.TestPod.Command());
         }
         else
         {

@@ -155,7 +155,7 @@ internal sealed class FolderReview(
     {
         var pod = InspectionPod.Create(inputs.Pod, Namespace, member, claims);
         var agent = PodAgent.Of(inputs.Pod.AsPod(Namespace, pod.Name()));
-        var (reply, failure) = await new TrialPod(environment, objects, pods).CallAsync(
+        var (reply, failure) = await new TestPod(environment, objects, pods).CallAsync(
             pod, token => pods.CallAsync(agent, new AgentCall.DescribeFolders(), token), report, cancellationToken);
         return reply?.Folders ?? throw new DiagnosticException(new Diagnostic(
             "RI4835", inputs.Subject, $"{member} would start on an existing volume",

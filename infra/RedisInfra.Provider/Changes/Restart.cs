@@ -28,7 +28,7 @@ internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IRe
     /// another way to pull, or for other modules or additions to the pod; and when the only copy stops for another
     /// redis.conf.
     /// </summary>
-    public bool NeedsTrial => Pods.Any(PodDiagnosis.IsReady) && (HasNewImage || HasNewAgent || HasOtherPull
+    public bool NeedsTestPod => Pods.Any(PodDiagnosis.IsReady) && (HasNewImage || HasNewAgent || HasOtherPull
         || HasOtherModules || (Old is not null && Old.Pod.Additions != Inputs.Pod.Additions)
         || (Inputs is { Pod.IsRedis: true, Servers.HasReplicas: false } && Pods.Any(HasOtherFiles)));
 
@@ -39,8 +39,8 @@ internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IRe
             .Where(maxMemory => maxMemory > Inputs.Servers.MaxMemory).Distinct().Order(),
     ];
 
-    /// <summary>What only a trial can tell; null for nothing.</summary>
-    public string? Open => !NeedsTrial || !Inputs.Pod.IsRedis ? null
+    /// <summary>What only a test pod can tell; null for nothing.</summary>
+    public string? Open => !NeedsTestPod || !Inputs.Pod.IsRedis ? null
         : HasNewImage && Inputs.Servers.Version is null ? "whether the new image can read the data, because its name "
             + "doesn't tell its version"
         : Old?.Modules.Except(Inputs.Modules).Any() is true ? "whether the data needs a module that is removed" : null;

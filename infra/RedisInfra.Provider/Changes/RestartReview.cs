@@ -102,8 +102,8 @@ internal sealed class RestartReview(
     public async Task<Restart> TryAsync(
         Restart restart, Action<string> report, CancellationToken cancellationToken)
     {
-        var (found, failure) = await new TrialPod(environment, objects, pods).RunAsync(
-            inputs.Pod.AsTrial(Namespace, NameFor("trial")), inputs.Pod.IsRedis, report, cancellationToken);
+        var (found, failure) = await new TestPod(environment, objects, pods).RunAsync(
+            inputs.Pod.AsTestPod(Namespace, NameFor("trial")), inputs.Pod.IsRedis, report, cancellationToken);
         if (failure is not null)
         {
             Risk failed = new(RiskKind.Doubt, new(
@@ -130,7 +130,7 @@ internal sealed class RestartReview(
         {
             var pod = await objects.GetAsync(new("v1", "Pod", Namespace, name, ""), cancellationToken)
                 ?? throw new IOException($"{name} is being replaced. Run up again when it is ready");
-            await new LogRewrite(environment.Time, pods, PodAgent.Of(pod)).RunAsync(cancellationToken);
+            await new AofRewrite(environment.Time, pods, PodAgent.Of(pod)).RunAsync(cancellationToken);
         }
     }
 

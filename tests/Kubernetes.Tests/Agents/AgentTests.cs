@@ -32,7 +32,7 @@ public sealed class AgentTests
         (await project.UpAsync()).Succeeded();
 
         await client.HasAllAsync("key", Keys);
-        Assert.Contains("\"decision\":\"enable-log\"", await project.KubectlAsync("logs", Pod, "-c", "agent"));
+        Assert.Contains("\"decision\":\"enable-aof\"", await project.KubectlAsync("logs", Pod, "-c", "agent"));
     }
 
     [LabFact]

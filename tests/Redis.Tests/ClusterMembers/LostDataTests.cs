@@ -249,7 +249,7 @@ public sealed class LostDataTests
     public async Task Member_OnTrial_IsReadyWithoutOthers()
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        await using var pod = new LocalPod { Kind = ServerKind.Trial };
+        await using var pod = new LocalPod { Kind = ServerKind.TestPod };
 
         await pod.CreateAsync(ClusterPods.Config(pod, new(), RedisClusterDefaults.NodeTimeout), deadline.Token);
 

@@ -51,7 +51,7 @@ public sealed class HaProxyTests
         await KeepsConnectionsAsync(set, async () =>
         {
             set.Members.ForEach(member => member.Suspend());
-            set.Agents.ForEach(agent => agent.Say(agent.Report with { Phase = MemberPhase.Silent }));
+            set.Agents.ForEach(agent => agent.Say(agent.Report with { Phase = MemberPhase.Unreachable }));
             var waiting = set.MemberAtAsync(set.WritePort);
             await Task.Delay(s_fault);
             set.Members.ForEach(member => member.Continue());

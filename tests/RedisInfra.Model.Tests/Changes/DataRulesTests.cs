@@ -278,7 +278,7 @@ public sealed class DataRulesTests
             Holdings = holds ?? s_holds,
             IsMaster = isMaster,
             IsSaved = isSaved,
-            IsLogged = true,
+            WritesAof = true,
         });
 
     private static RunningServer With(ServerData data) =>

@@ -17,7 +17,7 @@ public sealed class PodDeletionTests
         ["master that saves slowly"] = s_master with { IsSaved = true, LastSaveDuration = TimeSpan.FromSeconds(20) },
         ["large master"] = s_master with { IsSaved = true, Holdings = new() { Bytes = 2L << 30 } },
         ["large master with an AOF"] =
-            s_master with { IsSaved = true, IsLogged = true, Holdings = new() { Bytes = 2L << 30 } },
+            s_master with { IsSaved = true, WritesAof = true, Holdings = new() { Bytes = 2L << 30 } },
         ["empty master"] = s_master with { ReplicationId = "b", Offset = 500, IsEmpty = true },
         ["unrelated master"] = s_master with { ReplicationId = "b", Offset = 500 },
         ["promoted replica"] = s_master with { ReplicationId = "b", FormerReplicationId = "a" },

@@ -18,8 +18,8 @@ public sealed class ServerPlannerTests
         var planner = new ServerPlanner(declared is { } limit ? TimeSpan.FromSeconds(limit) : null);
 
         var decision = planner.Next(
-            new ServerObservation.Silent(TimeSpan.FromSeconds(seconds), isSaving, HasLogOpen: isLogged),
-            new ServerState("") { HasLoaded = true, IsLogged = true }, null, () => throw new IOException());
+            new ServerObservation.Unreachable(TimeSpan.FromSeconds(seconds), isSaving, HasAofOpen: isLogged),
+            new ServerState("") { HasLoaded = true, WritesAof = true }, null, () => throw new IOException());
 
         Assert.Equal((step, false), (decision.Step, decision.IsReady));
     }

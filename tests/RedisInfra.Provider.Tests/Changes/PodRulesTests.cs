@@ -68,9 +68,9 @@ public sealed class PodRulesTests
     }
 
     [Fact]
-    public void AsTrial_PodOfAServer_HasNeitherItsDataNorItsClients()
+    public void AsTestPod_PodOfAServer_HasNeitherItsDataNorItsClients()
     {
-        var trial = Declared("4Gi").AsTrial("prod", "q-trial");
+        var trial = Declared("4Gi").AsTestPod("prod", "q-trial");
 
         Assert.Equal("q-trial", (string?)trial["metadata"]!["labels"]!["app.kubernetes.io/instance"]);
         Assert.Equal(
@@ -80,7 +80,7 @@ public sealed class PodRulesTests
     }
 
     [Fact]
-    public void AsTrial_PodWithAdditions_TriesAllButSidecars()
+    public void AsTestPod_PodWithAdditions_TriesAllButSidecars()
     {
         var declared = Declared("4Gi", """
             "initContainers": [ { "name": "fetch" }, { "name": "tunnel", "restartPolicy": "Always" },
@@ -89,7 +89,7 @@ public sealed class PodRulesTests
         declared.Spec["containers"]!.AsArray().Add(Json("""{ "name": "logs" }"""));
         declared.Spec["volumes"]!.AsArray().Add(Json("""{ "name": "more", "secret": {} }"""));
 
-        var spec = declared.AsTrial("prod", "q-trial")["spec"]!;
+        var spec = declared.AsTestPod("prod", "q-trial")["spec"]!;
 
         Assert.Equal(["fetch", "agent"], Names(spec["initContainers"]));
         Assert.Equal(["redis"], Names(spec["containers"]));
@@ -100,14 +100,14 @@ public sealed class PodRulesTests
     }
 
     [Fact]
-    public void AsTrial_AgentWithHooks_KeepsOnlyTheHookThatTheServerNeedsToStart()
+    public void AsTestPod_AgentWithHooks_KeepsOnlyTheHookThatTheServerNeedsToStart()
     {
         var declared = Declared("4Gi", """
             "initContainers": [ { "name": "agent", "command": [ "redisinfra-agent.dll" ],
               "lifecycle": { "postStart": {}, "preStop": {} } } ],
             """);
 
-        var agent = declared.AsTrial("prod", "q-trial")["spec"]!["initContainers"]![0]!;
+        var agent = declared.AsTestPod("prod", "q-trial")["spec"]!["initContainers"]![0]!;
 
         Assert.Equal("""{"postStart":{}}""", agent["lifecycle"]!.ToJsonString());
     }

@@ -13,7 +13,7 @@ public sealed class RestartTests
     [InlineData("cache-agent-new", OldRuntime, true)]
     [InlineData(OldAgent, "runtime:11", true)]
     public void NeedsTrial_AgentOrItsImageNeverRanHere_IsTrue(string agent, string runtime, bool expected) =>
-        Assert.Equal(expected, RestartTo(agent, runtime, Pod(OldAgent, OldRuntime, isReady: true)).NeedsTrial);
+        Assert.Equal(expected, RestartTo(agent, runtime, Pod(OldAgent, OldRuntime, isReady: true)).NeedsTestPod);
 
     [Fact]
     public void NeedsTrial_NewAgentHasOnlyCrashedSoFar_IsTrue()
@@ -22,7 +22,7 @@ public sealed class RestartTests
 
         var restart = RestartTo("cache-agent-new", OldRuntime, crashed, Pod(OldAgent, OldRuntime, isReady: true));
 
-        Assert.True(restart.NeedsTrial);
+        Assert.True(restart.NeedsTestPod);
     }
 
     private static Restart RestartTo(string agent, string runtime, params JsonObject[] pods)

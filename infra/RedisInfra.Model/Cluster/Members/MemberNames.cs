@@ -6,9 +6,9 @@ namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>The DNS names of the pods of a cluster, as one of them sees them.</summary>
 /// <param name="Host">Its own name.</param>
-/// <param name="Mates">The other declared members of its shard.</param>
+/// <param name="ShardPeers">The other declared members of its shard.</param>
 /// <param name="Others">The declared members of other shards.</param>
-public sealed record MemberNames(string Host, IReadOnlyList<string> Mates, IReadOnlyList<string> Others)
+public sealed record MemberNames(string Host, IReadOnlyList<string> ShardPeers, IReadOnlyList<string> Others)
 {
     /// <summary>What follows the name of a pod in its DNS name, with the first dot.</summary>
     public string Domain { get; init; } = "";

@@ -6,6 +6,6 @@ namespace RedisInfra.Model.Cluster.Members;
 /// <param name="Replica">The host of the replica that is told to take over; else null.</param>
 public sealed record NodeDecision(NodeStep Step, string Reason, string? Replica = null)
 {
-    /// <summary>What <see cref="NodeStep.Recall"/> writes.</summary>
+    /// <summary>What <see cref="NodeStep.RecoverIdentity"/> writes.</summary>
     public NodeTable? Nodes { get; init; }
 }

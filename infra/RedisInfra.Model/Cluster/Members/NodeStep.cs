@@ -10,16 +10,16 @@ public enum NodeStep
     Start,
 
     /// <summary>Writes nodes.conf from what another member knows.</summary>
-    Recall,
+    RecoverIdentity,
 
-    /// <summary>Has a replica take over from its running master, which pauses writes until it has them all.</summary>
-    HandOver,
+    /// <summary>CLUSTER FAILOVER: the running master pauses writes until the replica has them all.</summary>
+    SwitchOver,
 
-    /// <summary>Has a replica ask the other masters for their votes, without its master.</summary>
+    /// <summary>CLUSTER FAILOVER FORCE: a replica asks the other masters for votes, without its master.</summary>
     Elect,
 
-    /// <summary>Makes a replica the master without an election.</summary>
-    TakeOver,
+    /// <summary>CLUSTER FAILOVER TAKEOVER: a replica becomes the master without an election.</summary>
+    ForcePromotion,
 
     /// <summary>Lets the server stop.</summary>
     Stop,

@@ -15,7 +15,7 @@ public sealed record NodeTable(IReadOnlyList<NodeRecord> Lines, long CurrentEpoc
     public bool IsMember => Self is not null && Lines.Count > 1;
 
     /// <summary>The master and the replicas of its shard, without itself.</summary>
-    public IEnumerable<NodeRecord> Mates => (Self?.Master ?? Self?.Id) is { } master
+    public IEnumerable<NodeRecord> ShardPeers => (Self?.Master ?? Self?.Id) is { } master
         ? Lines.Where(line => !line.IsMyself && (line.Id == master || line.Master == master)) : [];
 
     /// <summary>Reads CLUSTER NODES or nodes.conf, which is empty if the member has never run.</summary>

@@ -26,7 +26,7 @@ public abstract record SavedData
     /// <summary>An append-only file. It may have acknowledged writes that no replica has.</summary>
     /// <param name="Bytes">The size of all its parts.</param>
     /// <param name="BaseBytes">The size of its first part.</param>
-    public sealed record Log(long Bytes, long BaseBytes = 0) : SavedData;
+    public sealed record Aof(long Bytes, long BaseBytes = 0) : SavedData;
 
     /// <summary>Files that can't be loaded.</summary>
     public sealed record Damaged : SavedData;

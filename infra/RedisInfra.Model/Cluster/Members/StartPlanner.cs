@@ -17,17 +17,17 @@ public static class StartPlanner
     private static readonly TimeSpan s_voteTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>After this time, an order to a replica can't lead to a promotion any more.</summary>
-    private static readonly TimeSpan s_orderTimeout = NodeOrder.Lasts + s_voteTimeout;
+    private static readonly TimeSpan s_orderTimeout = NodeOrder.Timeout + s_voteTimeout;
 
     /// <summary>The members whose answers <see cref="Next"/> needs.</summary>
-    public static IReadOnlyList<string> Hosts(StartTurn input) => input switch
+    public static IReadOnlyList<string> Hosts(StartInput input) => input switch
     {
         // The member also queries itself, because the others will only find it if its name leads to this pod.
         { Known.IsMember: false, Saved: SavedData.None } =>
-            [input.Names.Host, .. input.Names.Mates, .. SomeOthers(input)],
+            [input.Names.Host, .. input.Names.ShardPeers, .. SomeOthers(input)],
         { Known.Self.HasSlots: true, Saved.IsEmpty: true, IsElectionOver: true } =>
             [.. input.Shard, .. SomeOthers(input)],
-        { Saved: SavedData.Log, Mark: null } => [],
+        { Saved: SavedData.Aof, LastPosition: null } => [],
         { Known.Self.HasSlots: true } or { Saved: SavedData.None or SavedData.Damaged } => input.Shard,
         _ => [],
     };
@@ -35,7 +35,7 @@ public static class StartPlanner
     /// <summary>The next step.</summary>
     /// <param name="input">What the agent knows.</param>
     /// <param name="answers">The reports of the hosts that have answered.</param>
-    public static NodeDecision Next(StartTurn input, Answers answers) => input switch
+    public static NodeDecision Next(StartInput input, Answers answers) => input switch
     {
         { Known.IsMember: false, Saved: SavedData.None } => PlanMemberWithoutDisk(input.Names, answers),
         { Known: { IsMember: true, Self: { HasSlots: true } self } } =>
@@ -52,7 +52,7 @@ public static class StartPlanner
             if (report is not { HasData: true, Nodes.Self: { HasSlots: true } master })
                 continue;
             var hasLaterClaim = known.Self is not { HasSlots: true } self || master.ConfigEpoch > self.ConfigEpoch;
-            if (hasLaterClaim && known.Mates.Any(peer => peer.Id == master.Id))
+            if (hasLaterClaim && known.ShardPeers.Any(peer => peer.Id == master.Id))
                 return host;
         }
 
@@ -60,7 +60,7 @@ public static class StartPlanner
     }
 
     /// <summary>Members of other shards. Each round takes the next few.</summary>
-    private static string[] SomeOthers(StartTurn input)
+    private static string[] SomeOthers(StartInput input)
     {
         var groups = input.Names.Others.Chunk(MaxOthersPerRound).ToList();
         return groups.Count == 0 ? [] : groups[input.Round % groups.Count];
@@ -81,12 +81,12 @@ public static class StartPlanner
             var identities = nodes.Lines.Where(line => !line.IsMyself && names.Of(line) == names.Host);
             if (identities.MaxBy(line => line.PongReceivedMs) is not { } self)
                 continue;
-            var master = nodes.Lines.LastOrDefault(line => line.HasSlots && names.Mates.Contains(names.Of(line)));
+            var master = nodes.Lines.LastOrDefault(line => line.HasSlots && names.ShardPeers.Contains(names.Of(line)));
             var reason = $"this member has lost its disk: {host} knows it as {self.Id}";
             return RecoverIdentity(nodes.For(self, master), reason);
         }
 
-        var unreachable = names.Mates.Prepend(names.Host)
+        var unreachable = names.ShardPeers.Prepend(names.Host)
             .Where(host => answers.GetValueOrDefault(host) is not ({ IsNew: true } or { Nodes: not null })).ToList();
         return unreachable.Count == 0
             ? new(NodeStep.Start, "this member is new")
@@ -108,7 +108,7 @@ public static class StartPlanner
     /// An empty replica may have its nodes.conf from a member that has missed this replica's election. The others would
     /// then tell it that it is the master. The wait has no limit, because without its master it has nothing to do.
     /// </summary>
-    private static NodeDecision PlanEmptyReplica(StartTurn input, NodeRecord self, Answers answers)
+    private static NodeDecision PlanEmptyReplica(StartInput input, NodeRecord self, Answers answers)
     {
         var epoch = input.Known.Find(self.Master)?.ConfigEpoch ?? 0;
         foreach (var (host, report) in answers)
@@ -117,17 +117,17 @@ public static class StartPlanner
                 return RecoverIdentity(report.Nodes.For(elected, null), $"{host} has it as master");
         }
 
-        var unreachable = input.Mates.Where(peer => AnswerOf(input.Names, peer, answers) is null)
+        var unreachable = input.ShardPeers.Where(peer => AnswerOf(input.Names, peer, answers) is null)
             .Select(input.Names.Of).ToList();
         var hasMasterAnswered = TablesOf(answers).Any(nodes => nodes.Self is { HasSlots: true } master
-            && master.ConfigEpoch >= epoch && input.Mates.Any(peer => peer.Id == master.Id));
+            && master.ConfigEpoch >= epoch && input.ShardPeers.Any(peer => peer.Id == master.Id));
         return unreachable.Count == 0 || hasMasterAnswered
             ? new(NodeStep.Start, "it has no data, and copies its master")
             : Wait($"this replica has no data. No answer from {string.Join(' ', unreachable)}");
     }
 
     /// <summary>Null unless another member of this former master's shard has its slots now.</summary>
-    private static NodeDecision? FollowSuccessor(StartTurn input, NodeRecord self, Answers answers)
+    private static NodeDecision? FollowSuccessor(StartInput input, NodeRecord self, Answers answers)
     {
         // An empty master whose election nobody knows must give up its claim, although its epoch is higher. Otherwise
         // the previous master would learn of that election, and copy the empty member.
@@ -152,9 +152,9 @@ public static class StartPlanner
     }
 
     /// <summary>A master only starts if no replica has more data. Otherwise that replica is promoted first.</summary>
-    private static NodeDecision PlanMaster(StartTurn input, NodeRecord self, Answers answers)
+    private static NodeDecision PlanMaster(StartInput input, NodeRecord self, Answers answers)
     {
-        var unreachable = input.Mates.Where(peer => IsUnaccountedFor(input.Names, self, peer, answers))
+        var unreachable = input.ShardPeers.Where(peer => IsUnaccountedFor(input.Names, self, peer, answers))
             .Select(input.Names.Of).ToList();
         var (best, bestReport) = answers.Where(answer => answer.Value.Follows(self) && IsBetter(input, answer.Value))
             .OrderByDescending(answer => answer.Value.Offset)
@@ -190,22 +190,22 @@ public static class StartPlanner
         replica is { IsLinkUp: false, Declines: false, HasDiskError: false }
         && !master.HasOpenSlots && master.Slots.Equals(replica.Nodes!.Find(master.Id)?.Slots);
 
-    private static NodeDecision Promote(StartTurn input, string replica)
+    private static NodeDecision Promote(StartInput input, string replica)
     {
         if (input.Order is { } order && order.Age < (order.Replica == replica ? s_voteTimeout : s_orderTimeout))
             return Wait($"{order.Replica} may still take over");
         if (input.Order is null && !input.IsElectionOver)
             return new(NodeStep.Elect, $"the master has ended, and {replica} has the most data", replica);
-        return new(NodeStep.TakeOver, $"no replica was elected, so {replica} takes over now", replica);
+        return new(NodeStep.ForcePromotion, $"no replica was elected, so {replica} takes over now", replica);
     }
 
     /// <summary>Whether the shard loses less, or nothing, if this replica becomes its master.</summary>
-    private static bool IsBetter(StartTurn input, NodeReport replica) => input.Saved switch
+    private static bool IsBetter(StartInput input, NodeReport replica) => input.Saved switch
     {
         { IsEmpty: true } => replica.HasData,
         SavedData.Snapshot snapshot => replica.HasData && IsAhead(replica, snapshot, input.ReplicationId),
-        SavedData.Log aof => input.Mark?.IsReachedBy(replica, aof) is true,
-        _ => input.Mark?.IsReachedBy(replica) is true,
+        SavedData.Aof aof => input.LastPosition?.IsReachedBy(replica, aof) is true,
+        _ => input.LastPosition?.IsReachedBy(replica) is true,
     };
 
     private static bool IsAhead(NodeReport replica, SavedData.Snapshot snapshot, string? lastReplicationId)
@@ -227,7 +227,7 @@ public static class StartPlanner
         if (report.Nodes?.Self is { } author && author.Id != peer.Id)
         {
             // For a while, a name may lead to the pod of another member.
-            var isDeclared = names.Mates.Concat(names.Others).Contains(names.Of(author));
+            var isDeclared = names.ShardPeers.Concat(names.Others).Contains(names.Of(author));
             return isDeclared && names.Of(author) != names.Of(peer);
         }
 
@@ -244,7 +244,7 @@ public static class StartPlanner
         answers.Values.Select(report => report.Nodes).OfType<NodeTable>();
 
     private static NodeDecision RecoverIdentity(NodeTable nodes, string reason) =>
-        new(NodeStep.Recall, reason) { Nodes = nodes };
+        new(NodeStep.RecoverIdentity, reason) { Nodes = nodes };
 
     private static NodeDecision Wait(string reason) => new(NodeStep.Wait, reason);
 }

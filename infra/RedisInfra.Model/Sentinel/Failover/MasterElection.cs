@@ -13,7 +13,7 @@ public static class MasterElection
         + $"may have newer data. {DestructiveAdvice.DeleteVolume("that member", Evidence.None)}";
 
     /// <summary>The next step of a replica.</summary>
-    public static MemberDecision Next(MemberTurn input)
+    public static MemberDecision Next(MemberInput input)
     {
         var self = input.Self;
         var set = input.Set;
@@ -24,7 +24,7 @@ public static class MasterElection
         var best = running.MaxBy(member => Rank(member, set))!;
         if (best.Host != self.Host)
             return Hold($"no master answers, and {best.Host} has the newest data of those that do");
-        if (self.IsLeaving || input.Others.Any(member => member.IsCandidate || member.IsHandingOver))
+        if (self.IsLeaving || input.Others.Any(member => member.IsCandidate || member.IsSwitchingOver))
             return Hold("no master answers, and another member is about to become it");
 
         // Sentinels whose votes are split take 10 seconds to give up, which is too long after a certain crash. If a
@@ -35,12 +35,12 @@ public static class MasterElection
         // A candidate announces itself, and then queries its peers again. So of two candidates that hear each other, at
         // least one gives up.
         var decision = PlanCampaign(input);
-        var isConfirmed = decision.Step == MemberStep.Stand && decision == input.Last;
+        var isConfirmed = decision.Step == MemberStep.Campaign && decision == input.Last;
         return isConfirmed ? decision with { Step = MemberStep.Promote, Term = input.NextTerm } : decision;
     }
 
     /// <summary>Whether the member with the newest known data may campaign, although others may be missing.</summary>
-    private static MemberDecision PlanCampaign(MemberTurn input)
+    private static MemberDecision PlanCampaign(MemberInput input)
     {
         var self = input.Self;
         var set = input.Set;
@@ -59,7 +59,7 @@ public static class MasterElection
             return Hold($"{named.Master} doesn't answer, but a Sentinel considers it up");
 
         // Only an AOF has all of a master's writes. Its snapshot may be older than the data of a replica.
-        var hasAllWrites = set.Latest.Master == self.Host && self.IsFromLog;
+        var hasAllWrites = set.Latest.Master == self.Host && self.IsFromAof;
         var supporters = set.Sentinels.Count(sentinel => sentinel.Term.Master == self.Host);
         if (hasAllWrites && IsMajority(supporters, set.DeclaredSentinels))
             return input.After(10, s_missing, Campaign("the Sentinels haven't replaced it"));
@@ -90,7 +90,7 @@ public static class MasterElection
 
     /// <summary>Whether nobody can say what this member's server is doing.</summary>
     private static bool MayBeMaster(string host, SentinelObservation set) =>
-        !set.Members.Any(member => member.Host == host && member.Phase != MemberPhase.Silent);
+        !set.Members.Any(member => member.Host == host && member.Phase != MemberPhase.Unreachable);
 
     /// <summary>Higher for newer data. The parts are compared in their order.</summary>
     private static (Contents Contents, long Term, bool HasAllWrites, long Offset, bool IsPromotable, int Order) Rank(
@@ -98,7 +98,7 @@ public static class MasterElection
     {
         // The AOF of a master has all writes of its term, but no offset. Its agent may not have recorded the term for
         // which the Sentinels have promoted it.
-        var hasAof = member is { IsFromLog: true, Contents: Contents.Keys };
+        var hasAof = member is { IsFromAof: true, Contents: Contents.Keys };
         var isRestartedMaster = hasAof && !member.HasJoined && set.Named.Master == member.Host;
         var term = isRestartedMaster ? Term.Latest([member.Term, set.Named]) : member.Term;
         var hasAllWrites = hasAof && term.Master == member.Host;
@@ -108,5 +108,5 @@ public static class MasterElection
 
     private static bool IsMajority(int count, IReadOnlyList<string> all) => 2 * count > all.Count;
 
-    private static MemberDecision Campaign(string reason) => new(MemberStep.Stand, reason);
+    private static MemberDecision Campaign(string reason) => new(MemberStep.Campaign, reason);
 }

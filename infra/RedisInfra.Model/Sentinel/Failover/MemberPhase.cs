@@ -3,15 +3,15 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// <summary>What an agent knows about its member's server.</summary>
 public enum MemberPhase
 {
-    /// <summary>It doesn't answer, so it may be a master.</summary>
-    Silent,
+    /// <summary>The server doesn't answer, so it may be a master.</summary>
+    Unreachable,
 
     /// <summary>No server runs. The next one starts as a replica.</summary>
     Stopped,
 
-    /// <summary>It loads or converts its data, as a replica.</summary>
+    /// <summary>The server loads or converts its data, as a replica.</summary>
     Loading,
 
-    /// <summary>It answers.</summary>
+    /// <summary>The server answers.</summary>
     Running,
 }

@@ -9,15 +9,15 @@ namespace RedisInfra.Model.Sentinel.Failover;
 public static class MemberPlanner
 {
     /// <summary>The time for which a switchover pauses writes, if the replica doesn't catch up.</summary>
-    public static readonly TimeSpan CatchUp = TimeSpan.FromSeconds(3);
+    public static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>The time after which a pod stops even without <see cref="MemberStep.Stop"/>.</summary>
-    public static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(25);
+    public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(25);
 
     /// <summary>Whether nothing can be wrong with a member, so that its peers needn't be queried often.</summary>
     public static bool IsSettled(MemberReport self, int members, int port)
     {
-        if (self is not { Phase: MemberPhase.Running, HasJoined: true, IsLeaving: false, IsHandingOver: false })
+        if (self is not { Phase: MemberPhase.Running, HasJoined: true, IsLeaving: false, IsSwitchingOver: false })
             return false;
         var isTermCurrent =
             self.Term.ReplicationId == self.ReplicationId && self.Term.Master == (self.Upstream ?? self.Host);
@@ -32,14 +32,14 @@ public static class MemberPlanner
 
     /// <summary>Whether this replica's master has paused writes, and waits for a replica to confirm them.</summary>
     public static bool IsAwaited(MemberReport self, SentinelObservation set) =>
-        self.IsLinkUp && set.Running.Any(member => member.IsHandingOver && member.Host == self.Upstream);
+        self.IsLinkUp && set.Running.Any(member => member.IsSwitchingOver && member.Host == self.Upstream);
 
     /// <summary>The next step of a member whose server is running.</summary>
-    public static MemberDecision Next(MemberTurn input)
+    public static MemberDecision Next(MemberInput input)
     {
         var self = input.Self;
-        if (self.IsHandingOver)
-            return input.After(5, "it hands over", new(MemberStep.AbortHandover, "the replica doesn't take over"));
+        if (self.IsSwitchingOver)
+            return input.After(5, "it hands over", new(MemberStep.AbortSwitchover, "the replica doesn't take over"));
         if (self is { IsLeaving: true, IsPromotable: true })
             return new(MemberStep.Decline, "its pod stops");
 
@@ -54,7 +54,7 @@ public static class MemberPlanner
         return input.After(haveAllAnswered ? 1 : 5, "its pod stops", new(MemberStep.Stop, "no other member needs it"));
     }
 
-    private static MemberDecision PlanRole(MemberTurn input)
+    private static MemberDecision PlanRole(MemberInput input)
     {
         var self = input.Self;
         var latestMaster = input.Set.Latest.Master;
@@ -68,7 +68,7 @@ public static class MemberPlanner
     }
 
     /// <summary>Whether some member stays, and this member is the master or is still taken for the master.</summary>
-    private static bool IsNeeded(MemberTurn input)
+    private static bool IsNeeded(MemberInput input)
     {
         var self = input.Self;
         var countsAsMaster = self.IsMaster
@@ -78,7 +78,7 @@ public static class MemberPlanner
         return countsAsMaster && input.Set.Members.Any(member => !member.IsLeaving);
     }
 
-    private static MemberDecision PlanMaster(MemberTurn input)
+    private static MemberDecision PlanMaster(MemberInput input)
     {
         var self = input.Self;
         var term = input.Set.Latest with { ReplicationId = self.ReplicationId! };
@@ -99,7 +99,7 @@ public static class MemberPlanner
         return new(MemberStep.Stay, "it is the master");
     }
 
-    private static MemberDecision PlanSwitchover(MemberTurn input, string cause)
+    private static MemberDecision PlanSwitchover(MemberInput input, string cause)
     {
         var successor = input.Others
             .Where(replica => replica is { IsLinkUp: true, IsPromotable: true, IsLeaving: false, HasDiskError: false })
@@ -109,18 +109,18 @@ public static class MemberPlanner
             return Hold($"{cause}, but no replica can take over");
         if (input.Set.IsPromoting)
             return Hold($"{cause}, and the Sentinels promote a replica");
-        return new(MemberStep.HandOver, $"{cause}, so {successor.Host} takes over") { Other = successor.Host };
+        return new(MemberStep.SwitchOver, $"{cause}, so {successor.Host} takes over") { Other = successor.Host };
     }
 
     /// <summary>A master without a term: a switchover, a Sentinel or a person has just promoted it.</summary>
-    private static MemberDecision PlanPromoted(MemberTurn input)
+    private static MemberDecision PlanPromoted(MemberInput input)
     {
         const string Unnamed = "it was promoted, but the Sentinels don't name it yet";
         var self = input.Self;
         var set = input.Set;
         var latest = set.Latest;
         var isFollowedByOldMaster = input.Others
-            .Any(member => member.Host == latest.Master && member.Upstream == self.Host && !member.IsHandingOver);
+            .Any(member => member.Host == latest.Master && member.Upstream == self.Host && !member.IsSwitchingOver);
         if (isFollowedByOldMaster)
         {
             var hasMissedTerm = latest.IsAfter(self.Term);
@@ -140,7 +140,7 @@ public static class MemberPlanner
         return input.After(15, Unnamed, new(MemberStep.Detach, "it has no keys, and a member that is away may have"));
     }
 
-    private static MemberDecision PlanReplica(MemberTurn input)
+    private static MemberDecision PlanReplica(MemberInput input)
     {
         var self = input.Self;
         var master = input.Set.Master;
@@ -162,7 +162,7 @@ public static class MemberPlanner
         return MasterElection.Next(input);
     }
 
-    private static MemberDecision PlanFollowing(MemberTurn input, MemberReport master)
+    private static MemberDecision PlanFollowing(MemberInput input, MemberReport master)
     {
         var self = input.Self;
         var isFollowing = self.Upstream == master.Host && self.UpstreamPort == input.Port;
@@ -197,7 +197,7 @@ public static class MemberPlanner
     /// Sentinels ask a master for its role every 10 seconds. Until then they may consider a new master down, and would
     /// replace it, while it takes writes, with the first replica that they are allowed to promote.
     /// </summary>
-    private static MemberDecision Join(MemberTurn input, string reason)
+    private static MemberDecision Join(MemberInput input, string reason)
     {
         var join = new MemberDecision(MemberStep.Join, reason);
         var isMasterDoubted = input.Set.Sentinels
@@ -218,5 +218,5 @@ public static class MemberPlanner
         new(MemberStep.Follow, $"it copies {host}: {reason}") { Other = host };
 
     private static MemberDecision RecordTerm(Term term, string reason) =>
-        new(MemberStep.NoteTerm, $"{reason}, in term {term.Number}") { Term = term };
+        new(MemberStep.RecordTerm, $"{reason}, in term {term.Number}") { Term = term };
 }

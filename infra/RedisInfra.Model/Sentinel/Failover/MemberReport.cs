@@ -27,7 +27,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     public bool IsLinkUp { get; init; }
 
     /// <summary>Whether its command FAILOVER is at work. Writes wait meanwhile.</summary>
-    public bool IsHandingOver { get; init; }
+    public bool IsSwitchingOver { get; init; }
 
     /// <summary>What it holds.</summary>
     public Contents Contents { get; init; }
@@ -57,7 +57,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     public bool HasDiskError { get; init; }
 
     /// <summary>Whether it has loaded an append-only file at its start.</summary>
-    public bool IsFromLog { get; init; }
+    public bool IsFromAof { get; init; }
 
     /// <summary>Whether it has had the set's data since its start. Only then may Sentinels change its role.</summary>
     public bool HasJoined { get; init; }
@@ -78,7 +78,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             Upstream = info.Text("role") == "master" ? null : info.Text("master_host"),
             UpstreamPort = (int)info.Number("master_port"),
             IsLinkUp = info.Text("master_link_status") == "up",
-            IsHandingOver = info.Text("master_failover_state") is not ("no-failover" or ""),
+            IsSwitchingOver = info.Text("master_failover_state") is not ("no-failover" or ""),
             Contents = Rank(info.Contents),
             ReplicationId = info.Text("master_replid"),
             Offset = info.Number("master_repl_offset"),

@@ -31,7 +31,7 @@ public sealed record ProxyCheck(bool IsForMaster, string Host, long KnownTerm)
     /// <summary>The status code of the answer.</summary>
     public int AnswerOf(MemberReport member) => member switch
     {
-        _ when member.Host != Host || member.Phase == MemberPhase.Silent || member.IsHandingOver => No,
+        _ when member.Host != Host || member.Phase == MemberPhase.Unreachable || member.IsSwitchingOver => No,
         { Phase: MemberPhase.Running, IsMaster: true } =>
             IsForMaster && member.Term.Master == Host && member.Term.Number > KnownTerm ? Yes : No,
         _ when IsForMaster => No,

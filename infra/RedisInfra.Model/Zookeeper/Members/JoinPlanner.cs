@@ -18,20 +18,20 @@ public static class JoinPlanner
     private const int CounterBits = 32;
 
     /// <summary>The decision.</summary>
-    public static JoinDecision Next(JoinTurn turn)
+    public static JoinDecision Next(JoinInput input)
     {
         // Only a server that has a leader lists the others.
-        var serving = turn.Configurations.Where(answer => Ids(answer).Count > 0).MaxBy(VersionOf);
-        var decision = serving is null ? WithoutLeader(turn) : Join(turn, serving);
-        var acceptsTls = turn.Configurations.All(
+        var serving = input.Configurations.Where(answer => Ids(answer).Count > 0).MaxBy(VersionOf);
+        var decision = serving is null ? WithoutLeader(input) : Join(input, serving);
+        var acceptsTls = input.Configurations.All(
             answer => Lines(answer, "secureClientPort=") is [not "secureClientPort=-1"]);
         return decision with { MayUseTls = acceptsTls };
     }
 
-    private static JoinDecision Join(JoinTurn turn, string serving)
+    private static JoinDecision Join(JoinInput input, string serving)
     {
-        var own = turn.Own;
-        if (own.HasData && (own.Version > VersionOf(serving) || own.Epoch > LeaderEpoch(turn)))
+        var own = input.Own;
+        if (own.HasData && (own.Version > VersionOf(serving) || own.Epoch > LeaderEpoch(input)))
             return Ahead();
 
         var members = Ids(serving);
@@ -41,7 +41,7 @@ public static class JoinPlanner
             // A leader only compares zxids, so it could take the data of another ensemble for a part of its own.
             return Start("it joins the running ensemble, and copies its data") with
             {
-                Servers = list + LineOf(turn, "observer"),
+                Servers = list + LineOf(input, "observer"),
                 SetsDataAside = own.HasData,
             };
         }
@@ -51,35 +51,35 @@ public static class JoinPlanner
         return Start("it returns to the running ensemble, and copies its list of servers") with { Servers = list };
     }
 
-    private static JoinDecision WithoutLeader(JoinTurn turn)
+    private static JoinDecision WithoutLeader(JoinInput input)
     {
-        var own = turn.Own;
+        var own = input.Own;
         // It would win the election that the others are holding.
-        if (turn.WasAhead)
+        if (input.WasAhead)
             return Ahead();
         if (!own.HasData)
-            return Found(turn);
+            return Found(input);
 
-        var isFormed = turn.FormedSize > 0;
-        var isJoining = isFormed && own.Id > turn.FormedSize;
+        var isFormed = input.FormedSize > 0;
+        var isJoining = isFormed && own.Id > input.FormedSize;
         if (isJoining || !Ids(own.Servers).Contains(own.Id))
             return Wait($"server {own.Id} has no vote yet: it waits for the other servers to elect a leader");
-        if (isFormed && Voters(own).IsSupersetOf(Enumerable.Range(1, turn.FormedSize)))
+        if (isFormed && Voters(own).IsSupersetOf(Enumerable.Range(1, input.FormedSize)))
             return Start("its volume has the list of servers");
-        return Reunite(turn);
+        return Reunite(input);
     }
 
-    private static JoinDecision Found(JoinTurn turn)
+    private static JoinDecision Found(JoinInput input)
     {
-        if (turn.Own.Id != 1 || turn.FormedSize > 0)
-            return Wait($"server {turn.Own.Id} has no data: it waits for the other servers");
-        if (turn.Peers.FirstOrDefault(peer => peer.HasData) is { } holder)
+        if (input.Own.Id != 1 || input.FormedSize > 0)
+            return Wait($"server {input.Own.Id} has no data: it waits for the other servers");
+        if (input.Peers.FirstOrDefault(peer => peer.HasData) is { } holder)
             return Wait($"server {holder.Id} has data, so no new ensemble is started. If it stays so, see {Guide}");
-        if (Unreachable(turn) is [_, ..] missing)
+        if (Unreachable(input) is [_, ..] missing)
             return Wait($"a new ensemble only starts when all servers are known to be empty. {NoAnswer(missing)}");
         return Start("all servers are empty, so it starts a new ensemble") with
         {
-            Servers = LineOf(turn, "participant"),
+            Servers = LineOf(input, "participant"),
             VotesEmpty = true,
         };
     }
@@ -88,13 +88,13 @@ public static class JoinPlanner
     /// Decides for a server whose list may be from another time than those of the others, as after a destroy. Two
     /// lists can each have a majority of their own, so all lists are compared first.
     /// </summary>
-    private static JoinDecision Reunite(JoinTurn turn)
+    private static JoinDecision Reunite(JoinInput input)
     {
-        var own = turn.Own;
-        if (Unreachable(turn) is [_, ..] missing)
+        var own = input.Own;
+        if (Unreachable(input) is [_, ..] missing)
             return Wait($"it compares its files with those of all other servers first. {NoAnswer(missing)}");
 
-        var voters = turn.Peers.Append(own).Where(server => server.HasData && Votes(server)).ToList();
+        var voters = input.Peers.Append(own).Where(server => server.HasData && Votes(server)).ToList();
         foreach (var older in voters.OrderBy(server => server.Id))
         {
             if (voters.Find(server => Contradicts(server, older)) is { } newer)
@@ -115,8 +115,8 @@ public static class JoinPlanner
         newer.Version > older.Version && !Voters(older).Contains(newer.Id)
         && Voters(newer).Except(Voters(older)).Count() > 1;
 
-    private static List<int> Unreachable(JoinTurn turn) =>
-        [.. Enumerable.Range(1, turn.Declared).Except(turn.Peers.Append(turn.Own).Select(server => server.Id))];
+    private static List<int> Unreachable(JoinInput input) =>
+        [.. Enumerable.Range(1, input.Declared).Except(input.Peers.Append(input.Own).Select(server => server.Id))];
 
     private static string NoAnswer(List<int> ids) => $"No answer from the agent of server {string.Join(", ", ids)}";
 
@@ -140,11 +140,11 @@ public static class JoinPlanner
     private static IEnumerable<ZookeeperServer> Parse(string list) =>
         list.Split('\n').Select(ZookeeperServer.Read).OfType<ZookeeperServer>();
 
-    private static string LineOf(JoinTurn turn, string role) =>
-        $"{ServerPrefix}{turn.Own.Id}={turn.Host}:{PeerPort}:{ElectionPort}:{role};0.0.0.0:{ClientPort}\n";
+    private static string LineOf(JoinInput input, string role) =>
+        $"{ServerPrefix}{input.Own.Id}={input.Host}:{PeerPort}:{ElectionPort}:{role};0.0.0.0:{ClientPort}\n";
 
     /// <summary>Null if no leader has answered. A follower shows the previous epoch until the next write.</summary>
-    private static long? LeaderEpoch(JoinTurn turn) => turn.Statuses
+    private static long? LeaderEpoch(JoinInput input) => input.Statuses
         .Where(status => Lines(status, "Mode: leader").Length > 0)
         .Max(status => HexNumber(status, "Zxid: 0x") >> CounterBits);
 

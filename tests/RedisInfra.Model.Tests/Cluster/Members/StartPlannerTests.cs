@@ -42,11 +42,12 @@ public sealed partial class StartPlannerTests
     public void MasterWithASnapshotWithoutAnOffset_IsNotReplacedByARestartedReplica()
     {
         var known = NodeTable.Parse(As("m", Nodes));
-        var turn = new StartTurn(s_names, known, new SavedData.Snapshot(0), default, default) { ReplicationId = "a" };
+        var input = new StartInput(s_names, known, new SavedData.Snapshot(0), default, default) { ReplicationId = "a" };
         var replica = Report("r", "master_replid:a\nslave_repl_offset:9\ndb0:keys=1") with { HasRestarted = true };
 
         Assert.Equal(
-            NodeStep.Start, StartPlanner.Next(turn, new Dictionary<string, NodeReport> { ["replica"] = replica }).Step);
+            NodeStep.Start,
+            StartPlanner.Next(input, new Dictionary<string, NodeReport> { ["replica"] = replica }).Step);
     }
 
     [Theory]
@@ -66,18 +67,18 @@ public sealed partial class StartPlannerTests
         var report = Report("r", "db0:keys=1", Nodes.Replace("0-99 200", "0-99 200-201"));
 
         Assert.Equal(NodeStep.Wait, Next(new SavedData.None(), report).Step);
-        Assert.Equal(NodeStep.TakeOver, Next(new SavedData.None(), report, seconds: 12).Step);
+        Assert.Equal(NodeStep.ForcePromotion, Next(new SavedData.None(), report, seconds: 12).Step);
     }
 
     /// <summary>While another member knows of its election, the replica will learn of it, too.</summary>
     [Theory]
-    [InlineData(NodeStep.Recall, true)]
+    [InlineData(NodeStep.RecoverIdentity, true)]
     [InlineData(NodeStep.Wait, false)]
     public void EmptyMaster_FollowsAFormerOne_OnlyIfNobodyKnowsOfItsElection(NodeStep step, bool isForgotten)
     {
         var before = Nodes.Replace("master - 0 7 1 connected 0-99 200", "slave r 0 7 0 connected")
             .Replace("slave m 0 9 1 connected", "master - 0 9 0 connected 0-99 200");
-        var turn = new StartTurn(
+        var input = new StartInput(
             s_names, NodeTable.Parse(As("m", Nodes)), new SavedData.None(), TimeSpan.Zero, TimeSpan.FromHours(1));
         var answers = new Dictionary<string, NodeReport>
         {
@@ -85,14 +86,14 @@ public sealed partial class StartPlannerTests
             ["other"] = Report("o", "", isForgotten ? before : Nodes),
         };
 
-        Assert.Equal(answers.Keys, StartPlanner.Hosts(turn));
-        Assert.Equal(step, StartPlanner.Next(turn, answers).Step);
+        Assert.Equal(answers.Keys, StartPlanner.Hosts(input));
+        Assert.Equal(step, StartPlanner.Next(input, answers).Step);
     }
 
     [Fact]
     public void MemberWithoutADisk_GetsTheNodesOfAnother_WithoutItsOpenSlots()
     {
-        var turn = new StartTurn(s_names, new([]), new SavedData.None(), TimeSpan.FromSeconds(5), TimeSpan.Zero);
+        var input = new StartInput(s_names, new([]), new SavedData.None(), TimeSpan.FromSeconds(5), TimeSpan.Zero);
         var other = Report("o", "cluster_current_epoch:4", $"{Nodes} [100->-m]\nh :0@0 handshake - 0 0 0 connected");
 
         Assert.Equal(
@@ -103,7 +104,7 @@ public sealed partial class StartPlannerTests
             vars currentEpoch 4 lastVoteEpoch 4
 
             """),
-            $"{StartPlanner.Next(turn, new Dictionary<string, NodeReport> { ["other"] = other }).Nodes}");
+            $"{StartPlanner.Next(input, new Dictionary<string, NodeReport> { ["other"] = other }).Nodes}");
     }
 
     [Fact]
@@ -113,7 +114,7 @@ public sealed partial class StartPlannerTests
             x 10.0.0.2:6379@16379,master master - 0 7 50 connected 0-9
             y 10.0.0.9:6379@16379,joining master - 0 9 51 connected 10-200
             """;
-        var turn = new StartTurn(s_names, new([]), new SavedData.None(), TimeSpan.FromSeconds(5), TimeSpan.Zero);
+        var input = new StartInput(s_names, new([]), new SavedData.None(), TimeSpan.FromSeconds(5), TimeSpan.Zero);
         var answers = new Dictionary<string, NodeReport>
         {
             ["replica"] = Report("r", "cluster_current_epoch:4"),
@@ -121,7 +122,7 @@ public sealed partial class StartPlannerTests
             ["joining"] = Report("y", "cluster_current_epoch:51", Earlier),
         };
 
-        Assert.Equal(NodeIds.Of("m"), StartPlanner.Next(turn, answers).Nodes?.Self?.Id);
+        Assert.Equal(NodeIds.Of("m"), StartPlanner.Next(input, answers).Nodes?.Self?.Id);
     }
 
     [Theory]

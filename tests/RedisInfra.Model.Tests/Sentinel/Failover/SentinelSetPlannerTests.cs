@@ -71,7 +71,7 @@ public sealed class SentinelSetPlannerTests
     }
 
     [Theory]
-    [InlineData(true, MemberStep.Stand)]
+    [InlineData(true, MemberStep.Campaign)]
     [InlineData(false, MemberStep.Wait)]
     public void MostMembers_ReplaceAMasterThatIsAway_UnlessAllHaveRestarted(bool hasJoined, MemberStep step)
     {
@@ -83,7 +83,7 @@ public sealed class SentinelSetPlannerTests
     [Fact]
     public void FirstElection_WhileADeclaredMemberIsAway_Waits_EvenForAFormerMasterWithKeys()
     {
-        var former = Replica("m1", s_second) with { IsFromLog = true };
+        var former = Replica("m1", s_second) with { IsFromAof = true };
         var empty = new MemberReport("m2", MemberPhase.Running, Term.None);
         var set = Set(s_sentinel, former, empty) with { Sentinels = [] };
 
@@ -134,8 +134,8 @@ public sealed class SentinelSetPlannerTests
 
     private static MemberStep StepAfterWaiting(MemberReport self, SentinelObservation set, int seconds)
     {
-        var turn = new MemberTurn(self, set, Port, MemberDecision.Hold(""), TimeSpan.Zero, DateTimeOffset.UnixEpoch);
-        return MemberPlanner.Next(turn with { Last = MemberPlanner.Next(turn), Since = TimeSpan.FromSeconds(seconds) })
-            .Step;
+        var input = new MemberInput(self, set, Port, MemberDecision.Hold(""), TimeSpan.Zero, DateTimeOffset.UnixEpoch);
+        var later = input with { Last = MemberPlanner.Next(input), Since = TimeSpan.FromSeconds(seconds) };
+        return MemberPlanner.Next(later).Step;
     }
 }

@@ -21,16 +21,16 @@ public sealed class JoinPlannerTests
     [Fact]
     public void Next_EmptyServerThatMayHaveLostItsDisk_Waits()
     {
-        var turn = new JoinTurn(Empty(1), "zk-1", Declared: 3) { Peers = [Empty(2), Empty(3)] };
-        JoinTurn[] turns =
+        var input = new JoinInput(Empty(1), "zk-1", Declared: 3) { Peers = [Empty(2), Empty(3)] };
+        JoinInput[] turns =
         [
-            turn with { Peers = [] },
-            turn with { Peers = [Empty(2)] },
-            turn with { Peers = [Empty(2), Empty(2)] },
-            turn with { Peers = [Empty(2), Kept(3, size: 3, version: 5)] },
-            turn with { Peers = [], Own = Empty(1) with { Servers = List(1) } },
-            turn with { FormedSize = 3 },
-            turn with { Own = Empty(2), Peers = [Empty(1), Empty(3)] },
+            input with { Peers = [] },
+            input with { Peers = [Empty(2)] },
+            input with { Peers = [Empty(2), Empty(2)] },
+            input with { Peers = [Empty(2), Kept(3, size: 3, version: 5)] },
+            input with { Peers = [], Own = Empty(1) with { Servers = List(1) } },
+            input with { FormedSize = 3 },
+            input with { Own = Empty(2), Peers = [Empty(1), Empty(3)] },
         ];
 
         Assert.All(turns, waiting => Assert.False(JoinPlanner.Next(waiting).Starts));
@@ -63,9 +63,9 @@ public sealed class JoinPlannerTests
     [InlineData(1, 3, false)]
     public void Next_NobodyAnswers_OnlyAVoterOfTheFormedEnsembleStarts(int listed, int formed, bool starts)
     {
-        var turn = new JoinTurn(Kept(id: listed, listed, version: 5), "zk", Declared: 3) { FormedSize = formed };
+        var input = new JoinInput(Kept(id: listed, listed, version: 5), "zk", Declared: 3) { FormedSize = formed };
 
-        Assert.Equal(starts, JoinPlanner.Next(turn).Starts);
+        Assert.Equal(starts, JoinPlanner.Next(input).Starts);
     }
 
     [Theory]
@@ -98,10 +98,10 @@ public sealed class JoinPlannerTests
     [InlineData(4, 0x11, 2)]
     public void Next_FilesNewerThanTheRunningEnsemble_WaitsAlsoDuringItsElections(int id, int version, int epoch)
     {
-        var turn = Running(Kept(id, size: 5, version) with { Epoch = epoch });
-        var election = turn with { Configurations = [Leaderless], Statuses = [Leaderless], WasAhead = true };
+        var input = Running(Kept(id, size: 5, version) with { Epoch = epoch });
+        var election = input with { Configurations = [Leaderless], Statuses = [Leaderless], WasAhead = true };
 
-        Assert.True(JoinPlanner.Next(turn) is { Starts: false, IsAhead: true });
+        Assert.True(JoinPlanner.Next(input) is { Starts: false, IsAhead: true });
         Assert.True(JoinPlanner.Next(election) is { Starts: false, IsAhead: true });
     }
 
@@ -111,9 +111,9 @@ public sealed class JoinPlannerTests
     [InlineData(Leaderless, false)]
     public void Next_AnotherServerRuns_UsesTlsOnlyIfThatAcceptsIt(string answer, bool usesTls)
     {
-        var turn = new JoinTurn(Kept(1, size: 3, version: 5), "zk-1", Declared: 3) { Configurations = [answer] };
+        var input = new JoinInput(Kept(1, size: 3, version: 5), "zk-1", Declared: 3) { Configurations = [answer] };
 
-        Assert.Equal(usesTls, JoinPlanner.Next(turn).MayUseTls);
+        Assert.Equal(usesTls, JoinPlanner.Next(input).MayUseTls);
     }
 
     private static SavedState Empty(int id) => new(id);
@@ -123,7 +123,7 @@ public sealed class JoinPlannerTests
     private static string List(int size) => string.Concat(
         Enumerable.Range(1, size).Select(id => $"server.{id}=zk-{id}:2888:3888:participant;0.0.0.0:2181\n"));
 
-    private static JoinTurn Running(SavedState own) => new(own, "host", Declared: 5)
+    private static JoinInput Running(SavedState own) => new(own, "host", Declared: 5)
     {
         Configurations = [$"membership: \n{List(2)}version=f", Leaderless, $"membership: \n{List(3)}version=10"],
         Statuses = ["Zxid: 0x100000009\nMode: follower\n", Leaderless, LeaderOfEpochTwo],

@@ -9,8 +9,8 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Changes;
 
-/// <summary>Runs a short-lived pod, such as <see cref="DeclaredPod.AsTrial"/>, and deletes it again.</summary>
-internal sealed class TrialPod(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
+/// <summary>Runs a short-lived pod, such as <see cref="DeclaredPod.AsTestPod"/>, and deletes it again.</summary>
+internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
 {
     private static readonly TimeSpan s_readyWithin = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(200);

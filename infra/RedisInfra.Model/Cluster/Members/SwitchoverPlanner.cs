@@ -4,13 +4,13 @@ namespace RedisInfra.Model.Cluster.Members;
 /// Decides to which replica a running master switches over. Redis pauses the master's writes until that replica has all
 /// of them, so no write is lost, and clients don't wait for a timeout. ShardSimulationTests runs this planner.
 /// </summary>
-public static class HandoverPlanner
+public static class SwitchoverPlanner
 {
     /// <summary>The time after which a pod stops even without <see cref="NodeStep.Stop"/>.</summary>
-    public static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(40);
+    public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(40);
 
     /// <summary>The part of that time in which open slots can finish their migration.</summary>
-    private static readonly TimeSpan s_migrationTimeout = StopWithin / 2;
+    private static readonly TimeSpan s_migrationTimeout = StopTimeout / 2;
 
     /// <summary>In this time, other members notice that they stop too, and clients learn of the new master.</summary>
     private static readonly TimeSpan s_settleTime = TimeSpan.FromSeconds(1);
@@ -18,7 +18,7 @@ public static class HandoverPlanner
     /// <summary>The next step.</summary>
     /// <param name="input">What the agent knows.</param>
     /// <param name="answers">The reports of the replicas that have answered, by their addresses.</param>
-    public static NodeDecision Next(HandoverTurn input, IReadOnlyDictionary<string, NodeReport> answers)
+    public static NodeDecision Next(SwitchoverInput input, IReadOnlyDictionary<string, NodeReport> answers)
     {
         if (input.Self.Master is not null)
         {
@@ -32,7 +32,7 @@ public static class HandoverPlanner
             return Wait("it waits until no slot is being moved");
 
         var candidates = input.Replicas.Where(host => MayBeWilling(answers.GetValueOrDefault(host))).ToList();
-        if (input.Order is { } order && order.Age < NodeOrder.Lasts && candidates.Contains(order.Replica))
+        if (input.Order is { } order && order.Age < NodeOrder.Timeout && candidates.Contains(order.Replica))
             return Wait($"{order.Replica} takes over");
         if (candidates.Count == 0)
             return Finish(input, "no replica can take over");
@@ -40,13 +40,13 @@ public static class HandoverPlanner
             return Wait($"no answer from its replicas {string.Join(' ', candidates)}");
 
         var cause = input.IsLeaving ? "its pod stops" : "it can't write its files";
-        return new(NodeStep.HandOver, $"{cause}, so {best} takes over", best);
+        return new(NodeStep.SwitchOver, $"{cause}, so {best} takes over", best);
 
         bool MayBeWilling(NodeReport? replica) =>
             replica is null || (replica.Follows(input.Self) && !replica.Declines && !replica.HasDiskError);
     }
 
-    private static NodeDecision Finish(HandoverTurn input, string reason) =>
+    private static NodeDecision Finish(SwitchoverInput input, string reason) =>
         new(input.IsLeaving ? NodeStep.Stop : NodeStep.Wait, reason);
 
     private static NodeDecision Wait(string reason) => new(NodeStep.Wait, reason);

@@ -8,7 +8,7 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Changes;
 
 /// <summary>Has a server write a new append-only file, which holds the keys and not their history.</summary>
-internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, PodAgent agent)
+internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAgent agent)
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
@@ -20,7 +20,7 @@ internal sealed class LogRewrite(TimeProvider time, IKubernetesPods pods, PodAge
         // One that runs already may have begun before keys were deleted.
         var hasFile = (await IdleAsync()).Number("aof_enabled") == 1;
         // Nothing switches this off again by itself, and the next start converts the file if it has to.
-        var reply = await pods.CallAsync(agent, new AgentCall.RewriteLog(IsFirst: !hasFile), cancellationToken);
+        var reply = await pods.CallAsync(agent, new AgentCall.RewriteAof(IsFirst: !hasFile), cancellationToken);
         if (reply.Outcome != AgentOutcome.Done)
             throw Failed($"it answers {reply.Message.TrimEnd('.')}");
         if ((await IdleAsync()).Text("aof_last_bgrewrite_status") != "ok")

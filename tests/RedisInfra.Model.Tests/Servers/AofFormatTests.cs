@@ -3,7 +3,7 @@ using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Tests.Servers;
 
-public sealed class LogFormatTests
+public sealed class AofFormatTests
 {
     private const string Set = "*3|$3|SET|$1|k|$1|v|", Multi = "*1|$5|MULTI|", Exec = "*1|$4|exec|";
 
@@ -28,10 +28,10 @@ public sealed class LogFormatTests
     {
         Assert.Equal(new FileCheck("4 of 31 bytes of 1 can't be read"), Check($"{Set}*3|", Set));
         Assert.Equal(new FileCheck("1 is missing"), Check(null, Set));
-        Assert.StartsWith("the manifest", LogFormat.Check("file 1 se", _ => null, true).Damage);
+        Assert.StartsWith("the manifest", AofFormat.Check("file 1 se", _ => null, true).Damage);
     }
 
-    private static FileCheck Check(string? first, string last, bool loadsTruncated = true) => LogFormat.Check(
+    private static FileCheck Check(string? first, string last, bool loadsTruncated = true) => AofFormat.Check(
         "file 1 seq 1 type b\nfile 0 seq 1 type h\nfile 2 seq 2 type i\n",
         name => (name == "2" ? last : first) is { } text ? new MemoryStream(Bytes(text)) : null, loadsTruncated);
 

@@ -4,7 +4,7 @@ namespace RedisInfra.Model.Zookeeper.Members;
 /// <param name="Own">What the server's volumes hold.</param>
 /// <param name="Host">Its host name.</param>
 /// <param name="Declared">The declared number of servers.</param>
-public sealed record JoinTurn(SavedState Own, string Host, int Declared)
+public sealed record JoinInput(SavedState Own, string Host, int Declared)
 {
     /// <summary>The answers to <c>conf</c> of the other servers that run.</summary>
     public IReadOnlyList<string> Configurations { get; init; } = [];

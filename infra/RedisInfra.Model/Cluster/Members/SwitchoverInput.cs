@@ -6,12 +6,12 @@ namespace RedisInfra.Model.Cluster.Members;
 /// <param name="Self">The server's own line.</param>
 /// <param name="IsLeaving">Whether the pod is about to stop.</param>
 /// <param name="Replicas">The addresses of the replicas that are online.</param>
-/// <param name="Waited">For how long this has been so.</param>
-public sealed record HandoverTurn(NodeRecord Self, bool IsLeaving, IReadOnlyList<string> Replicas, TimeSpan Waited)
+/// <param name="Waited">The time since the switchover began.</param>
+public sealed record SwitchoverInput(NodeRecord Self, bool IsLeaving, IReadOnlyList<string> Replicas, TimeSpan Waited)
 {
-    /// <summary>For how long of this time no slot has been open.</summary>
+    /// <summary>The time since a slot was last open, or since the switchover began.</summary>
     public TimeSpan ClosedFor { get; init; }
 
-    /// <summary>Null if there was none in this time.</summary>
+    /// <summary>The last failover order; null if this switchover has given none.</summary>
     public NodeOrder? Order { get; init; }
 }

@@ -3,7 +3,7 @@ using System.Text;
 namespace RedisInfra.Model.Servers;
 
 /// <summary>Checks an append-only file: its manifest, and the parts that this names.</summary>
-public static class LogFormat
+public static class AofFormat
 {
     /// <summary>Reads all parts, in the order in which a server loads them.</summary>
     /// <param name="manifest">The text of the manifest.</param>

@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// <param name="Last">The previous decision.</param>
 /// <param name="Since">For how long that has been the same.</param>
 /// <param name="Now">The time.</param>
-public sealed record MemberTurn(
+public sealed record MemberInput(
     MemberReport Self, SentinelObservation Set, int Port, MemberDecision Last, TimeSpan Since, DateTimeOffset Now)
 {
     /// <summary>The other members whose servers answer.</summary>
@@ -23,7 +23,7 @@ public sealed record MemberTurn(
         var isWaitOver = Last == wait && Since.TotalSeconds >= seconds;
 
         // These two steps change nothing in the server, so they must be repeated without waiting again.
-        var isRepeated = Last == then && then.Step is MemberStep.Stand or MemberStep.Stop;
+        var isRepeated = Last == then && then.Step is MemberStep.Campaign or MemberStep.Stop;
         return isWaitOver || isRepeated ? then : wait;
     }
 }
