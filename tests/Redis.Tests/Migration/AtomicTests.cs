@@ -152,7 +152,10 @@ public sealed class AtomicTests(ITestOutputHelper output)
         var failure = await Record.ExceptionAsync(() => cluster.MoveAsync(cluster.Some, nodes: nodes));
 
         await hanging!;
-        Assert.True(isLengthened ? failure is null : $"{failure}".Contains("RI3258"), $"{failure}");
+        var jobs = await cluster.SendAsync(cluster.Master(0), "CLUSTER", "GETSLOTMIGRATIONS");
+        Assert.True(
+            isLengthened ? failure is null : $"{failure}".Contains("RI3258"),
+            $"the jobs of the first source are {string.Join(", ", States(jobs))}. {failure}");
         Assert.Equal("500", (await cluster.SendAsync(cluster.Master(0), "CONFIG", "GET", Pause)).Items[1].Text);
 
         Task HangAsync() => cluster.Nodes.SendAsync(
