@@ -150,7 +150,7 @@ internal sealed class ShardMember : SimulatedPod
     {
         "persistence" when !IsRunning => "loading:1\n",
         "persistence" when HasAof => $"aof_enabled:1\naof_current_size:{Data.Count}\n",
-        "keyspace" when !Data.IsEmpty => "db0:keys=1\n",
+        "keyspace" when IsRunning && !Data.IsEmpty => "db0:keys=1\n",
         "replication" => $"master_replid:{_history}\nmaster_replid2:{_previous.History}\n"
             + $"second_repl_offset:{_previous.Offset + 1}\n" + (Upstream == this ? MasterInfo() : ReplicaInfo()),
         _ => "",

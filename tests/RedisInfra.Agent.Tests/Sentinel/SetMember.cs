@@ -161,7 +161,7 @@ internal sealed class SetMember : SimulatedPod
     protected override string Info(string section) => section switch
     {
         "persistence" => $"loading:{(_isLoading ? 1 : 0)}\n" + (HasAof ? AofInfo : ""),
-        "keyspace" when Data > 0 => "db0:keys=1\n",
+        "keyspace" when Data > 0 && !_isLoading => "db0:keys=1\n",
         "replication" => ReplicationInfo(),
         _ => "",
     };
