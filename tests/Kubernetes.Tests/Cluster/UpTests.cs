@@ -8,7 +8,8 @@ namespace Kubernetes.Tests.Cluster;
 public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedProject>
 {
     private const string Unchanged = $"{CliProject.Resources} unchanged";
-    private const int Tries = 3;
+    /// <summary>Each of the six servers can spoil one try by saving the keys of an earlier test.</summary>
+    private const int Tries = 8;
     private static readonly string[] s_withStatus = ["Pod", "StatefulSet", "PodDisruptionBudget"];
 
     private CliProject Project => deployed.Project;
