@@ -19,5 +19,13 @@ public sealed record Diagnostic(
     /// <summary>
     /// The message for the user: <c>RI2003 RedisCluster "cache": Shards = 2, but … to elect one. Set ….</c>
     /// </summary>
-    public override string ToString() => $"{Code} {Where}: {What}, but {Why}. {Fix}.";
+    public override string ToString() =>
+        IsPlain ? $"{Code} {Where}: {Sentences}" : $"{Code} {Where}: {What}, but {Why}. {Fix}.";
+
+    /// <summary>Whether the finding was created by <paramref name="descriptor"/>.</summary>
+    public bool Is(DiagnosticDescriptor descriptor) => Code == descriptor.Code;
+
+    internal bool IsPlain { get; init; }
+
+    private string Sentences => string.Join(' ', new[] { What, Why, Fix }.Where(part => part.Length > 0));
 }
