@@ -47,6 +47,21 @@ internal sealed class InputReader
     public bool IsComplete => _failures.Count == 0
         && !_bag.Any(entry => entry.Key != "workloads" && PropertyValues.HasUnknown(entry.Value));
 
+    /// <summary>Reads the inputs of a resource that has an input record; null if they are malformed or unknown.
+    /// </summary>
+    public Inputs<TSpec>? ReadRecord<TSpec>()
+    {
+        try
+        {
+            return IsComplete ? new Inputs<TSpec>(_bag, _other) : null;
+        }
+        catch (DiagnosticException exception)
+        {
+            _failures.Add(new CheckFailure("", exception.Message));
+            return null;
+        }
+    }
+
     /// <summary>The path of a property of this map: <c>members[2].port</c>.</summary>
     public string PathOf(string name) => _path.Length == 0 ? name : $"{_path}.{name}";
 

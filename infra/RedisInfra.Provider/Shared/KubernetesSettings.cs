@@ -32,11 +32,22 @@ internal sealed record KubernetesSettings(
 
     /// <summary>The settings in the inputs or outputs of a resource; null if it has none, or they aren't known yet.
     /// </summary>
-    public static KubernetesSettings? In(PropertyBag bag) =>
-        bag.Find("kubernetes") is { } value && value.TryGetMap(out var map)
-        && ((string[])["namespace", "context", "kubeconfig"]).All(name => map.Find(name) is not { IsComputed: true })
-            ? Read(new InputReader(ObjectSchema.Of<Components.SameCluster>(), bag, []))
-            : null;
+    public static KubernetesSettings? In(PropertyBag bag)
+    {
+        if (bag.Find("kubernetes") is not { } value || !value.TryGetMap(out var map))
+            return null;
+        string[] location = ["namespace", "context", "kubeconfig"];
+        if (location.Any(name => map.Find(name) is { IsComputed: true }))
+            return null;
+
+        return new KubernetesSettings(
+            map.Text("namespace") ?? "", map.Text("context"), map.Text("kubeconfig"), map.Text("claimSelector"),
+            KeepsClaims: map.Text("claimPolicy") != "delete", map.Text("filesAt"))
+        {
+            Deployment = map.Text("deployment"),
+            CaSecret = map.Text("caSecret"),
+        };
+    }
 
     /// <summary>Reads the settings; values that aren't known yet are null or empty.</summary>
     public static KubernetesSettings? Read(InputReader outer)

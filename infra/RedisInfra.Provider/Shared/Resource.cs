@@ -38,6 +38,8 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
         CheckRequest request, TInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken) =>
         Task.FromResult(request.NewInputs);
 
+    protected virtual string IdOf(TInputs inputs) => inputs.Id;
+
     /// <summary>The outputs that are known before anything is done.</summary>
     protected virtual IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag, TInputs? inputs) => [];
 
@@ -150,6 +152,6 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
 
         var change = new Change<TInputs>(urn, inputs, old, oldOutputs, outputs, timeout);
         await (preview ? PreviewAsync(change, cancellationToken) : RunAsync(change, cancellationToken));
-        return (inputs.Id, outputs);
+        return (IdOf(inputs), outputs);
     }
 }

@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Pulumi.Experimental;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Resources;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>Converts between the engine's property values and records.</summary>
+internal static class InputValues
+{
+    private const double MaxExactInteger = 1L << 53;
+
+    /// <summary>Reads one input or output. Returns the default value if it is absent or not fully known yet.</summary>
+    /// <param name="bag">The inputs or outputs.</param>
+    /// <param name="name">The name of the input, or of its property in the arguments.</param>
+    /// <exception cref="DiagnosticException">The value is malformed.</exception>
+    public static T? Read<T>(this PropertyBag bag, string name)
+    {
+        var value = bag.Find(JsonNamingPolicy.CamelCase.ConvertName(name));
+        if (value is null || PropertyValues.HasUnknown(value))
+            return default;
+        return bag.Require<T>(name);
+    }
+
+    /// <summary>Reads one input or output that must be set and known.</summary>
+    /// <exception cref="DiagnosticException">The value is absent or malformed.</exception>
+    public static T Require<T>(this PropertyBag bag, string name)
+    {
+        var key = JsonNamingPolicy.CamelCase.ConvertName(name);
+        try
+        {
+            return SpecJson.Read<T>(ToJson(bag.Find(key) ?? PropertyValue.Null));
+        }
+        catch (JsonException exception)
+        {
+            // The serializer's messages name types and paths, but never a value, which could be a secret.
+            throw Invalid(key, exception.Message);
+        }
+    }
+
+    /// <summary>Converts a record, a list or a plain value to a property value.</summary>
+    public static PropertyValue Write<T>(T value) => FromJson(SpecJson.Write(value));
+
+    public static DiagnosticException Invalid(string name, string reason) =>
+        new(ProviderErrors.InvalidInput.At($"input \"{name}\"", $"The provider can't read this input. {reason}"));
+
+    /// <summary>Keys are sorted, so that the same value gives the same string in every process.</summary>
+    private static JsonNode? ToJson(PropertyValue value)
+    {
+        if (value.TryGetMap(out var map))
+        {
+            var entries = map.Where(entry => !entry.Value.IsNull).OrderBy(entry => entry.Key, StringComparer.Ordinal);
+            return new JsonObject(entries.Select(entry => KeyValuePair.Create(entry.Key, ToJson(entry.Value))));
+        }
+
+        if (value.TryGetArray(out var items))
+            return new JsonArray([.. items.Select(ToJson)]);
+        if (value.TryGetNumber(out var number))
+            return ToJson(number);
+        if (value.TryGetBool(out var flag))
+            return flag;
+        return value.TryGetString(out var text) ? text : null;
+    }
+
+    /// <summary>A large double would be written with an exponent, which can't be read as an integer.</summary>
+    private static JsonValue ToJson(double number)
+    {
+        var isInteger = double.IsInteger(number) && Math.Abs(number) <= MaxExactInteger;
+        return isInteger ? JsonValue.Create((long)number) : JsonValue.Create(number);
+    }
+
+    private static PropertyValue FromJson(JsonElement json) => json.ValueKind switch
+    {
+        JsonValueKind.Object =>
+            new(json.EnumerateObject().ToImmutableDictionary(entry => entry.Name, entry => FromJson(entry.Value))),
+        JsonValueKind.Array => PropertyValues.List(json.EnumerateArray().Select(FromJson)),
+        JsonValueKind.Number => new(json.GetDouble()),
+        JsonValueKind.True or JsonValueKind.False => new(json.GetBoolean()),
+        JsonValueKind.String => new(json.GetString()!),
+        _ => PropertyValue.Null,
+    };
+}

@@ -1,0 +1,32 @@
+using RedisInfra.Model.Resources;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>The inputs of a resource, once they are known: its record, and the inputs beside the record.</summary>
+/// <typeparam name="TSpec">The input record.</typeparam>
+/// <param name="bag">The inputs as the engine sent them.</param>
+/// <param name="other">During an update, the old inputs for the new ones, and the new inputs for the old ones.</param>
+internal sealed class Inputs<TSpec>(PropertyBag bag, PropertyBag other) : IInputs<Inputs<TSpec>>
+{
+    public TSpec Spec { get; } = bag.Require<TSpec>(SpecJson.InputName);
+
+    /// <summary>The cluster and the namespace; null if servers are reached at their addresses, as in tests.</summary>
+    public KubernetesSettings? KubernetesOrNull { get; } = KubernetesSettings.In(bag);
+
+    public KubernetesSettings Kubernetes =>
+        KubernetesOrNull ?? throw InputValues.Invalid("kubernetes", "The value is missing.");
+
+    public string Id => $"{KubernetesOrNull?.Namespace}/{KubernetesOrNull?.Deployment}";
+
+    /// <summary>An input beside the record; the default value if it isn't set.</summary>
+    /// <param name="name">Its property in the arguments: <c>nameof(XArgs.Password)</c>.</param>
+    public T? Find<T>(string name) => bag.Read<T>(name);
+
+    /// <summary>An input beside the record that must be set.</summary>
+    public T Require<T>(string name) => bag.Require<T>(name);
+
+    /// <summary>The value of an input on the other side of an update; the default value if there is none.</summary>
+    public T? FindOther<T>(string name) => other.Read<T>(name);
+
+    public static Inputs<TSpec>? Read(InputReader reader) => reader.ReadRecord<TSpec>();
+}
