@@ -7,6 +7,9 @@ namespace Redis.Tests.ClusterMembers;
 /// <summary>The addresses and ports of a cluster's members change.</summary>
 public sealed class AddressTests : IAsyncLifetime
 {
+    /// <summary>No pod of a test gets an address in this network.</summary>
+    private const string OldNetwork = "127.1.61.";
+
     private readonly ClusterPods _pods = new(RedisPersistence.Both());
 
     public Task InitializeAsync() => _pods.FillAsync();
@@ -20,8 +23,9 @@ public sealed class AddressTests : IAsyncLifetime
         foreach (var file in _pods.All.Select(pod => $"{pod.Store}/nodes.conf"))
         {
             var text = await File.ReadAllTextAsync(file);
-            await File.WriteAllTextAsync(file, _pods.All.Aggregate(
-                text, (all, pod) => all.Replace($" {pod.Address}:", $" {pod.Address.Replace(".60.", ".61.")}:")));
+            foreach (var (index, pod) in _pods.All.Index())
+                text = text.Replace($" {pod.Address}:", $" {OldNetwork}{index + 1}:");
+            await File.WriteAllTextAsync(file, text);
         }
 
         await _pods.StartAsync(_pods.All);
@@ -29,7 +33,7 @@ public sealed class AddressTests : IAsyncLifetime
         foreach (var pod in _pods.All)
         {
             await _pods.UntilAsync(async () => await pod.IsReadyAsync(_pods.Deadline)
-                && !(await _pods.CliAsync(pod, "CLUSTER", "NODES")).Contains(".61.")
+                && !(await _pods.CliAsync(pod, "CLUSTER", "NODES")).Contains($" {OldNetwork}")
                 && !(await _pods.CliAsync(pod, "INFO", "replication")).Contains("master_link_status:down"));
         }
 
