@@ -58,7 +58,7 @@ internal static class SentinelReplies
             IsLinkUp = info.Text("master_link_status") == "up",
             Offset = info.Number(isMaster ? "master_repl_offset" : "slave_repl_offset"),
             Priority = isMaster ? 100 : (int)info.Number("slave_priority"),
-            IsLoading = info.Number("loading") != 0,
+            IsLoading = info.IsLoading,
             Keys = info.KeyCount,
             MemoryBytes = info.Number("used_memory"),
         };

@@ -27,8 +27,6 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
     private readonly HashSet<NodeId> _queriedIds = [];
     private readonly HashSet<NodeId> _loggedIds = [];
 
-    public async Task<NodeTable> ReadNodesAsync() => NodeTable.Parse((await server.SendAsync("CLUSTER", "NODES")).Text);
-
     /// <summary>Runs until all members have answered, even for hours, or until the server has ended.</summary>
     /// <param name="peers">Queries the other members.</param>
     /// <param name="hasJustStarted">The nodes.conf of a new server doesn't prove that any link works.</param>
@@ -47,7 +45,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
                 // The next start needs the bus port that this member announces now.
                 if (round == 0 && hasJustStarted)
                     await server.SendManyAsync([RespCommand.Of("CLUSTER", "SAVECONFIG")]);
-                var known = await ReadNodesAsync();
+                var known = await server.ReadNodesAsync();
                 var lost = RejoinPlanner.Lost(known, sinceMs).ToList();
                 completeRounds = lost.Count == 0 ? completeRounds + 1 : 0;
                 await Task.WhenAll(ChooseNext(lost).Select(line => MeetAsync(peers, known, line)));
@@ -102,7 +100,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
 
     private async Task MeetAsync(ClusterPeers peers, NodeTable known, NodeRecord lost)
     {
-        var host = new ClusterFiles(files).Names.Of(lost);
+        var host = files.Cluster.Names.Of(lost);
         if ((await peers.QueryAsync(host, s_answerTimeout))?.Nodes is not { } answer)
             return;
         if (RejoinPlanner.AddressOf(lost, known, answer) is { } ip)

@@ -42,7 +42,7 @@ internal sealed record ClusterMemberStatus
         if (replies is not [var nodes, var clusterInfo, var info, var settings, var ping])
             return Unknown;
         var hasError = nodes.IsError || clusterInfo.IsError || info.IsError || settings.IsError;
-        if (hasError || InfoText.Parse(info.Text).Number("loading") == 1)
+        if (hasError || InfoText.Parse(info.Text).IsLoading)
             return Unknown;
 
         return new()

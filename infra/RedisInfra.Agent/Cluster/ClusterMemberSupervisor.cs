@@ -38,7 +38,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             InheritedProcess = Files.State.HasLoaded ? Files.State.Process : null,
             CountsAsLinked = Files.State.HasJoined,
         };
-        _clusterFiles = new ClusterFiles(Files);
+        _clusterFiles = Files.Cluster;
         _peers = new ClusterPeers(Files);
         _actions = new ClusterActions(pod, _clusterFiles, _peers);
         _responder = new ClusterResponder(Files, Server, () => _state.StatusWithoutServer, Wake);
@@ -201,7 +201,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     {
         switch (_state.Observed)
         {
-            case ServerObservation.Answering { Persistence: var info } when info.Number("loading") == 0:
+            case ServerObservation.Answering { Persistence.IsLoading: false }:
                 return await WatchRunningMemberAsync();
             case null or ServerObservation.Unreachable or ServerObservation.Refusing:
                 return false;
@@ -252,7 +252,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         var countsAsLinked = isInGracePeriod || (Files.State.HasJoined && await HasClusterFailedAsync());
         _state = _state with { CountsAsLinked = countsAsLinked };
 
-        var known = await new ClusterLinks(Files, Server).ReadNodesAsync();
+        var known = await Server.ReadNodesAsync();
         if (RejoinPlanner.MovedMaster(known, replication) is { } master)
         {
             Pod.Log.Write("follow", "its master has another address");

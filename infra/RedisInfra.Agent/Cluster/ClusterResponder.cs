@@ -88,8 +88,7 @@ internal sealed class ClusterResponder(
         SlotSet.Parse(slots).Select(slot => RespCommand.Of("CLUSTER", "SETSLOT", $"{slot}", "MIGRATING", destination));
 
     /// <summary>Since Valkey 8, replicas know the open slots of their master.</summary>
-    private async Task<bool> KnowsOpenSlotsAsync() =>
-        (await new ClusterLinks(files, server).ReadNodesAsync()).Self is { HasOpenSlots: true };
+    private async Task<bool> KnowsOpenSlotsAsync() => (await server.ReadNodesAsync()).Self is { HasOpenSlots: true };
 
     /// <returns>Whether the server has become a master in time.</returns>
     private Task<bool> WaitForPromotionAsync()

@@ -54,7 +54,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
             actions.Reset();
         }
 
-        if ((await new ClusterLinks(files, server).ReadNodesAsync()).Self is not { } self)
+        if ((await server.ReadNodesAsync()).Self is not { } self)
             return false;
         if (self.HasOpenSlots)
             _state = _state with { SlotsOpenAt = _pod.Time.GetTimestamp() };
@@ -107,7 +107,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         try
         {
             if (_pod.Processes.WaitForExit(files.State.Process, s_exitTimeout))
-                new ClusterFiles(files).Empty();
+                files.Cluster.Empty();
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
@@ -63,6 +64,8 @@ internal sealed class LocalServer(ServerFiles files)
 
     public async Task<InfoText> InfoAsync(params string[] sections) =>
         InfoText.Parse((await SendAsync(["INFO", .. sections])).Text);
+
+    public async Task<NodeTable> ReadNodesAsync() => NodeTable.Parse((await SendAsync("CLUSTER", "NODES")).Text);
 
     public async Task<ServerSetup> ReadSetupAsync()
     {

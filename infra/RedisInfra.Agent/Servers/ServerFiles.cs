@@ -20,6 +20,7 @@ internal sealed class ServerFiles
         Kind = kind;
         Config = pod.ReadMounted(kind == ServerKind.Sentinel ? PodLayout.SentinelTemplate : PodLayout.Config);
         Data = new DataFolder(pod);
+        Cluster = new ClusterFiles(this);
         // Guids come from the kernel's random source, and need no library for cryptography.
         State = StateFile.Read(pod, StateFile.Default.ServerState)
             ?? new ServerState($"{Guid.NewGuid():N}{Guid.NewGuid():N}");
@@ -33,6 +34,8 @@ internal sealed class ServerFiles
     public string Config { get; }
 
     public DataFolder Data { get; }
+
+    public ClusterFiles Cluster { get; }
 
     public ServerState State { get; private set; }
 
@@ -88,7 +91,7 @@ internal sealed class ServerFiles
             Root = Pod.Root,
             Kind = Kind,
             Host = Pod.Host,
-            Announcement = Kind == ServerKind.Cluster ? new ClusterFiles(this).Announcement : null,
+            Announcement = Kind == ServerKind.Cluster ? Cluster.Announcement : null,
         };
     }
 

@@ -37,7 +37,7 @@ internal class ServerSupervisor : RedisSupervisor
         if (!_state.Decision.IsReady)
             return null;
         var info = await Server.InfoAsync("server", "memory", "persistence", "keyspace");
-        return info.Number("loading") == 1 ? null : DataNeeds.From(info);
+        return info.IsLoading ? null : DataNeeds.From(info);
     }
 
     protected override AgentReply Repair(bool discard)

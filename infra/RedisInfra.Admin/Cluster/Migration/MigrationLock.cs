@@ -38,7 +38,10 @@ internal sealed class MigrationLock : INodes
     public MigrationLock(
         INodes nodes, string where, IEnumerable<Member> members, MoveOptions? options, Action<string>? report)
     {
-        (_nodes, Where, Members, _report) = (nodes, where, [.. members], report);
+        _nodes = nodes;
+        Where = where;
+        Members = [.. members];
+        _report = report;
         _options = options ?? new MoveOptions();
         var id = _options.RunId ?? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
         _name = Prefix + id;

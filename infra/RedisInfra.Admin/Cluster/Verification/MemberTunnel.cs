@@ -54,9 +54,12 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
         using var timeout = new CancellationTokenSource(access.ConnectTimeout, connections.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _closing.Token);
         either.Token.ThrowIfCancellationRequested();
-        var address = endpoint is IPEndPoint ip ? new ServerAddress($"{ip.Address}", ip.Port)
-            : endpoint is DnsEndPoint dns ? new ServerAddress(dns.Host, dns.Port)
-            : throw new ArgumentException($"{endpoint} has no host and port", nameof(endpoint));
+        var address = endpoint switch
+        {
+            IPEndPoint ip => new ServerAddress($"{ip.Address}", ip.Port),
+            DnsEndPoint dns => new ServerAddress(dns.Host, dns.Port),
+            _ => throw new ArgumentException($"{endpoint} has no host and port", nameof(endpoint)),
+        };
         var member = await FindAsync(address, either.Token);
         var stream = await connections.Reach.ConnectAsync(member, either.Token);
         return access.Tls is null ? stream : await access.Tls.WrapAsync(stream, member.Host, either.Token);

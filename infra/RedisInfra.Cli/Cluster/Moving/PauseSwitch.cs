@@ -22,7 +22,8 @@ internal sealed class PauseSwitch : IAsyncDisposable
     /// <param name="report">Receives a message when the move pauses and when it continues.</param>
     public PauseSwitch(MoveControl control, bool hasKeyboard, Action<string> report)
     {
-        (_control, _report) = (control, report);
+        _control = control;
+        _report = report;
         if (!OperatingSystem.IsWindows())
         {
             _signal = PosixSignalRegistration.Create(s_usr1, context =>

@@ -158,7 +158,7 @@ public static class MemberPlanner
         if (self.IsLinkUp && self.UpstreamPort != input.Port)
             return Follow(self.Upstream!, "the port has changed");
         if (input.Others.FirstOrDefault(member => member.IsMaster) is { } otherMaster)
-            return Hold($"{otherMaster.Host} is a master, but not that of the latest term");
+            return Hold($"{otherMaster.Host} is a master, but a later term has another master");
         return MasterElection.Next(input);
     }
 
