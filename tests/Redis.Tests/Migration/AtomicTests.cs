@@ -134,34 +134,20 @@ public sealed class AtomicTests(ITestOutputHelper output)
     [InlineData(false)]
     public async Task RunAsync_TheDestinationTakesOverLate_WritersWait_OrTheLossIsReported(bool isLengthened)
     {
-        const string Pause = "cluster-manual-failover-timeout";
-        await using var cluster = await MoveCluster.StartAsync(version: "valkey", extra: [$"--{Pause}", "500"]);
-        await cluster.Keys.FillAsync(400);
-        var nodes = cluster.Watch();
-        await HoldTakeOverAsync(cluster, true);
-        Task? hanging = null;
-        nodes.Before = batch => isLengthened || !batch.Any(IsStart) ? Task.CompletedTask
-            : cluster.SendAsync(batch[0].Member, "CONFIG", "SET", Pause, "500");
-        nodes.After = (batch, replies) =>
+        var (isLate, failure) = await MoveWhileTheDestinationHangsAsync(isLengthened);
+
+        // On a busy machine the hang can begin after both servers have given the migration up, which loses nothing.
+        for (var attempt = 1; !isLengthened && !isLate && attempt < 3; attempt++)
         {
-            if (replies.Any(reply => States(reply).Contains("failover-granted")))
-                LazyInitializer.EnsureInitialized(ref hanging, HangAsync);
-            return Task.FromResult(replies);
-        };
+            Assert.Null(failure);
+            (isLate, failure) = await MoveWhileTheDestinationHangsAsync(isLengthened);
+        }
 
-        var failure = await Record.ExceptionAsync(() => cluster.MoveAsync(cluster.Some, nodes: nodes));
-
-        await hanging!;
-        var jobs = await cluster.SendAsync(cluster.Master(0), "CLUSTER", "GETSLOTMIGRATIONS");
-        Assert.True(
-            isLengthened ? failure is null : $"{failure}".Contains("RI3258"),
-            $"the jobs of the first source are {string.Join(", ", States(jobs))}. {failure}");
-        Assert.Equal("500", (await cluster.SendAsync(cluster.Master(0), "CONFIG", "GET", Pause)).Items[1].Text);
-
-        Task HangAsync() => cluster.Nodes.SendAsync(
-            cluster.Master(3),
-            [RespCommand.Of("DEBUG", "SLEEP", "2"), RespCommand.Of("DEBUG", "SLOTMIGRATION", "PREVENT-FAILOVER", "0")],
-            new() { Timeout = TimeSpan.FromSeconds(30) }, cluster.Token);
+        Assert.Equal(!isLengthened, isLate);
+        if (isLate)
+            Assert.Contains("RI3258", $"{failure}");
+        else
+            Assert.Null(failure);
     }
 
     /// <summary>Before that nothing is lost by giving up, and the server does it.</summary>
@@ -256,6 +242,43 @@ public sealed class AtomicTests(ITestOutputHelper output)
         Assert.Contains(output, text => text.Contains("made no progress") && text.Contains("now move with MIGRATE"));
         await cluster.AssertAtRestAsync();
         await cluster.Keys.AssertAllAsync();
+    }
+
+    /// <returns>Whether the destination has finished a migration that its source has given up, and the error.</returns>
+    private static async Task<(bool IsLate, Exception? Failure)> MoveWhileTheDestinationHangsAsync(bool isLengthened)
+    {
+        const string Pause = "cluster-manual-failover-timeout";
+        await using var cluster = await MoveCluster.StartAsync(version: "valkey", extra: [$"--{Pause}", "500"]);
+        await cluster.Keys.FillAsync(400);
+        var nodes = cluster.Watch();
+        await HoldTakeOverAsync(cluster, true);
+        Task? hanging = null;
+        nodes.Before = batch => isLengthened || !batch.Any(IsStart) ? Task.CompletedTask
+            : cluster.SendAsync(batch[0].Member, "CONFIG", "SET", Pause, "500");
+        nodes.After = (batch, replies) =>
+        {
+            if (replies.Any(reply => States(reply).Contains("failover-granted")))
+                LazyInitializer.EnsureInitialized(ref hanging, HangAsync);
+            return Task.FromResult(replies);
+        };
+
+        var failure = await Record.ExceptionAsync(() => cluster.MoveAsync(cluster.Some, nodes: nodes));
+
+        await hanging!;
+        Assert.Equal("500", (await cluster.SendAsync(cluster.Master(0), "CONFIG", "GET", Pause)).Items[1].Text);
+        var jobs = new List<SlotTaskState>();
+        var dialect = SlotTaskDialect.Of(MigrationMethod.ValkeyMigrateSlots);
+        foreach (var member in cluster.Members)
+            jobs.AddRange(dialect.Read(await cluster.SendAsync(member, "CLUSTER", "GETSLOTMIGRATIONS")));
+        var isLate = jobs.GroupBy(job => job.Id).Any(ends => ends.Any(job => job.IsDone) && ends.Any(HasFailed));
+        return (isLate, failure);
+
+        static bool HasFailed(SlotTaskState job) => job is { HasEnded: true, IsDone: false };
+
+        Task HangAsync() => cluster.Nodes.SendAsync(
+            cluster.Master(3),
+            [RespCommand.Of("DEBUG", "SLEEP", "2"), RespCommand.Of("DEBUG", "SLOTMIGRATION", "PREVENT-FAILOVER", "0")],
+            new() { Timeout = TimeSpan.FromSeconds(30) }, cluster.Token);
     }
 
     private static Task HoldTakeOverAsync(MoveCluster cluster, bool isHeld) => cluster.SendAsync(
