@@ -8,8 +8,7 @@ namespace Kubernetes.Tests.Cluster;
 public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedProject>
 {
     private const string Unchanged = $"{CliProject.Resources} unchanged";
-    /// <summary>Each of the six servers can spoil one try by saving the keys of an earlier test.</summary>
-    private const int Tries = 8;
+    private const int Tries = 3;
     private static readonly string[] s_withStatus = ["Pod", "StatefulSet", "PodDisruptionBudget"];
 
     private CliProject Project => deployed.Project;
@@ -34,6 +33,7 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
         for (var left = Tries; ; left--)
         {
             await Cluster.IsWholeAsync(Poll.Healing);
+            await SaveAllAsync();
             var (objects, loose, writes) = (await ObjectsAsync(false), await ObjectsAsync(true), await WritesAsync());
 
             (await Project.RunAsync("up", "--yes", "--expect-no-changes")).Succeeded().Says(Unchanged);
@@ -41,7 +41,7 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
             Assert.Equal(objects, await ObjectsAsync(false));
             string[] before = [.. loose, .. writes];
             string[] after = [.. await ObjectsAsync(true), .. await WritesAsync()];
-            // A pod that misses a probe changes by itself, and so does a server that saves; up would each time.
+            // A pod that misses a probe changes by itself; up would change it each time.
             if (left > 1 && !before.SequenceEqual(after))
                 continue;
             Assert.Equal(before, after);
@@ -164,6 +164,13 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
         .. (await Project.ObjectsAsync()).Where(o => s_withStatus.Contains(o.Key.Split('/')[0]) == haveStatus)
             .Select(o => $"{o.Key} {o.Value.Uid} {o.Value.Version}").Order(StringComparer.Ordinal),
     ];
+
+    /// <summary>A server that saves the keys of an earlier test by itself would reset its count of writes.</summary>
+    private async Task SaveAllAsync()
+    {
+        foreach (var address in (await Cluster.AddressesAsync()).Values)
+            await Cluster.AskAsync(address, "SAVE");
+    }
 
     /// <summary>How far each member's data and slot map have changed: any write moves the first.</summary>
     private async Task<string[]> WritesAsync() =>
