@@ -9,11 +9,11 @@ alive kube-apiserver && exit 0 # a lab is already running
 impossible() { refuse RI6001 $IMPOSSIBLE "$1"; }
 
 [ "$(id -u)" = 0 ] || impossible \
-  "the user is $(id -un), but only root can create namespaces and mounts. Run it as root, or use another cluster."
+  "The user is $(id -un), but only root can create namespaces and mounts. Run it as root, or use another cluster."
 
 codename=$(. /etc/os-release 2> /dev/null && echo "${VERSION_CODENAME:-unknown}")
 [ "$codename" = bookworm ] || impossible \
-  "the system is ${codename:-unknown}, but the lab needs packages of Debian 12 (bookworm). Use another cluster."
+  "The system is ${codename:-unknown}, but the lab needs packages of Debian 12 (bookworm). Use another cluster."
 
 effective=$((16#$(awk '/^CapEff:/ {print $2}' /proc/self/status)))
 for capability in CAP_CHOWN:0 CAP_NET_ADMIN:12 CAP_SYS_CHROOT:18 CAP_SYS_ADMIN:21 CAP_MKNOD:27; do
@@ -22,15 +22,15 @@ for capability in CAP_CHOWN:0 CAP_NET_ADMIN:12 CAP_SYS_CHROOT:18 CAP_SYS_ADMIN:2
 done
 
 grep -qE '^[^ ]+ /sys/fs/cgroup[^ ]* cgroup2? rw' /proc/mounts || impossible \
-  "there is no writable cgroup file system under /sys/fs/cgroup, but the kubelet needs one. Mount it."
+  "There is no writable cgroup file system under /sys/fs/cgroup, but the kubelet needs one. Mount it."
 
 unshare --net --mount true 2> /dev/null || impossible \
-  "namespaces can't be created (unshare --net --mount fails), but pods need them. Allow them."
+  "Namespaces can't be created (unshare --net --mount fails), but pods need them. Allow them."
 
 links='ip link add name probe0 type veth && ip link add name probe1 type bridge'
 if command -v ip > /dev/null; then # without iproute2, install.sh runs this check again after installing it
   unshare --net sh -c "$links" 2> /dev/null || impossible \
-    "the kernel can't create veth and bridge interfaces, but pods need both. Load the modules veth and bridge."
+    "The kernel can't create veth and bridge interfaces, but pods need both. Load the modules veth and bridge."
 fi
 
 mkdir -p "$L" 2> /dev/null || impossible "$L can't be created, but the lab needs it. Set LAB_HOME to a writable folder."

@@ -72,7 +72,7 @@ wait_for() {
   local deadline=$((SECONDS + $1)) what=$2
   shift 2
   until "$@" > /dev/null 2>&1; do
-    [ "$SECONDS" -lt "$deadline" ] || refuse RI6006 1 "timed out while waiting for $what. Read the logs in $L/log."
+    [ "$SECONDS" -lt "$deadline" ] || refuse RI6006 1 "Timed out while waiting for $what. Read the logs in $L/log."
     sleep 0.25
   done
 }

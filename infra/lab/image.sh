@@ -35,7 +35,7 @@ recipe() {
     docker.io/lab/redis:7.0-bare) echo bare_redis ;;
     docker.io/lab/servers:busybox) echo busybox_servers ;;
     docker.io/lab/redis:[0-9]*) echo redis_with_clock "${name##*:}" ;;
-    *) refuse RI6005 1 "the image $name was not found: the lab has no registry, and builds only its own images." ;;
+    *) refuse RI6005 1 "The image $name was not found: the lab has no registry, and builds only its own images." ;;
   esac
 }
 
@@ -64,7 +64,7 @@ copy_shell() {
 # from_conda PACKAGE PATTERN: puts programs of conda-forge into /usr/local, with the libraries that they need
 from_conda() {
   local prefix=$work/conda programs
-  has_conda || refuse RI6063 1 "the image $name is built with micromamba, which wasn't found. Install micromamba."
+  has_conda || refuse RI6063 1 "The image $name is built with micromamba, which wasn't found. Install micromamba."
   micromamba create -y -q -p "$prefix" -c conda-forge "$1" > /dev/null
   mapfile -t programs < <(find "$prefix/bin" -name "$2")
   mkdir -p "$root"/usr/local/{bin,lib}

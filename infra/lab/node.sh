@@ -8,10 +8,10 @@ operation=$1 node=$2
 shift 2
 lock
 
-alive kube-apiserver || refuse RI6005 1 "the lab isn't running. Run redisinfra lab up."
+alive kube-apiserver || refuse RI6005 1 "The lab isn't running. Run redisinfra lab up."
 [[ $node == node-[a-i] ]] || refuse RI6005 2 "$node is no name for a node. Use one from node-a to node-i."
 [[ $operation == add || $operation == remove ]] || node_exists "$node" \
-  || refuse RI6005 2 "the lab has no $node. Its nodes are: $(all_nodes | xargs)."
+  || refuse RI6005 2 "The lab has no $node. Its nodes are: $(all_nodes | xargs)."
 
 if [[ $operation == add && $# -gt 0 ]]; then
   ! node_exists "$node" || [ "$(zone_of "$node")" = "$1" ] \

@@ -31,7 +31,7 @@ echo 'disable *' > $preset
 export DEBIAN_FRONTEND=noninteractive
 failed() {
   tail -n 20 "$log" >&2
-  refuse RI6003 1 "$1, but ${missing[*]} must be installed. Its output is above."
+  refuse RI6006 1 "The lab needs ${missing[*]}, but $1. Its output is above."
 }
 apt_get() {
   apt-get -qq -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "$@" < /dev/null > "$log" 2>&1

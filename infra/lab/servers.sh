@@ -61,7 +61,7 @@ run() {
     8.6) root=$S/experimental ;;
     valkey) program=${program/redis/valkey} ;;
     redis-6.2.6 | valkey-9.1.0) exec "$S/$version/bin/${program/redis/${version%-*}}" "$@" ;;
-    *) refuse RI6005 2 "the version is $version, which doesn't exist. Use one that servers.sh lists." ;;
+    *) refuse RI6005 2 "There is no version $version. Use one that servers.sh lists." ;;
   esac
   exec "$S/sid/usr/lib64/ld-linux-x86-64.so.2" --library-path "$S/sid/usr/lib/x86_64-linux-gnu" --argv0 "$program" \
     "$root/usr/bin/$program" "$@"

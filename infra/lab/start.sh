@@ -4,7 +4,7 @@
 set -eu
 . "$(dirname "$0")/common.sh"
 . "$HERE/nodes.sh"
-[ -e "$L/bin/kubelet" ] || refuse RI6005 1 "there is no lab in $L. Run redisinfra lab up."
+[ -e "$L/bin/kubelet" ] || refuse RI6005 1 "There is no lab in $L. Run redisinfra lab up."
 lock
 mkdir -p "$L"/{run,log} "$VOLUMES"
 cd "$L"
@@ -17,10 +17,10 @@ refuse_clashes() {
   local owner
   owner=$(cat $OWNER_FILE 2> /dev/null || true)
   if [ -n "$owner" ] && [ "$owner" != "$L" ] && (L=$owner && alive kube-apiserver); then
-    refuse RI6002 1 "a lab runs in $owner, but only one can run. Stop it (LAB_HOME=$owner redisinfra lab down)."
+    refuse RI6002 1 "A lab runs in $owner, but only one can run. Stop it (LAB_HOME=$owner redisinfra lab down)."
   fi
   alive socat || ! listens 127.0.0.1 6443 || refuse RI6002 1 \
-    "another program listens on 127.0.0.1:6443, but the lab's API server needs this port. Stop it (ss -ltnp)."
+    "Another program listens on 127.0.0.1:6443, but the lab's API server needs this port. Stop it (ss -ltnp)."
   echo "$L" > $OWNER_FILE
 }
 
@@ -139,7 +139,7 @@ done
 
 wait_for 120 "the API server" lab_kubectl get --raw /readyz
 lab_kubectl apply -f etc/base.yaml > log/base.log 2>&1 \
-  || refuse RI6006 1 "the API server refused the lab's own objects: $(< log/base.log)"
+  || refuse RI6006 1 "The API server refused the lab's own objects: $(< log/base.log)"
 start_controllers
 stage "waiting for the nodes"
 for node in "${nodes[@]}"; do wait_until_ready "$node"; done

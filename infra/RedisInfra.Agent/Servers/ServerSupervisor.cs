@@ -22,7 +22,7 @@ internal class ServerSupervisor : RedisSupervisor
     public override AgentStatus Status => new(_state.Decision.IsReady, _state.Decision.Reason)
     {
         Damage = Damage,
-        LoadFailure = Files.State.FailedToLoad ? "it has ended while it loaded its files" : null,
+        FailedToLoad = Files.State.FailedToLoad,
     };
 
     /// <summary>What is wrong with the data files; null if no damage is known.</summary>

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Cli.Common.Tools;
 
@@ -54,10 +55,11 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         }
 
         var mirror = tool.Release is null ? "" : $", or set {tool.Release.MirrorVariable} to a mirror of its releases";
-        throw new RefusedException(string.Join(Environment.NewLine, [
-            $"RI6063 {tool.Name}: version {tool.Needed} is needed, but it wasn't found and couldn't be installed.",
-            .. tried.Select(line => $"  {line}"),
-            $"Install it and put {string.Join(", ", tool.Programs)} on the PATH, or install micromamba{mirror}."]));
+        var places = string.Concat(tried.Select(line => $"  {line}\n"));
+        var programs = string.Join(", ", tool.Programs);
+        throw new RefusedException(CommandLineErrors.ProgramMissing.At(
+            tool.Name, $"Version {tool.Needed} is needed, but it wasn't found and couldn't be installed.\n{places}",
+            remedy: $"Install it and put {programs} on the PATH, or install micromamba{mirror}."));
     }
 
     private static string[] ProgramsIn(string folder, Tool tool) =>

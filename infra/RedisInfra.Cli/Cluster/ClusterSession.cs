@@ -11,7 +11,6 @@ namespace RedisInfra.Cli.Cluster;
 /// <summary>A cluster that was found, and connections to its members.</summary>
 internal sealed class ClusterSession : IAsyncDisposable
 {
-    private const string Unacquainted = "RI6042";
     private static readonly TimeSpan s_meetTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(500);
 
@@ -56,7 +55,7 @@ internal sealed class ClusterSession : IAsyncDisposable
                 return session;
 
             await session.DisposeAsync();
-            if (refused.Any(problem => problem.Code != Unacquainted))
+            if (refused.Any(problem => !problem.Is(CommandLineErrors.MembersDisagree)))
                 throw new DiagnosticException(refused);
 
             if (tries == 1)
@@ -76,9 +75,9 @@ internal sealed class ClusterSession : IAsyncDisposable
             ? cluster.Problems
             :
             [
-                new Diagnostic("RI6044", $"Redis Cluster at {cluster.Name}", $"it has {masters} master(s)",
-                    "a Redis Cluster needs at least 3 to elect one",
-                    "Name nodes of a whole cluster, or create one with `redisinfra cluster create`"),
+                CommandLineErrors.TooFewMasters.At(
+                    $"Redis Cluster at {cluster.Name}", $"The cluster has {Amounts.Count(masters, "master")}.",
+                    remedy: "Name members of a complete cluster, or create one with `redisinfra cluster create`."),
             ];
     }
 }

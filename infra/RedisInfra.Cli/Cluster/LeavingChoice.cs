@@ -6,6 +6,7 @@ using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster;
 
@@ -44,8 +45,8 @@ internal static class LeavingChoice
         var masters = cluster.Shards.Count(shard => shard.Any(member => !leaving.Contains(member.Name)));
         if (masters < DesiredCluster.MinShards)
         {
-            findings.Add("RI6044", "--leaving", $"{masters} master(s) would be left",
-                "a Redis Cluster needs at least 3 to elect one", "Let fewer nodes leave");
+            findings.Add(CommandLineErrors.TooFewMasters.At(
+                "--leaving", $"{Amounts.Count(masters, "master")} would remain."));
             return null;
         }
 

@@ -29,22 +29,22 @@ internal static class ShardChoice
 
             if (goes.Contains(member.Shard))
             {
-                findings.Add("RI6045", "--weights", $"{node} is given here and in --leaving",
-                    "a node that leaves gets no slots", "Remove it from one of them");
+                findings.Mismatch(
+                    "--weights", $"{node} is also given in --leaving, and a member that leaves gets no slots.",
+                    "Remove the member from one of the two options.");
             }
             else if (!byShard.TryAdd(member.Shard, weight) && byShard[member.Shard] != weight)
             {
-                findings.Add("RI6045", "--weights", $"the shard of {node} is given twice",
-                    "a shard has one weight", "Remove one");
+                findings.Invalid("--weights", $"The shard of {node} has two weights.", "Give each shard one weight.");
             }
         }
 
         var stay = cluster.Shards.Where(shard => !goes.Contains(shard.Key)).ToList();
         if (stay.Count < DesiredCluster.MinShards)
         {
-            findings.Add("RI6044", goes.Count > 0 ? "--leaving" : "--nodes", $"{stay.Count} master(s) would be left",
-                "a Redis Cluster needs at least 3 to elect one",
-                goes.Count > 0 ? "Let fewer nodes leave" : "Name nodes of a whole cluster");
+            var option = goes.Count > 0 ? "--leaving" : "--nodes";
+            findings.Add(CommandLineErrors.TooFewMasters.At(
+                option, $"{Amounts.Count(stay.Count, "master")} would remain."));
             return null;
         }
 
@@ -74,9 +74,15 @@ internal static class ShardChoice
     /// <summary>The finding about a text that matches no node, or more than one.</summary>
     public static Diagnostic Unfit(DiscoveredCluster cluster, string option, string text, int count)
     {
+        if (count > 0)
+        {
+            return CommandLineErrors.InvalidOption.At(
+                option, $"The ids of {count} members begin with \"{text}\".", remedy: "Give more digits.");
+        }
+
         var masters = string.Join(", ", cluster.Shards.Select(shard => shard.First().Name));
-        return new Diagnostic("RI6045", option, $"\"{text}\" is given",
-            count == 0 ? "no node of the cluster has that address or id" : $"{count} nodes have ids that begin so",
-            count == 0 ? $"Name one of its nodes; its masters are {masters}" : "Give more digits");
+        return CommandLineErrors.InvalidOption.At(
+            option, $"No member of the cluster has the address or id \"{text}\".",
+            remedy: $"Name one of its members. Its masters are {masters}.");
     }
 }

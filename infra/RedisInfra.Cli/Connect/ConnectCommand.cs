@@ -75,24 +75,32 @@ internal sealed class ConnectCommand(IAnsiConsole console)
             .Intersect(parsed.GetResult(_command)?.Tokens ?? [], ReferenceEqualityComparer.Instance);
         if (early.FirstOrDefault() is Token word)
         {
-            yield return new(
-                "RI6036", word.Value.Split('=')[0], "it stands before --", "it isn't an option of connect",
-                "Write a command after --, as in: redisinfra connect NAME -- GET key");
+            yield return CommandLineErrors.OptionsDontFit.At(
+                word.Value.Split('=')[0], "This word stands before --, and isn't an option of connect.",
+                remedy: "Write a command after --, as in: redisinfra connect NAME -- GET key.");
         }
 
         var hasNamespace = parsed.GetValue(_namespace) is not null;
         if (hasNamespace && parsed.GetValue(_stack) is not null)
-            yield return new("RI6036", "--stack", "it names the namespace", "--namespace is set", "Remove one of them");
+        {
+            yield return CommandLineErrors.OptionsDontFit.At(
+                "--stack", "--namespace is set, too, although a stack names its own namespace.",
+                remedy: "Remove one of the two options.");
+        }
+
         if (!hasNamespace && parsed.GetValue(_context) is not null)
-            yield return new("RI6036", "--context", "it is set", "a stack names its own cluster", "Add --namespace");
+        {
+            yield return CommandLineErrors.OptionsDontFit.At(
+                "--context", "This option needs --namespace, because a stack names its own cluster.",
+                remedy: "Add --namespace.");
+        }
     }
 
     private static PodPlace PlaceOf(string name, StackRecords records)
     {
         var names = records.Places.Select(one => one.Name).Order(StringComparer.Ordinal).DefaultIfEmpty("none");
         return records.Places.Where(one => one.Name == name).ToList() is [var only] ? only.Place
-            : throw new DiagnosticException(new Diagnostic(
-                "RI6070", name, "it should be one deployment", $"the stack has {string.Join(", ", names)}",
-                "Name one that is deployed, or say where it is with --stack or --namespace"));
+            : throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
+                name, $"The stack has no single deployment with this name. It has {string.Join(", ", names)}."));
     }
 }

@@ -23,7 +23,7 @@ internal sealed class DeploymentPods(
 
     public Target Target => target;
 
-    /// <exception cref="Model.Diagnostics.DiagnosticException">RI6070 to RI6072.</exception>
+    /// <exception cref="Model.Diagnostics.DiagnosticException">The target or an option is wrong.</exception>
     public static async Task<DeploymentPods> FindAsync(
         KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
     {
@@ -43,8 +43,13 @@ internal sealed class DeploymentPods(
             return new(client, @namespace, target, port, connector, admin, admin);
         var password = user == "default" ? (await ReadAsync($"{target.Name}-auth"))?.GetValueOrDefault("password", "")
             : (await ReadAsync($"{target.Name}-users"))?.GetValueOrDefault(user);
-        return new(client, @namespace, target, port, connector, admin, new(user, password ?? throw target.Refusal(
-            "RI6072", $"--user is {user}", "no Secret of the deployment has its password", "Name one of its users")));
+        if (password is null)
+        {
+            throw target.InvalidOption(
+                $"No Secret of the deployment has a password for --user {user}.", "Name one of its users.");
+        }
+
+        return new(client, @namespace, target, port, connector, admin, new(user, password));
 
         async Task<Dictionary<string, string>?> ReadAsync(string secret) =>
             (await client.GetAsync("v1", "Secret", @namespace, secret, cancellationToken))?.SecretTexts()

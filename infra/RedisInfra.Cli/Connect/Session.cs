@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Admin.Resp;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Cli.Connect;
 
@@ -24,7 +25,7 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
     /// <summary>The connection that gave the last reply.</summary>
     public Connection Current { get; private set; } = null!;
 
-    /// <exception cref="Model.Diagnostics.DiagnosticException">RI6073: there is no master.</exception>
+    /// <exception cref="DiagnosticException">RI6073: there is no master.</exception>
     public static async Task<Session> StartAsync(DeploymentPods pods, CancellationToken cancellationToken)
     {
         var session = new Session(pods);
@@ -38,12 +39,14 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
         }
 
         session._roles = await pods.RolesAsync(cancellationToken);
-        await session.UseAsync(
-            PodRole.First(session._roles) ?? throw pods.Target.Refusal(
-                "RI6073", "its master or a proxy should get the commands",
-                $"its pods don't show which one that is ({string.Join("; ", session._roles)})",
-                "Select a pod with --pod, or try again when its master is ready, with all its sidecars"),
-            cancellationToken);
+        if (PodRole.First(session._roles) is not { } master)
+        {
+            throw new DiagnosticException(CommandLineErrors.NoSingleMaster.At(
+                pods.Target.Name,
+                $"The pods don't show which one should get the commands ({string.Join("; ", session._roles)})."));
+        }
+
+        await session.UseAsync(master, cancellationToken);
         return session;
     }
 

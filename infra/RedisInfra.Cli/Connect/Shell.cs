@@ -26,9 +26,9 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
                 break;
             if (words is null)
             {
-                await errors.WriteLineAsync(new Diagnostic(
-                    "RI6074", $"line {number}", "it should be a command", "its quotes don't enclose whole words",
-                    "Close each quote, and put a space after it").ToString());
+                await errors.WriteLineAsync(CommandLineErrors.InvalidInput.At(
+                    $"line {number}", "The quotes in this line don't enclose whole words.",
+                    remedy: "Close each quote, and put a space after it.").ToString());
             }
 
             var isDone = words is [] || (words is not null && await RunAsync(words, cancellationToken));
@@ -38,9 +38,9 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
 
         if (!session.IsInTransaction)
             return true;
-        await errors.WriteLineAsync(new Diagnostic(
-            "RI6076", "the input", "it ends inside of MULTI", "queued commands only run with EXEC, so none has run",
-            "Send them again, with EXEC at the end").ToString());
+        await errors.WriteLineAsync(CommandLineErrors.InvalidInput.At(
+            "input", "The input ends inside of MULTI, so none of the queued commands has run.",
+            remedy: "Send these commands again, with EXEC at the end.").ToString());
         return false;
     }
 

@@ -18,24 +18,24 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
     /// <summary>The pods that may get commands, all of one kind, and their port without TLS.</summary>
     /// <param name="namespace">Where it was looked for.</param>
     /// <param name="all">All pods of RedisInfra there.</param>
-    /// <exception cref="DiagnosticException">RI6070 to RI6072.</exception>
+    /// <exception cref="DiagnosticException">The target or an option is wrong.</exception>
     public (List<JsonObject> Pods, int Port) Among(string @namespace, IReadOnlyList<JsonObject> all)
     {
         var own = all.Where(pod => Label(pod, Instance) == Name).ToLookup(KindOf);
         if (own[Zookeeper].FirstOrDefault() is { } server)
         {
-            throw Refusal(
-                "RI6071", "it is a ZooKeeper ensemble", "connect speaks the protocol of Redis",
-                $"Run kubectl port-forward --namespace {@namespace} {server.Name()} 2181, and connect with zkCli.sh");
+            throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
+                Name, "This is a ZooKeeper ensemble, and connect only speaks the protocol of Redis.",
+                remedy: $"Run `kubectl port-forward --namespace {@namespace} {server.Name()} 2181`, and connect with "
+                    + "zkCli.sh."));
         }
 
         var hasProxies = own.Contains(Twemproxy) || own[Redis].Any(pod => Label(pod, "redisinfra.io/pool") != "");
         List<JsonObject> pods = [.. own[hasProxies ? Twemproxy : Redis]];
         if (pods.Count == 0 && (Pod is null || own.Count == 0))
         {
-            throw Refusal(
-                "RI6070", "it should be deployed", $"the namespace {@namespace} has none of its servers or proxies",
-                "Correct the name, or run up");
+            throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
+                Name, $"The namespace {@namespace} has no servers or proxies of this deployment."));
         }
 
         if (Pod is not null)
@@ -52,9 +52,9 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
 
         var kind = KindOf(pods[0]);
         if (kind != Twemproxy && Pool is not null)
-            throw Refusal("RI6072", "--pool is set", "only the proxies of twemproxy have pools", "Remove it");
+            throw InvalidOption("--pool is set, but only twemproxy has pools.", "Remove the option.");
         if (kind != Redis && User is not null)
-            throw Refusal("RI6072", "--user is set", "only Redis servers have these users", "Remove it");
+            throw InvalidOption("--user is set, but only Redis servers have these users.", "Remove the option.");
         return (pods, kind switch
         {
             Redis => PodLayout.ServerPort,
@@ -63,8 +63,8 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
         });
     }
 
-    public DiagnosticException Refusal(string code, string what, string why, string fix) =>
-        new(new Diagnostic(code, Name, what, why, fix));
+    public DiagnosticException InvalidOption(string text, string remedy) =>
+        new(CommandLineErrors.InvalidOption.At(Name, text, remedy: remedy));
 
     private static string Label(JsonObject pod, string key) => (string?)pod["metadata"]?["labels"]?[key] ?? "";
 
@@ -74,9 +74,15 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
         .ToDictionary(port => (string)port!["name"]!, port => (int)port!["containerPort"]!);
 
     /// <summary>The value that an option names, or without it the only one.</summary>
-    private T Choose<T>(string option, string? name, Dictionary<string, T> known) =>
-        known.TryGetValue(name ?? (known.Count == 1 ? known.Keys.Single() : ""), out var value) ? value
-        : throw Refusal(
-            "RI6072", $"{option} is {name ?? "not set"}",
-            $"there are {string.Join(", ", known.Keys.Order(StringComparer.Ordinal))}", $"Set {option} to one of them");
+    private T Choose<T>(string option, string? name, Dictionary<string, T> known)
+    {
+        if (name is null && known.Count == 1)
+            return known.Values.Single();
+        if (known.TryGetValue(name ?? "", out var value))
+            return value;
+
+        var choices = string.Join(", ", known.Keys.Order(StringComparer.Ordinal));
+        var text = name is null ? $"{option} isn't set." : $"The deployment has no {option} {name}.";
+        throw InvalidOption(text, $"Set {option} to one of these: {choices}.");
+    }
 }

@@ -15,7 +15,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     private const string NoAnswer = "RI4005";
 
     /// <summary>The context to use; null when a preview or a destroy continues without a cluster.</summary>
-    /// <exception cref="DiagnosticException">RI4001 to RI4006 from the cluster, RI6020 to RI6022 and RI6024 about the
+    /// <exception cref="DiagnosticException">RI4001 to RI4006 from the cluster, and the errors of the
     /// lab.</exception>
     public async Task<KubeContext?> EnsureAsync(ClusterRequest request, CancellationToken cancellationToken)
     {
@@ -53,9 +53,9 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     private bool IsConfigured(DiagnosticException refused) =>
         probe.HasKubeconfig && refused.Diagnostics.All(d => d.Code != NoContext);
 
-    private Diagnostic NotTheLab() => new(
-        "RI6024", "lab", "it is only used when no cluster is configured", "the kubeconfig names one",
-        $"Start that cluster, or for the lab run ./redisinfra lab up and set KUBECONFIG={probe.LabKubeconfig}");
+    private Diagnostic NotTheLab() => LabErrors.AnotherClusterIsConfigured.At(
+        "lab",
+        remedy: $"Start that cluster, or run `./redisinfra lab up` and set KUBECONFIG={probe.LabKubeconfig}.");
 
     private async Task<KubeContext?> FallBackAsync(
         ClusterRequest request, DiagnosticException none, CancellationToken cancellationToken)
@@ -87,10 +87,9 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     {
         if (await probe.FindLabObstacleAsync(cancellationToken) is { } obstacle)
         {
-            throw new DiagnosticException([.. none.Diagnostics, new Diagnostic(
-                "RI6020", "lab", "it would be created, as no cluster is configured",
-                    $"this machine can't run it: {obstacle.TrimEnd('.')}",
-                "Set kubernetes:context or KUBECONFIG to a cluster that answers")]);
+            // The lab's script has already put the code and the place before its sentences.
+            var text = obstacle.Replace($"{LabErrors.UnfitMachine.Code} lab: ", "", StringComparison.Ordinal);
+            throw new DiagnosticException([.. none.Diagnostics, LabErrors.UnfitMachine.At("lab", text)]);
         }
 
         const string Offer = "No cluster is configured. Create a lab on this machine (about a minute the first time, "
@@ -98,17 +97,13 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         var agreed = request.Yes || (request.MayAsk && await probe.AskAsync(Offer, cancellationToken));
         if (!agreed)
         {
-            throw new DiagnosticException([.. none.Diagnostics, new Diagnostic(
-                "RI6021", "lab", "it can be created on this machine", "that needs a confirmation",
-                "Run ./redisinfra lab up, add --yes, or set kubernetes:context to a cluster that answers")]);
+            throw new DiagnosticException([.. none.Diagnostics, CommandLineErrors.NeedsConfirmation.At(
+                "lab", "A lab can be created on this machine, but that needs a confirmation.",
+                remedy: "Run `./redisinfra lab up`, add --yes, or set kubernetes:context to a cluster that answers.")]);
         }
 
         request.Report("No cluster is configured: creating and starting the lab on this machine.");
         if (!await probe.StartLabAsync(request.Report, cancellationToken))
-        {
-            throw new DiagnosticException(new Diagnostic(
-                "RI6022", "lab", "the deployment needs it", "it didn't start",
-                "Read its messages above, then run ./redisinfra lab up"));
-        }
+            throw new DiagnosticException(LabErrors.StartFailed.At("lab"));
     }
 }

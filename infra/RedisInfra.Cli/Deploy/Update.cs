@@ -50,9 +50,8 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     {
         if (NeedsReview && SkipsPreview)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI6036", "--fail-on and --markdown", "they need the preview", "--skip-preview is set, too",
-                "Remove one of them"));
+            throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
+                "--skip-preview", "--fail-on and --markdown need the preview.", remedy: "Remove one of the options."));
         }
 
         var stack = await Stack.FindAsync(folder, name, cancellationToken);
@@ -112,7 +111,11 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
         // The CLI would find out by its own preview, which is skipped.
         if (summary.HasChanges && Has("--expect-no-changes"))
-            throw new RefusedException("RI6051 --expect-no-changes: nothing was changed: the preview has changes.");
+        {
+            throw new RefusedException(
+                CommandLineErrors.UnwantedEffect.At("--expect-no-changes", "The preview has changes."));
+        }
+
         if (!AsksItself)
             return null;
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Cli.Engine;
 
@@ -20,15 +21,15 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
     private static bool SharesTerminal => !Console.IsInputRedirected;
 
     /// <summary>Finds or installs the CLI, and prepares its environment for a project.</summary>
-    /// <exception cref="RefusedException">RI6063, RI6075: there is no CLI that fits.</exception>
+    /// <exception cref="RefusedException">RI6063: there is no CLI that fits.</exception>
     public static async Task<PulumiCli> OpenAsync(Project project, CancellationToken cancellationToken)
     {
         // The CLI that would be installed has no language host, and only the stand-ins bring their own.
         if (PulumiEnvironment.Sdk == "official" && !SearchPath.Has("pulumi"))
         {
-            throw new RefusedException(
-                "RI6075 pulumi: it runs your program, but it isn't on the PATH. Install Pulumi "
-                + $"{PulumiInstall.Tool.Needed}: https://www.pulumi.com/docs/install/");
+            throw new RefusedException(CommandLineErrors.ProgramMissing.At(
+                "pulumi", "Pulumi runs your program, but it isn't on the PATH.",
+                remedy: $"Install Pulumi {PulumiInstall.Tool.Needed} from https://www.pulumi.com/docs/install/."));
         }
 
         var path = await PulumiInstall.FindAsync(Console.Error.WriteLine, cancellationToken);

@@ -21,7 +21,13 @@ internal sealed record PulumiResult(bool Succeeded, string Output, string Errors
 
     /// <summary>The output of a command that must succeed.</summary>
     /// <exception cref="DiagnosticException">RI5002, RI5005 or RI6023: it failed.</exception>
-    public string Required(string command) => Succeeded ? Output : throw new DiagnosticException(Refusal ?? new(
-        "RI6023", $"pulumi {command}", "it is needed first", $"it failed:\n{$"{Output}\n{Errors}".Trim()}",
-        "Correct the cause, and run the command again"));
+    public string Required(string command)
+    {
+        if (Succeeded)
+            return Output;
+
+        var output = $"{Output}\n{Errors}".Trim();
+        throw new DiagnosticException(
+            Refusal ?? CommandLineErrors.PulumiFailed.At($"pulumi {command}", $"The command has failed:\n{output}\n"));
+    }
 }

@@ -22,7 +22,7 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
     }
 
     /// <summary>The named stack; else that of the environment, the selected one, or the only one.</summary>
-    /// <exception cref="DiagnosticException">RI1001: there is no project. RI6026: no stack is selected.</exception>
+    /// <exception cref="DiagnosticException">RI1001: there is no project. RI6025: no stack is selected.</exception>
     public static async Task<Stack> FindAsync(string folder, string? name, CancellationToken cancellationToken)
     {
         var project = new Project(folder);
@@ -40,9 +40,10 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
         if (await cli.ReadAsync(["stack", "--show-name", "-Q"], cancellationToken) is { Succeeded: true } selected)
             return new(cli, project, selected.Output.Trim());
         var known = await KnownAsync(cli, project, cancellationToken);
-        return known is [var only] ? new(cli, project, only) : throw new DiagnosticException(new Diagnostic(
-            "RI6026", folder, "no stack is selected", $"the project has {Listed(known)}",
-            "Name one with --stack, or select it with `redisinfra stack select`"));
+        if (known is [var only])
+            return new(cli, project, only);
+        throw new DiagnosticException(CommandLineErrors.UnknownStack.At(
+            folder, $"No stack is selected. The project has these stacks: {Listed(known)}."));
     }
 
     /// <summary>Reads the state, as <c>pulumi stack export</c> prints it.</summary>
@@ -68,12 +69,17 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
 
     private Diagnostic Unknown(IReadOnlyList<string> known)
     {
-        var init = $"`redisinfra stack init {Name}` creates it";
-        var (why, fix) = File.Exists(Project.FileOf(Name))
-            ? ("only its file exists", $"`redisinfra up --stack {Name}` creates it")
-            : ($"the project has {Listed(known)}",
-                Spelling.Nearest(Name, known) is { } meant ? $"Did you mean \"{meant}\"? {init}" : init);
-        return new("RI6025", $"stack \"{Name}\"", "it is requested", why, fix);
+        var where = $"stack \"{Name}\"";
+        if (File.Exists(Project.FileOf(Name)))
+        {
+            return CommandLineErrors.UnknownStack.At(
+                where, "Only the file of this stack exists.", remedy: $"`redisinfra up --stack {Name}` creates it.");
+        }
+
+        var suggestion = Spelling.Nearest(Name, known) is { } meant ? $"Did you mean \"{meant}\"? " : "";
+        return CommandLineErrors.UnknownStack.At(
+            where, $"The stack doesn't exist. The project has these stacks: {Listed(known)}.",
+            remedy: $"{suggestion}`redisinfra stack init {Name}` creates the stack.");
     }
 
     private static string Listed(IReadOnlyList<string> names) => names.Count == 0 ? "none" : string.Join(", ", names);

@@ -123,16 +123,16 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
             Tls = login.Tls is not null,
             Target = new() { Name = "inspect" },
         };
-        if (new[] { request.Service is not null, request.Nodes.Count > 0, request.NutcrackerFile is not null }
-            .Count(isSet => isSet) is not 1 and var count)
+        bool[] sources = [request.Service is not null, request.Nodes.Count > 0, request.NutcrackerFile is not null];
+        var count = sources.Count(isSet => isSet);
+        if (count != 1)
         {
-            findings.Add(
-                "RI6036", "--service, --nodes, --nutcracker-file", $"{count} of them are given", "one is needed",
-                "Give exactly one");
+            findings.Mismatch(
+                "--service, --nodes, --nutcracker-file", $"{count} of these options are set.", "Set exactly one.");
         }
 
         if (request is { Service: not null, Namespace: "" })
-            findings.Add("RI6036", "--service", "it is given", "its namespace isn't", "Add --namespace");
+            findings.Mismatch("--service", "This option needs --namespace.", "Add --namespace.");
         findings.ThrowIfAny();
         Login? own = login.Password is { } password ? new(login.User, password) : null;
         return (request, new() { Login = own, Tls = login.Tls });

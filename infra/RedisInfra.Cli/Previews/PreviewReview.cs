@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Cli.Previews;
 
@@ -23,7 +24,12 @@ internal sealed class PreviewReview
         {
             string[] words = [.. result.Tokens.SelectMany(token => token.Value.Split(','))];
             foreach (var unknown in words.Except(s_refusable.Select(Effect.WordOf)))
-                result.AddError($"RI6036 --fail-on: \"{unknown}\" isn't an effect. Use {Words()}.");
+            {
+                var invalid = CommandLineErrors.InvalidOption.At(
+                    "--fail-on", $"\"{unknown}\" isn't an effect.", remedy: $"Use one of these: {Words()}.");
+                result.AddError(invalid.ToString());
+            }
+
             return [.. s_refusable.Where(kind => words.Contains(Effect.WordOf(kind)))];
         },
     };
@@ -62,7 +68,11 @@ internal sealed class PreviewReview
         ];
         List<string> refusals = [.. Removals.RenamesIn(preview).Select(rename => $"{rename}")];
         if (reasons.Length > 0)
-            refusals.Add($"RI6051 --fail-on: nothing was changed, because the preview shows:{Lines(reasons)}");
+        {
+            var text = $"The preview shows these effects:{Lines(reasons)}\n";
+            refusals.Add(CommandLineErrors.UnwantedEffect.At("--fail-on", text).ToString());
+        }
+
         return (ToText(effects), refusals.Count == 0 ? null : string.Join('\n', refusals));
     }
 

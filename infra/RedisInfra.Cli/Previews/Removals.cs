@@ -29,12 +29,8 @@ internal static class Removals
             && step.Component == removed.Component && (step.Type == Preflight || step.Deployment == removed.Deployment))
         where created is not null
         orderby NameOf(removed)
-        select new Diagnostic(
-            "RI6052", NameOf(removed), $"it is removed while {NameOf(created)} is created",
-            $"data doesn't follow a new name: {NameOf(created)} would start empty",
-            $"Nothing was changed. Keep the old name. To replace {NameOf(removed)} on purpose, first add the new one "
-            + "beside it, and remove the old one in a later up. With takeOver, the new one gets its keys and clients: "
-            + "docs/how-to/change-topology.md");
+        select CommandLineErrors.Rename.At(
+            NameOf(removed), $"{NameOf(removed)} is removed while {NameOf(created)} is created.");
 
     /// <summary>"cache" for a deployment, "cache/alpha" for a pool.</summary>
     private static string NameOf(PlannedStep step) =>

@@ -47,13 +47,10 @@ internal static class DamagedServers
 
     private static Diagnostic? Finding(PodPlace place, string pod, AgentReply reply) => reply.Status switch
     {
-        null => new(
-            "RI6061", $"{place.Namespace}/{pod}", "it isn't ready, so its files should be checked",
-            $"that wasn't possible: {reply.Message.TrimEnd('.')}",
-            "Make sure that the pod runs and that you have the rights that docs/how-to/production.md lists"),
-        { LoadFailure: { } failure } => new(
-            "RI6067", pod, failure, "no damage was found in them",
-            "The server's log says why. If the image or a setting has changed, set it back, and run up"),
+        null => CommandLineErrors.ServerNotChecked.At(
+            $"{place.Namespace}/{pod}",
+            $"The pod isn't ready, and its files couldn't be checked: {reply.Message.TrimEnd('.')}."),
+        { FailedToLoad: true } => CommandLineErrors.FilesNotLoaded.At(pod),
         _ => null,
     };
 }

@@ -36,9 +36,8 @@ internal static class ServerFindings
     {
         if (reply.Server is not { } report)
         {
-            yield return new(
-                "RI6066", pod, "its memory should be checked", $"that wasn't possible: {reply.Message.TrimEnd('.')}",
-                "Make sure that the server answers and that you have the rights that docs/how-to/production.md lists");
+            yield return CommandLineErrors.ServerNotChecked.At(
+                pod, $"The server's memory couldn't be checked: {reply.Message.TrimEnd('.')}.");
             yield break;
         }
 

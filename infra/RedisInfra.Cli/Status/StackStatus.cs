@@ -45,9 +45,7 @@ internal sealed record StackStatus(
             Backups = [.. backups.Select(one => one.Status)],
             Findings =
             [
-                .. records.Unfinished.Select(name => new Diagnostic(
-                    "RI6062", name, "its servers should be checked", "its first update hasn't succeeded yet",
-                    "Run up: it continues").ToString()),
+                .. records.Unfinished.Select(name => CommandLineErrors.FirstUpdateUnfinished.At(name).ToString()),
                 .. found[Severity.Error],
             ],
             Warnings = [.. found[Severity.Warning]],

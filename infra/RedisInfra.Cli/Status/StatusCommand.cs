@@ -42,9 +42,8 @@ internal static class StatusCommand
             await Console.Error.WriteLineAsync(finding.ToString());
         foreach (var server in damaged)
         {
-            await Console.Error.WriteLineAsync(new Diagnostic(
-                "RI6060", server.Pod, server.Damage, "the server waits until its files are repaired",
-                "Run redisinfra repair data").ToString());
+            var finding = CommandLineErrors.DamagedFiles.At(server.Pod, $"Its files are damaged: {server.Damage}.");
+            await Console.Error.WriteLineAsync(finding.ToString());
         }
     }
 }

@@ -8,6 +8,6 @@ public sealed record AgentStatus(bool IsReady, string Reason)
     /// <summary>What is damaged in the server's files, and how much; null if no damage is known.</summary>
     public string? Damage { get; init; }
 
-    /// <summary>Why the server doesn't load its files although they aren't damaged; null if it does.</summary>
-    public string? LoadFailure { get; init; }
+    /// <summary>Whether the server has ended while it was loading files that aren't damaged.</summary>
+    public bool FailedToLoad { get; init; }
 }

@@ -14,17 +14,18 @@ public static class FullMemory
     /// <param name="info">Its answer to INFO.</param>
     public static Diagnostic? Of(string name, InfoText info)
     {
-        var (most, policy) = (info.Number("maxmemory"), info.Text("maxmemory_policy"));
+        var maxMemory = info.Number("maxmemory");
+        var policy = info.Text("maxmemory_policy");
         var used = info.Number("used_memory") - info.Number("mem_not_counted_for_evict");
-        var evicts = policy.StartsWith("allkeys", StringComparison.Ordinal)
+        var canEvict = policy.StartsWith("allkeys", StringComparison.Ordinal)
             || (policy.StartsWith("volatile", StringComparison.Ordinal) && info.ExpiringKeyCount > 0);
-        if (most == 0 || evicts || info.Text("role") != "master" || used * 100 < most * NearlyPercent)
+        var hasRoom = maxMemory == 0 || used * 100 < maxMemory * NearlyPercent;
+        if (hasRoom || canEvict || info.Text("role") != "master")
             return null;
-        var what = $"it uses {Amounts.Bytes(used)} of {Amounts.Bytes(most)} (maxmemory)";
-        const string Fix = "Declare more memory or more shards, or store less data";
-        return used * 100 >= most * FullPercent
-            ? new("RI6064", name, what, $"{policy} evicts none of its keys: it refuses writes", Fix)
-            : new("RI6065", name, what, $"{policy} evicts none of its keys: it will soon refuse writes", Fix,
-                Severity.Warning);
+
+        var isFull = used * 100 >= maxMemory * FullPercent;
+        var error = isFull ? CommandLineErrors.MemoryFull : CommandLineErrors.MemoryNearlyFull;
+        return error.At(
+            name, $"The master uses {Amounts.Bytes(used)} of {Amounts.Bytes(maxMemory)} (maxmemory) with {policy}.");
     }
 }

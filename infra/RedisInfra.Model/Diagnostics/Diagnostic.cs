@@ -27,5 +27,9 @@ public sealed record Diagnostic(
 
     internal bool IsPlain { get; init; }
 
-    private string Sentences => string.Join(' ', new[] { What, Why, Fix }.Where(part => part.Length > 0));
+    private string Sentences => new[] { Why, Fix }.Where(part => part.Length > 0).Aggregate(What, Append);
+
+    /// <summary>A part that quotes whole lines ends with a line break, and needs no space after it.</summary>
+    private static string Append(string message, string part) =>
+        message.EndsWith('\n') ? message + part : $"{message} {part}";
 }

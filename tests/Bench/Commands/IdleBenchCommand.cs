@@ -4,6 +4,7 @@ using RedisInfra.Bench.Idle;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
+using RedisInfra.Model.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
@@ -43,8 +44,9 @@ internal static class IdleBenchCommand
         var context = await new ClusterGuard(new ClusterProbe(console)).EnsureAsync(request, cancellationToken);
         if (context is null || !await IdleBench.IsHereAsync(cancellationToken))
         {
-            throw new RefusedException("RI6050 bench idle needs a Kubernetes whose pods run on this machine: start the "
-                + "lab with ./redisinfra lab up.");
+            throw new RefusedException(LabErrors.NotInTheLab.At(
+                "bench idle", "The benchmark needs a Kubernetes whose pods run on this machine.",
+                remedy: "Run `./redisinfra lab up`."));
         }
 
         var bench = new IdleBench(time);

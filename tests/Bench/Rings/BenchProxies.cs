@@ -109,9 +109,9 @@ internal sealed class BenchProxies(LoopbackServers servers) : IRingSwitch, IAsyn
         }
         catch (Win32Exception missing)
         {
-            throw new DiagnosticException(new Diagnostic("RI6049", "bench ring",
-                $"nutcracker can't be started: {missing.Message.TrimEnd('.')}",
-                "clients are measured through a real proxy", "Install Debian's package nutcracker"));
+            throw new DiagnosticException(CommandLineErrors.ProgramMissing.At(
+                "bench ring", $"nutcracker can't be started: {missing.Message.TrimEnd('.')}.",
+                remedy: "Install Debian's package nutcracker."));
         }
     }
 }

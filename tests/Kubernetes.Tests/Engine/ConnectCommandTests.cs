@@ -12,9 +12,9 @@ public sealed class ConnectCommandTests(AllTopologiesCollection.Deployed deploye
         (await ConnectInStackAsync("alone", "--", "SET", "app:1", "é b")).Succeeded().Says("OK");
         (await ConnectInStackAsync("alon")).Refused("RI6070", "alone, pool, set, shards, zk");
         (await PipeAsync("GET app:1\nGET other\nPING", "alone --user app")).Failed("é b\n", "NOPERM");
-        (await PipeAsync("PING", "zk")).Refused("RI6071", "zk-0 2181");
+        (await PipeAsync("PING", "zk")).Refused("RI6070", "zk-0 2181");
         Assert.Equal("OK\n1\n", await RepliesAsync("SET a 1\nGET a", "pool"));
-        (await PipeAsync("PING", "pool --pool other")).Refused("RI6072", "main");
+        (await PipeAsync("PING", "pool --pool other")).Refused("RI6031", "main");
         (await PipeAsync("ROLE", "set --pod set-sentinel-0")).Succeeded().Says("sentinel");
         Assert.StartsWith("master", await RepliesAsync("ROLE", "set"));
     }

@@ -114,7 +114,7 @@ public sealed class DamageTests : AgentTest
 
         await FailToLoadAsync(RedisPersistence.Rdb());
 
-        await Pod.UntilAsync(async () => (await StatusAsync()).LoadFailure is not null, Deadline);
+        await Pod.UntilAsync(async () => (await StatusAsync()).FailedToLoad, Deadline);
         Assert.Null((await StatusAsync()).Damage);
         Assert.Equal(AgentOutcome.Refused, (await CallAsync(new AgentCall.Repair(Discard: true))).Outcome);
         Assert.Equal(newer, File.ReadAllBytes(Snapshot));

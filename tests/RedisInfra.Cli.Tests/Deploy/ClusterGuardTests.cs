@@ -166,7 +166,7 @@ public class ClusterGuardTests
         if (!agrees)
         {
             var refused = await Assert.ThrowsAsync<DiagnosticException>(() => ensured);
-            Assert.Equal(["RI4002", "RI6021"], refused.Diagnostics.Select(d => d.Code));
+            Assert.Equal(["RI4002", "RI6046"], refused.Diagnostics.Select(d => d.Code));
         }
 
         await Task.WhenAny(ensured);
@@ -178,7 +178,7 @@ public class ClusterGuardTests
     {
         Refuses("RI4002");
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(Up()));
-        Assert.Equal(["RI4002", "RI6021"], refused.Diagnostics.Select(d => d.Code));
+        Assert.Equal(["RI4002", "RI6046"], refused.Diagnostics.Select(d => d.Code));
         Assert.Equal(["reach current"], Calls);
     }
 
@@ -188,7 +188,7 @@ public class ClusterGuardTests
         Refuses("RI4002");
         _probe.Setup(probe => probe.FindLabObstacleAsync(default)).ReturnsAsync("RI6001 lab: needs root.");
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(Up(yes: true)));
-        Assert.Equal("RI6020", refused.Diagnostics[^1].Code);
+        Assert.Equal("RI6001", refused.Diagnostics[^1].Code);
         Assert.Contains("needs root", refused.Message);
         Assert.Equal(["reach current"], Calls);
     }
@@ -199,7 +199,7 @@ public class ClusterGuardTests
         Refuses("RI4002");
         _probe.Setup(probe => probe.StartLabAsync(It.IsAny<Action<string>>(), default)).ReturnsAsync(false);
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(Up(yes: true)));
-        Assert.Equal("RI6022", Assert.Single(refused.Diagnostics).Code);
+        Assert.Equal("RI6006", Assert.Single(refused.Diagnostics).Code);
     }
 
     [Fact]

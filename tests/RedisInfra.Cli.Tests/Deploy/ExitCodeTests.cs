@@ -108,8 +108,8 @@ public sealed class ExitCodeTests : IDisposable
         var (exit, text) = await RunAsync("preview", "--stack", "dve");
 
         Assert.True(exit == ExitCodes.Refused, $"exit code {exit}:\n{text}");
-        Assert.Contains("error: RI6025 stack \"dve\": it is requested, but the project has dev. "
-            + "Did you mean \"dev\"?", text);
+        Assert.Contains("error: RI6025 stack \"dve\"", text);
+        Assert.Contains("Did you mean \"dev\"?", text);
     }
 
     [Fact]

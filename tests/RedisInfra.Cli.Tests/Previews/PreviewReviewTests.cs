@@ -43,7 +43,7 @@ public sealed class PreviewReviewTests
     [Fact]
     public void Of_Rename_IsRefusedWithoutFailOn()
     {
-        Assert.Contains("RI6052 jobs: it is removed while queue is created", Review().Refusal);
+        Assert.Contains("RI6052 jobs: jobs is removed while queue is created", Review().Refusal);
 
         Drop("::queue");
 
@@ -57,7 +57,7 @@ public sealed class PreviewReviewTests
         var alpha = Steps.Single(step => $"{step!["urn"]}".EndsWith("::pages-alpha-drain"))!;
         alpha["op"] = "create";
 
-        Assert.StartsWith("RI6052 pages/beta: it is removed while pages/alpha is created", Review().Refusal);
+        Assert.StartsWith("RI6052 pages/beta: pages/beta is removed while pages/alpha is created", Review().Refusal);
     }
 
     [Theory]

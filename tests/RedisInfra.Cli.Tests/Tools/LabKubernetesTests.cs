@@ -81,7 +81,7 @@ public sealed class LabKubernetesTests : IDisposable
 
         var refused = await Assert.ThrowsAsync<RefusedException>(LinkAsync);
 
-        Assert.StartsWith("RI6063 kubernetes: version 1.34 is needed", refused.Message);
+        Assert.StartsWith("RI6063 kubernetes: Version 1.34 is needed", refused.Message);
         Assert.Contains("download: kubelet doesn't have the published checksum", refused.Message);
         Assert.Empty(_machine.Files);
     }

@@ -115,7 +115,7 @@ public sealed class PulumiInstallTests : IDisposable
 
         Assert.Equal(
             $"""
-            RI6063 pulumi: version 3.125 or newer is needed, but it wasn't found and couldn't be installed.
+            RI6063 pulumi: Version 3.125 or newer is needed, but it wasn't found and couldn't be installed.
               PATH: it has no pulumi
               micromamba: it failed: no such package
               download: {s_name} can't be read: the server answers 404

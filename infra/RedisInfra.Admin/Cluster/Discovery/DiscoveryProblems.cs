@@ -18,8 +18,7 @@ internal static class DiscoveryProblems
         if (parts.Count > 1)
         {
             var names = string.Join(" and ", parts.Select(part => part[0].Member.Name));
-            found.Add(new Diagnostic("RI6041", Where(cluster), $"{names} don't know each other",
-                "they are nodes of different clusters", "Give nodes of a single cluster"));
+            found.Add(CommandLineErrors.DifferentClusters.At(Where(cluster), $"{names} don't know each other."));
             return [.. found];
         }
         found.AddRange(Strangers(cluster, live));
@@ -41,10 +40,8 @@ internal static class DiscoveryProblems
             SilentReason.TlsFailed => new Diagnostic("RI3004", where, $"TLS failed: {view.Detail}",
                 "the server's certificate must be trusted and contain the given host name",
                 "Give the CA that signed it with --ca, or use --skip-name-check if only the name differs"),
-            _ => new Diagnostic("RI6043", where, $"it {ClusterHealth.Words(view.Reason)} ({view.Detail})",
-                "every node must answer",
-                "Start it, or give its new address in --nodes if it has moved; if it is down for good and owns no "
-                + "slots, leave it out with --without"),
+            _ => CommandLineErrors.MemberUnreachable.At(
+                where, $"The member {ClusterHealth.Words(view.Reason)} ({view.Detail})."),
         };
     }
 
@@ -54,10 +51,9 @@ internal static class DiscoveryProblems
         var lacking = live.Select(view => (view.Member.Name, Unknown: string.Join(", ",
                 live.Where(other => !view.Knows(other.Self.Id)).Select(other => other.Member.Name))))
             .Where(pair => pair.Unknown.Length > 0).GroupBy(pair => pair.Unknown, pair => pair.Name);
-        return lacking.Select(group => new Diagnostic("RI6042", Where(cluster),
-            $"{string.Join(", ", group)} {(group.Count() == 1 ? "doesn't" : "don't")} know {group.Key}",
-            "other nodes do, so they disagree about the members of the cluster",
-            "Wait until they agree, or run `redisinfra cluster repair`"));
+        return lacking.Select(group => CommandLineErrors.MembersDisagree.At(
+            Where(cluster),
+            $"{string.Join(", ", group)} {(group.Count() == 1 ? "doesn't" : "don't")} know {group.Key}."));
     }
 
     /// <summary>Groups connected views: one knows the other, or both know a third.</summary>

@@ -21,11 +21,6 @@ namespace RedisInfra.Admin.Cluster.Repair;
 public sealed class ClusterRepairer(
     INodes nodes, Func<CancellationToken, Task<DiscoveredCluster>> find, RepairOptions? options = null)
 {
-    /// <summary>The code for nodes that don't know each other, which is repaired here.</summary>
-    private const string Strangers = "RI6042";
-
-    /// <summary>The code for a node that doesn't answer, which the plan reports itself.</summary>
-    private const string Silence = "RI6043";
     private readonly RepairOptions _options = options ?? new RepairOptions();
     private readonly List<RepairStep> _done = [];
     private string _where = "Redis Cluster";
@@ -112,7 +107,11 @@ public sealed class ClusterRepairer(
         var cluster = await find(cancellationToken);
         _where = $"Redis Cluster at {cluster.Name}";
         (_nodes.Where, _nodes.Members) = (_where, cluster.Members);
-        var foreign = cluster.Problems.Where(found => found.Code is not (Strangers or Silence)).ToImmutableArray();
+        // Members that disagree are repaired here, and the plan itself reports members that are unreachable.
+        var foreign = cluster.Problems
+            .Where(found => !found.Is(CommandLineErrors.MembersDisagree))
+            .Where(found => !found.Is(CommandLineErrors.MemberUnreachable))
+            .ToImmutableArray();
         // Nodes belong to two clusters or refuse the connection: no plan would be safe.
         if (foreign.Any(found => found.Severity == Severity.Error))
             return (cluster, new RepairPlan([], foreign, null));

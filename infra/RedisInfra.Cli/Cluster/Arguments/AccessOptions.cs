@@ -52,8 +52,9 @@ internal sealed class AccessOptions(Func<string, string?> variable)
         };
         if (access is { User: not null, Password: null })
         {
-            findings.Add("RI6036", "--user", "it is given without a password", "a user signs in with one",
-                "Give the password in REDISINFRA_PASSWORD or with --password-file");
+            findings.Mismatch(
+                "--user", "The user has no password.",
+                "Give the password in REDISINFRA_PASSWORD or with --password-file.");
         }
 
         return access;
@@ -65,8 +66,7 @@ internal sealed class AccessOptions(Func<string, string?> variable)
         var file = parsed.GetValue(_passwordFile);
         if (given is not null && file is not null)
         {
-            findings.Add("RI6036", "--password", "it is given together with --password-file", "there is one password",
-                "Remove one of them");
+            findings.Mismatch("--password", "--password-file is set, too.", "Remove one of the two options.");
             return null;
         }
 
@@ -85,8 +85,8 @@ internal sealed class AccessOptions(Func<string, string?> variable)
         {
             if (file is not null || parsed.GetValue(_skipNameCheck))
             {
-                findings.Add("RI6036", file is null ? "--skip-name-check" : "--ca", "it is given without --tls",
-                    "only TLS has certificates", "Add --tls, or remove it");
+                var option = file is null ? "--skip-name-check" : "--ca";
+                findings.Mismatch(option, "This option needs --tls.", "Add --tls, or remove the option.");
             }
 
             return null;
@@ -95,8 +95,9 @@ internal sealed class AccessOptions(Func<string, string?> variable)
         var ca = file is null ? null : ArgumentFile.Read(_ca, file, findings);
         if (ca is not null && !IsPem(ca))
         {
-            findings.Add("RI6033", "--ca", $"{file} has no certificate", "the CA must be in PEM format",
-                "Name a file that has -----BEGIN CERTIFICATE-----");
+            findings.Invalid(
+                "--ca", $"{file} has no certificate in PEM format.",
+                "Name a file that contains -----BEGIN CERTIFICATE-----.");
         }
 
         return new TlsSettings { CaCertificate = ca, SkipNameCheck = parsed.GetValue(_skipNameCheck) };

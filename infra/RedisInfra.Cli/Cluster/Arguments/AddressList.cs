@@ -25,13 +25,13 @@ internal sealed class AddressList(string name, string description)
         {
             if (!ServerAddress.TryParse(text, out var address))
             {
-                findings.Add("RI6031", Option.Name, $"\"{text}\" is given", "it isn't host:port",
-                    "Write a name or an address, a colon and a port; an IPv6 address in brackets: [::1]:6379");
+                findings.Invalid(
+                    Option.Name, $"\"{text}\" isn't host:port.",
+                    "Write a name or an IP, a colon and a port. Put an IPv6 address in brackets: [::1]:6379.");
             }
             else if (found.Contains(address))
             {
-                findings.Add("RI6032", Option.Name, $"{address} is given twice", "each node is named once",
-                    "Remove one");
+                findings.Invalid(Option.Name, $"{address} is given twice.", "Name each member once.");
             }
             else
             {

@@ -14,8 +14,8 @@ internal static class ArgumentFile
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            findings.Add("RI6033", option.Name, $"{path} is named", $"it can't be read: {failed.Message.TrimEnd('.')}",
-                "Name a file that this user may read");
+            findings.Invalid(
+                option.Name, $"{path} can't be read: {failed.Message.TrimEnd('.')}.", "Name a file that you may read.");
             return null;
         }
     }
@@ -26,8 +26,8 @@ internal static class ArgumentFile
         var text = Read(option, path, findings)?.Split('\n')[0].TrimEnd('\r');
         if (text is "")
         {
-            findings.Add("RI6033", option.Name, $"the first line of {path} is empty",
-                "the password is expected there", "Write the password into its first line");
+            findings.Invalid(
+                option.Name, $"The first line of {path} is empty.", "Write the password into the first line.");
         }
 
         return text;

@@ -9,8 +9,13 @@ internal sealed class Findings
 
     public bool Any => _found.Count > 0;
 
-    public void Add(string code, string option, string what, string why, string fix) =>
-        Add(new Diagnostic(code, option, what, why, fix));
+    /// <summary>The value of an option is invalid.</summary>
+    public void Invalid(string option, string text, string remedy) =>
+        Add(CommandLineErrors.InvalidOption.At(option, text, remedy: remedy));
+
+    /// <summary>An option is missing, or doesn't fit another option.</summary>
+    public void Mismatch(string option, string text, string remedy) =>
+        Add(CommandLineErrors.OptionsDontFit.At(option, text, remedy: remedy));
 
     public void Add(Diagnostic found) => _found.Add(found);
 

@@ -66,8 +66,8 @@ internal sealed class MoveFlags
         var method = Array.IndexOf(s_methods, text);
         if (method < 0)
         {
-            findings.Add("RI6037", "--method", $"\"{text}\" is given",
-                $"it is none of {string.Join(", ", s_methods)}", "Use one of these");
+            findings.Invalid(
+                "--method", $"There is no method \"{text}\".", $"Use one of these: {string.Join(", ", s_methods)}.");
         }
 
         return new MoveSettings(options, (MethodChoice)Math.Max(0, method), parsed.GetValue(DryRun),
@@ -80,8 +80,9 @@ internal sealed class MoveFlags
         if (text is null || (text.Length == FingerprintDigits && text.All(char.IsAsciiHexDigitLower)))
             return text;
 
-        findings.Add("RI6038", "--fingerprint", $"\"{text}\" is given", "it isn't 16 hexadecimal digits",
-            "Use the one that `redisinfra cluster plan` printed");
+        findings.Invalid(
+            "--fingerprint", $"\"{text}\" isn't 16 hexadecimal digits.",
+            "Use the fingerprint that `redisinfra cluster plan` printed.");
         return null;
     }
 }

@@ -73,6 +73,5 @@ internal sealed class NumberOption
     }
 
     private void Refuse(string text, string range, Findings findings) =>
-        findings.Add("RI6035", Option.Name, $"\"{text}\" is given", $"it must be {range}",
-            "Write a value in that range, or leave it out");
+        findings.Invalid(Option.Name, $"\"{text}\" isn't {range}.", "Use such a value, or leave the option out.");
 }

@@ -33,15 +33,15 @@ internal sealed class TargetOptions(Func<string, string?> variable, bool isStand
         var nodes = _nodes.Read(parsed, findings);
         if (_nodes.Texts(parsed).IsEmpty)
         {
-            findings.Add("RI6030", "--nodes", "no node is named", "the command finds the cluster through one",
-                "Give host:port of at least one node");
+            findings.Mismatch(
+                "--nodes", "No member is named.", "Give host:port of at least one member of the cluster.");
         }
 
         var without = _without.Read(parsed, findings);
         foreach (var both in without.Intersect(nodes))
         {
-            findings.Add("RI6032", "--without", $"{both} is given here and in --nodes",
-                "a node is either included or left out", "Remove it from one of them");
+            findings.Mismatch(
+                "--without", $"{both} is also given in --nodes.", "Remove the member from one of the two options.");
         }
 
         return new ClusterTarget(

@@ -34,9 +34,9 @@ internal sealed class WeightOption
                 continue;
             }
 
-            findings.Add("RI6034", Option.Name, $"\"{text}\" is given",
-                $"it isn't node=weight with a weight of 0 to {MaxWeight}",
-                "Write it as 10.0.0.7:6379=2");
+            findings.Invalid(
+                Option.Name, $"\"{text}\" isn't member=weight with a weight of 0 to {MaxWeight}.",
+                "Write it like 10.0.0.7:6379=2.");
         }
 
         return found.ToImmutable();

@@ -43,7 +43,10 @@ internal static class CheckCommand
             cluster.Name, session.Nodes, cluster.Observed, cancellationToken);
         // The status already has the problems that members reported about each other. Only those that kept them from
         // reporting are added.
-        var problems = cluster.Problems.Where(problem => problem.Code is "RI6041" or "RI6042").ToList();
+        var problems = cluster.Problems
+            .Where(problem => problem.Is(CommandLineErrors.DifferentClusters)
+                || problem.Is(CommandLineErrors.MembersDisagree))
+            .ToList();
         problems.AddRange(await StrandedKeys.FindAsync(
             session.Nodes, cluster.Name, cluster.Observed, cluster.Members, cancellationToken));
         var ok = status.Ok && cluster.Problems.Concat(problems).All(problem => problem.Severity != Severity.Error);

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using RedisInfra.Cli.Common;
+using RedisInfra.Model.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Commands;
@@ -38,10 +39,7 @@ internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextW
     public async Task<bool> ConfirmAsync(string question, CancellationToken cancellationToken)
     {
         if (!IsLive || System.Console.IsInputRedirected)
-        {
-            throw new RefusedException("RI6046 this plan needs a confirmation, but there is no terminal to ask at. "
-                + "Look at the plan and run the command again with --yes.");
-        }
+            throw new RefusedException(CommandLineErrors.NeedsConfirmation.At("plan"));
 
         return await new ConfirmationPrompt(Markup.Escape(question)) { DefaultValue = false }
             .ShowAsync(Console, cancellationToken);

@@ -91,9 +91,9 @@ internal static class CreateCommand
         var silent = observed.Silent.Where(view => view.Reason == SilentReason.Unreachable).ToList();
         if (silent.Count > 0)
         {
-            throw new DiagnosticException([.. silent.Select(view => new Diagnostic(
-                "RI6043", $"node {view.Member.Name}", $"it can't be reached ({view.Detail})", "every node must answer",
-                "Start it, or correct its address"))]);
+            throw new DiagnosticException([.. silent.Select(view => CommandLineErrors.MemberUnreachable.At(
+                $"member {view.Member.Name}", $"The member is unreachable ({view.Detail}).",
+                remedy: "Start the member, or correct its address."))]);
         }
     }
 

@@ -19,9 +19,11 @@ internal static class CreateLayout
             || nodes.Length > DesiredCluster.MaxMembers)
         {
             var least = DesiredCluster.MinShards * size;
-            findings.Add("RI6048", "--nodes", $"{nodes.Length} nodes are named for shards of {size}",
-                $"a cluster needs 3 shards or more of the same size, and at most {DesiredCluster.MaxMembers} nodes",
-                $"Name {least}, {least + size}, {least + (2 * size)} … nodes, or change --replicas");
+            findings.Invalid(
+                "--nodes",
+                $"{nodes.Length} servers can't form a cluster with shards of {size}. A cluster needs 3 or more shards "
+                    + $"of the same size, and has at most {DesiredCluster.MaxMembers} members.",
+                $"Name {least}, {least + size}, {least + (2 * size)} … servers, or change --replicas.");
             return null;
         }
 

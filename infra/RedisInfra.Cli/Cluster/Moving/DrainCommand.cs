@@ -34,8 +34,7 @@ internal static class DrainCommand
             var names = leaving.Texts(parsed);
             if (names.IsEmpty)
             {
-                findings.Add("RI6030", "--leaving", "no node is named", "the command needs those that leave",
-                    "Give host:port of the nodes that leave");
+                findings.Mismatch("--leaving", "No member is named.", "Give host:port of the members that leave.");
             }
 
             findings.ThrowIfAny();

@@ -55,9 +55,10 @@ internal static class MoveSession
         var methods = session.Cluster.Observed.Live.Select(view => view.Method).Distinct().ToList();
         return methods is [MigrationMethod.RedisImport or MigrationMethod.ValkeyMigrateSlots]
             ? methods[0]
-            : throw new DiagnosticException(new Diagnostic("RI6039", "--method", "atomic is given",
-                "not all nodes support the same atomic method: Redis 8.4 and Valkey 9 have one each",
-                "Use auto, or upgrade the nodes"));
+            : throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
+                "--method", "The members don't all support the same atomic method.",
+                cause: "Redis has one from 8.4 on, and Valkey has another from 9 on.",
+                remedy: "Use auto, or upgrade the members."));
     }
 
     /// <inheritdoc cref="SettledPlan"/>

@@ -34,8 +34,7 @@ internal static class PlanCommand
             var parts = weights.Read(parsed, findings);
             if (parsed.GetValue(json) && parsed.GetValue(markdown))
             {
-                findings.Add("RI6036", "--markdown", "it is given together with --json", "only one document is written",
-                    "Remove one of them");
+                findings.Mismatch("--markdown", "--json is set, too.", "Remove one of the two options.");
             }
 
             findings.ThrowIfAny();
