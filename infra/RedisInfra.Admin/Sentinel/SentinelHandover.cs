@@ -39,17 +39,16 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
             isAsked = true;
             isAsked = await FailoverAsync(set, cancellationToken);
             if (!isAsked)
-                throw new SentinelStoppedException("Sentinel finds no replica to promote.");
+                throw new RedisErrorException("SENTINEL FAILOVER", "NOGOODSLAVE no replica can be promoted");
             promoted = await PromotionAsync(set, old, candidates, cancellationToken);
             await FollowAsync(old, promoted, cancellationToken);
         }
-        catch (Exception failed)
-            when (failed.IsRequestFailure() || failed is SentinelStoppedException or OperationCanceledException)
+        catch (Exception failed) when (failed.IsRequestFailure() || failed is OperationCanceledException)
         {
             // After a failover was requested, a replica may still be promoted, so the pause must continue without this
             // process.
             var isLifted = !isAsked && await TryResumeAsync(old);
-            throw Stopped(failed, isLifted, promoted);
+            throw Stopped(set, failed, DescribeState(isLifted, promoted));
         }
         await TryResumeAsync(old);
         var paused = nodes.Time.GetElapsedTime(began);
@@ -57,15 +56,24 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
         return new HandoverOutcome(old.Endpoint, promoted, paused);
     }
 
-    private SentinelStoppedException Stopped(Exception failed, bool isLifted, string? promoted)
+    private static SentinelStoppedException Stopped(ObservedSet set, Exception failed, string state)
     {
-        var state = isLifted ? "The master is the same as before, and accepts writes."
-            : promoted is not null ? $"{promoted} was promoted; Sentinel makes the old master its replica."
-            : "Sentinel may still promote a replica; the old master pauses writes for up to "
-                + $"{_options.Pause.TotalSeconds:0} s.";
-        var why = failed is OperationCanceledException ? "it was cancelled" : failed.Message;
-        return new SentinelStoppedException($"RI3525 the handover stopped: {why} {state} Check the set with "
-            + "redisinfra status, and run up again.", failed);
+        var reason = failed is OperationCanceledException
+            ? StoppedException.Explain("it was cancelled")
+            : StoppedException.Explain(failed);
+        var stopped = SentinelErrors.SwitchoverStopped.At(
+            $"master \"{set.MasterName}\"", $"The switchover stopped. {reason}", cause: state);
+        return new SentinelStoppedException([stopped], failed);
+    }
+
+    private string DescribeState(bool isLifted, string? promoted)
+    {
+        if (isLifted)
+            return "The master is the same as before, and accepts writes.";
+        if (promoted is not null)
+            return $"{promoted} was promoted, and the Sentinels make the old master its replica.";
+        return "The Sentinels may still promote a replica. The old master pauses writes for up to "
+            + $"{_options.Pause.TotalSeconds:0} s.";
     }
 
     /// <summary>Pauses writes; needs Redis 6.2 or later. The longest pause applies: each call restarts it.</summary>
@@ -78,13 +86,17 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
         ObservedServer old, ImmutableArray<ObservedServer> candidates, CancellationToken cancellationToken)
     {
         var goal = (await SentinelReader.ReadServerAsync(nodes, old.Endpoint, cancellationToken)).Offset;
-        await UntilAsync(_options.CatchUp, async () =>
+        var isCaughtUp = await TryUntilAsync(_options.CatchUp, async () =>
         {
             var now = await ReadAsync(candidates, cancellationToken);
-            return now.All(one => one is { Problem: null, IsLinkUp: true } && one.Offset >= goal)
-                && now.All(one => one.ReplicationId == old.ReplicationId);
-        }, () => "a replica that Sentinel may choose didn't receive all writes within "
-            + $"{_options.CatchUp.TotalSeconds:0.#} s.", cancellationToken);
+            return now.All(replica => replica is { Problem: null, IsLinkUp: true } && replica.Offset >= goal)
+                && now.All(replica => replica.ReplicationId == old.ReplicationId);
+        }, cancellationToken);
+        if (!isCaughtUp)
+        {
+            throw new TimeoutException("a replica that the Sentinels may choose didn't receive all writes within "
+                + $"{_options.CatchUp.TotalSeconds:0.#} s");
+        }
     }
 
     /// <summary>Starts the failover; returns false if Sentinel finds no replica to promote.</summary>
@@ -106,14 +118,15 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
         ImmutableArray<ObservedServer> candidates, CancellationToken cancellationToken)
     {
         string? promoted = null;
-        await UntilAsync(_options.Promotion, async () =>
+        await TryUntilAsync(_options.Promotion, async () =>
         {
             await PauseAsync(old, cancellationToken);
             promoted = (await ReadAsync(candidates, cancellationToken)).FirstOrDefault(
                 one => one is { Problem: null, IsMaster: true })?.Endpoint;
             return promoted is not null;
-        }, () => $"Sentinel promoted no replica within {_options.Promotion.TotalSeconds:0} s.", cancellationToken);
-        return promoted!;
+        }, cancellationToken);
+        return promoted
+            ?? throw new TimeoutException($"no replica was promoted within {_options.Promotion.TotalSeconds:0} s");
     }
 
     private async Task FollowAsync(ObservedServer old, string promoted, CancellationToken cancellationToken)
@@ -128,18 +141,22 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
         ObservedSet before, ObservedServer old, string promoted, CancellationToken cancellationToken)
     {
         var seeds = before.Watching.Select(one => one.Endpoint).ToList();
-        var missing = "";
-        await UntilAsync(_options.Settling, async () =>
+        List<Diagnostic> problems = [];
+        var isSettled = await TryUntilAsync(_options.Settling, async () =>
         {
             var now = await SentinelReader.ReadAsync(nodes, seeds, before.MasterName, cancellationToken);
-            var found = SentinelHealth.Check(now).Where(one => one.Severity == Severity.Error
-                && (SentinelHealth.IsUnclear(one.Code) || one.Code == "RI3510")).ToList();
-            var isDone = now.Master?.RunId == now.Identity(promoted) && found.Count == 0
-                && now.Answering.Any(one => one.RunId == old.RunId && one.IsLinkUp);
-            missing = found.Count > 0 ? found[0].ToString() : "The old master's link isn't up.";
-            return isDone;
-        }, () => $"RI3525 {promoted} was promoted, but not all follow after {_options.Settling.TotalSeconds:0} s. "
-            + missing, cancellationToken);
+            problems = [.. SentinelHealth.Check(now)
+                .Where(found => SentinelHealth.IsUnclear(found) || found.Is(SentinelErrors.ReplicaNotLinked))];
+            return now.Master?.RunId == now.Identity(promoted) && problems.Count == 0
+                && now.Answering.Any(server => server.RunId == old.RunId && server.IsLinkUp);
+        }, cancellationToken);
+        if (isSettled)
+            return;
+        var stopped = SentinelErrors.SwitchoverStopped.At(
+            $"master \"{before.MasterName}\"",
+            $"{promoted} was promoted, but not all servers follow it after {_options.Settling.TotalSeconds:0} s.",
+            cause: problems.Count > 0 ? "The following errors say why." : "The old master's link isn't up.");
+        throw new SentinelStoppedException([stopped, .. problems]);
     }
 
     private Task<ObservedServer[]> ReadAsync(
@@ -159,11 +176,9 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
         }
     }
 
-    private async Task UntilAsync(
-        TimeSpan limit, Func<Task<bool>> isDone, Func<string> tooLate, CancellationToken cancellationToken)
+    private async Task<bool> TryUntilAsync(TimeSpan limit, Func<Task<bool>> isDone, CancellationToken cancellationToken)
     {
         var wait = new Wait("the next stage of the switchover", limit, s_poll, nodes.Time);
-        if (!await wait.TryUntilAsync(isDone, cancellationToken))
-            throw new SentinelStoppedException(tooLate());
+        return await wait.TryUntilAsync(isDone, cancellationToken);
     }
 }

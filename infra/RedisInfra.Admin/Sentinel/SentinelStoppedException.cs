@@ -1,6 +1,9 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Admin.Sentinel;
 
 /// <summary>
-/// A handover or another change stopped before its end; the message describes the state and how to continue.
+/// A switchover or another change stopped before its end; the message describes the state and how to continue.
 /// </summary>
-public sealed class SentinelStoppedException(string message, Exception? inner = null) : Exception(message, inner);
+public sealed class SentinelStoppedException(IReadOnlyList<Diagnostic> findings, Exception? inner = null)
+    : StoppedException(findings, inner);

@@ -69,26 +69,39 @@ public static class RingReader
         {
             var replies = await nodes.ExecuteAsync(member, [RespCommand.Of("INFO")], cancellationToken);
             var info = InfoText.Parse(replies[0].Text);
-            if (info.Text("role") != "master")
-            {
-                return (info, new Diagnostic("RI3433", where, $"its role is {info.Text("role")}",
-                    "a ring's servers must accept writes", "Use the address of its master"));
-            }
-            return (info, info.Text("cluster_enabled") != "1" ? null : new Diagnostic("RI3433", where,
-                "it is a node of a Redis Cluster", "a cluster distributes keys by itself",
-                "Use servers with cluster-enabled no"));
+            return (info, FindUnsuitable(where, info));
         }
         catch (RedisErrorException exception)
         {
-            return (null, new Diagnostic("RI3432", where, $"it answers {exception.Error.TrimEnd('.')}",
-                "all servers of both rings must answer",
-                "Check the log of its pod, and run up again"));
+            return (null, ServerErrors.Unreachable.At(where, $"The server answers: {exception.Error.TrimEnd('.')}."));
         }
         catch (RedisConnectionException exception)
         {
-            return (null, new Diagnostic("RI3432", where, $"{exception.Message}",
-                "all servers of both rings must answer", "Start it, or correct its address"));
+            return (null, ServerErrors.Unreachable.At(
+                where,
+                $"This server is unreachable: {exception.Message.TrimEnd('.')}.",
+                remedy: "Start it, or correct its address."));
         }
+    }
+
+    private static Diagnostic? FindUnsuitable(string where, InfoText info)
+    {
+        if (info.Text("role") != "master")
+        {
+            return TwemproxyErrors.UnsuitableServer.At(
+                where,
+                $"The role of this server is {info.Text("role")}.",
+                cause: "The servers of a ring must accept writes.",
+                remedy: "Use the address of its master.");
+        }
+
+        if (info.Text("cluster_enabled") != "1")
+            return null;
+        return TwemproxyErrors.UnsuitableServer.At(
+            where,
+            "This server is a member of a Redis Cluster.",
+            cause: "A cluster distributes keys by itself.",
+            remedy: "Use servers with cluster-enabled no.");
     }
 
     /// <summary>Reports several addresses of the same server.</summary>
@@ -97,9 +110,9 @@ public static class RingReader
         where pair.Second is not null
         group pair.First by pair.Second into same
         where same.Count() > 1
-        select new Diagnostic("RI3438", "servers " + string.Join(", ", same.Select(member => member.Endpoint)),
-            "they are the same server", "its keys would be counted several times",
-            "Check that the DNS name of each shard leads to its own pod");
+        select ServerErrors.SameServer.At(
+            "servers " + string.Join(", ", same.Select(member => member.Endpoint)),
+            "These addresses lead to the same server.");
 
     private static async Task<ServerCount> CountAsync(
         INodes nodes, RingChange change, Member member, int index, CancellationToken cancellationToken)

@@ -84,10 +84,11 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
             await nextStep.TryPauseAsync(cancellationToken);
         }
 
-        throw new DiagnosticException(new Diagnostic(
-            "RI3604", where, waiting,
-            $"there was no progress for {Amounts.About(limit)}, and votes only change while all staying servers are up",
-            "Check the servers that it waits for, and run up again: it continues"));
+        throw new DiagnosticException(ServerErrors.ChangeStopped.At(
+            where,
+            $"There was no progress for {Amounts.About(limit)}. {StoppedException.Explain(waiting)}",
+            cause: "Votes only change while all servers that stay are up.",
+            remedy: "Check these servers, and run up again: it continues."));
     }
 
     /// <exception cref="DiagnosticException">The servers keep reporting several leaders or configurations.</exception>
@@ -124,9 +125,7 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
     {
         if (error is not (ZookeeperError.NoAuth or ZookeeperError.AuthFailed or ZookeeperError.ReconfigDisabled))
             return;
-        throw new DiagnosticException(new Diagnostic(
-            "RI3605", where, $"{step}, and the ensemble answers {error}",
-            "it must let the user super change the voters with the declared password",
-            "Set the password that the pods were started with, and keep reconfigEnabled on"));
+        throw new DiagnosticException(ZookeeperErrors.ReconfigRefused.At(
+            where, $"The ensemble answers {error} to this step: {step}."));
     }
 }

@@ -20,26 +20,26 @@ public static class HandoverRules
     public static ImmutableArray<Diagnostic> Refusals(ObservedSet set)
     {
         var found = ImmutableArray.CreateBuilder<Diagnostic>();
-        found.AddRange(SentinelHealth.Check(set).Where(one => SentinelHealth.IsUnclear(one.Code)));
+        found.AddRange(SentinelHealth.Check(set).Where(SentinelHealth.IsUnclear));
         if (set.Master is null)
             return found.ToImmutable();
         var candidates = Candidates(set);
         if (candidates.IsEmpty)
         {
-            found.Add(new Diagnostic("RI3520", $"master \"{set.MasterName}\"",
-                "no replica with a replica-priority above 0 answers", "no replica could replace it",
-                "Start a replica, or set replica-priority to 100 at one"));
+            found.Add(ServerErrors.NoReplicaToPromote.At(
+                $"master \"{set.MasterName}\"",
+                "No replica with a replica-priority above 0 answers.",
+                remedy: "Start a replica, or set replica-priority to 100 on one."));
         }
         foreach (var replica in candidates.Where(one => !one.IsLinkUp))
-            found.Add(Behind(replica.Endpoint, "its link to the master is down"));
+            found.Add(Behind(replica.Endpoint, "The link of this replica to the master is down."));
         var unseen = set.Watching.SelectMany(one => one.Replicas)
             .Where(one => !one.IsDown && !set.AnswersAt(one.Endpoint)).Select(one => one.Endpoint).Distinct();
         foreach (var endpoint in unseen.Order(StringComparer.Ordinal))
-            found.Add(Behind(endpoint, "it doesn't answer here, and a Sentinel considers it up"));
+            found.Add(Behind(endpoint, "This replica is unreachable from here, but a Sentinel considers it up."));
         return found.ToImmutable();
     }
 
-    private static Diagnostic Behind(string endpoint, string what) => new("RI3521", $"replica {endpoint}", what,
-        "Sentinel may choose it, and it may lack writes",
-        "Restore its link, or stop it and wait until the Sentinels consider it down");
+    private static Diagnostic Behind(string endpoint, string text) => SentinelErrors.ReplicaMayLackWrites.At(
+        $"replica {endpoint}", text, cause: "The Sentinels may promote it, and it may lack writes.");
 }

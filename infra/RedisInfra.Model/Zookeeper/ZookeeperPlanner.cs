@@ -44,13 +44,10 @@ public static class ZookeeperPlanner
         if (leaders.Count <= 1 && groups.Count <= 1)
             return null;
         var dissenters = groups.Select(group => group.First().Key);
-        var what = leaders.Count > 1
-            ? $"servers {string.Join(" and ", leaders)} each report that they are the leader"
-            : $"servers {string.Join(" and ", dissenters)} report different configurations";
-        return new Diagnostic(
-            "RI3606", where, what, "all servers must form one ensemble, or clients see different data",
-            "Stop the clients, because each part accepts writes that the other lacks. Then compare the parts: see "
-                + "docs/reference/zookeeper.md#servers-with-old-files");
+        var text = leaders.Count > 1
+            ? $"The servers {string.Join(" and ", leaders)} each report that they are the leader."
+            : $"The servers {string.Join(" and ", dissenters)} report different configurations.";
+        return ZookeeperErrors.SplitEnsemble.At(where, text);
     }
 
     /// <summary>Lists the steps, whether they can be taken now or not.</summary>
@@ -87,17 +84,19 @@ public static class ZookeeperPlanner
         var found = ImmutableArray.CreateBuilder<Diagnostic>();
         if (desired.Count % 2 == 0)
         {
-            found.Add(new Diagnostic(
-                "RI3601", where, $"{desired.Count} servers are declared",
-                "an even ensemble survives no more failures than one with one server fewer",
-                $"Declare {desired.Count + 1} or {Math.Max(1, desired.Count - 1)}"));
+            found.Add(ServerErrors.InvalidVoterCount.At(
+                where,
+                $"{desired.Count} servers are declared.",
+                remedy: $"Declare {desired.Count + 1} or {Math.Max(1, desired.Count - 1)}."));
         }
 
         if (!now.Voters.Any(voter => desired.Any(server => server.Id == voter.Id)))
         {
-            found.Add(new Diagnostic(
-                "RI3602", where, "none of the declared servers is a voter now",
-                "only the voters have the data, and one of them must stay", "Declare one of them"));
+            found.Add(ServerErrors.TooManyRemovedAtOnce.At(
+                where,
+                "None of the declared servers is a voter now.",
+                cause: "Only the voters have the data, so one of them must stay.",
+                remedy: "Declare at least one of the present voters."));
         }
 
         foreach (var server in desired)
@@ -105,9 +104,8 @@ public static class ZookeeperPlanner
             var other = now.Servers.FirstOrDefault(one => one.Id == server.Id);
             if (other is not null && other.Host != server.Host)
             {
-                found.Add(new Diagnostic(
-                    "RI3603", where, $"server {server.Id} is {other.Host} in it and {server.Host} is declared",
-                    "one of the two would vote in the other's name", "Declare the existing name"));
+                found.Add(ZookeeperErrors.ServerRenamed.At(
+                    where, $"Server {server.Id} is {other.Host} in the ensemble, but is declared as {server.Host}."));
             }
         }
 

@@ -238,11 +238,14 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
             .Where(record => record is { IsFailing: false, IsConnected: true } && observed.ById(record.Id) is null
                 && observed.Silent.All(silent => !Is(record, silent.Member)))
             .DistinctBy(record => record.Id).ToList();
-        return others.Count == 0 ? null : new Diagnostic("RI3313", $"Redis Cluster \"{desired.Name}\"",
-            $"{others.Count} node(s) of the cluster aren't declared: "
-                + string.Join(", ", others.Select(record => $"{record.Id.Short} at {record.Address}")),
-            "a new drain can't know whether they should leave",
-            "Declare all nodes of the cluster and run up; remove members after that");
+        if (others.Count == 0)
+            return null;
+        var names = string.Join(", ", others.Select(record => $"{record.Id.Short} at {record.Address}"));
+        return ClusterErrors.UndeclaredMember.At(
+            $"Redis Cluster \"{desired.Name}\"",
+            $"These members of the cluster aren't declared: {names}.",
+            cause: "A new drain can't know whether they should leave.",
+            remedy: "Declare all members of the cluster and run up. Remove members after that.");
     }
 
     private static bool Is(NodeRecord record, Member member) =>
@@ -261,9 +264,11 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         return $"{names} left {time}; all others forgot them{changed}";
     }
 
-    private static Diagnostic Unreached(RemovalRequest request, ImmutableArray<Member> unreached) => new(
-        "RI3314", $"Redis Cluster \"{request.Staying.Name}\"",
-        $"{string.Join(", ", unreached.Select(member => member.Name))} left the cluster and couldn't be reached",
-        "their disks still have data", "Nothing has to be done: a member that starts from such a disk is checked first",
-        Severity.Warning);
+    private static Diagnostic Unreached(RemovalRequest request, ImmutableArray<Member> unreached)
+    {
+        var names = string.Join(", ", unreached.Select(member => member.Name));
+        return ClusterErrors.RemovedWhileUnreachable.At(
+            $"Redis Cluster \"{request.Staying.Name}\"",
+            $"These members were removed while they were unreachable: {names}.");
+    }
 }

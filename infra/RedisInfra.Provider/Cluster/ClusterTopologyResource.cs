@@ -56,7 +56,7 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
             _ => Drift.None,
         };
 
-    private static bool IsOfSlots(Diagnostic difference) => difference.Code == "RI3031";
+    private static bool IsOfSlots(Diagnostic difference) => difference.Is(ClusterErrors.UnevenSlots);
 
     private static bool HasEmptyMaster(ObservedCluster observed) =>
         observed.Live.Any(view => view.Self is { IsMaster: true, Slots.IsEmpty: true });
@@ -90,10 +90,7 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
     {
         var bag = request.Inputs;
         if (bag.Find("members") is null)
-        {
-            throw new InvalidOperationException($"RI3023 ClusterTopology {request.Id} can't be imported: its id "
-                + "doesn't name its members. Declare the cluster and run up: an existing cluster is adopted");
-        }
+            throw new DiagnosticException(ProviderErrors.CannotImport.At($"ClusterTopology {request.Id}"));
         var inputs = Require(bag);
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Read, cancellationToken);
@@ -106,9 +103,8 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
         {
             var who = string.Join("; ", silent.Select(view =>
                 $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})"));
-            var name = inputs.Desired.Name;
-            throw new InvalidOperationException($"RI3024 the state of Redis Cluster \"{name}\" can't be read: {who}. "
-                + "The cluster may still exist, so nothing is changed in the stack's state");
+            throw new UnreachableException(ProviderErrors.CannotRefresh.At(
+                $"Redis Cluster \"{inputs.Desired.Name}\"", $"The state of these members can't be read: {who}."));
         }
         var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(10))
@@ -182,9 +178,9 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
             await session.Connections.ObserveAsync(inputs.Desired, cancellationToken));
         if (found == expected)
             return;
-        throw new DiagnosticException(new Diagnostic("RI3311", $"Redis Cluster \"{inputs.Desired.Name}\"",
-            $"its shards own other slots than when the plan was shown ({found}, not {expected})",
-            "only the plan that was shown may run", "Preview again, look at the new plan, and run it"));
+        throw new DiagnosticException(ServerErrors.PlanOutdated.At(
+            $"Redis Cluster \"{inputs.Desired.Name}\"",
+            $"The shards own other slots than when the plan was shown ({found}, not {expected})."));
     }
 
     private static string Summary(FormationOutcome outcome, VerificationReport report)

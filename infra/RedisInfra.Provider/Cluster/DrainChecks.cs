@@ -8,6 +8,8 @@ namespace RedisInfra.Provider.Cluster;
 /// <summary>Finds changes of members that are never possible, whatever the cluster's state.</summary>
 internal static class DrainChecks
 {
+    private const string Where = "Redis Cluster";
+
     /// <summary>Whether the inputs declare another cluster than the old ones, or there are no old ones.</summary>
     public static bool IsAnother(PropertyBag old, PropertyBag inputs) =>
         old.IsEmpty || !PropertyValues.Same(old.Find("clusterName"), inputs.Find("clusterName"))
@@ -24,21 +26,23 @@ internal static class DrainChecks
             && to.Shard != member.Shard).ToList();
         if (moved.Count > 0 && !MemberPlaces.AreKept(inputs))
         {
-            var named = moved.Take(Amounts.MaxNamed).Select(member =>
+            var named = moved.Select(member =>
                 $"{member.Name} from shard {member.Shard} to {wanted[member.Name].Shard}");
-            var more = moved.Count > Amounts.MaxNamed ? $" and {moved.Count - Amounts.MaxNamed} more" : "";
-            yield return new CheckFailure("members", $"RI3310 members would change their shards: "
-                + $"{string.Join(", ", named)}{more}. A member must stay in its shard while it has data. Leave them "
-                + "there, or set keepsShards, which assigns shards to new members only");
+            var refusal = ClusterErrors.MemberChangesShard.At(
+                Where, $"These members would change their shards: {Amounts.List(named)}.");
+            yield return new CheckFailure("members", refusal.ToString());
             yield break;
         }
         var staying = desired.Where(member => stood.Any(was => was.Name == member.Name)
             && !changes.Leaving.Contains(member.Name)).Select(member => member.Shard).Distinct().Count();
         if (staying < DesiredCluster.MinShards)
         {
-            yield return new CheckFailure("members", $"RI3312 only {staying} of the existing shards would keep a "
-                + $"member, but {DesiredCluster.MinShards} must, because these members take over the data. Remove "
-                + "shards or add new ones, but don't replace all of them at once");
+            var refusal = ServerErrors.TooManyRemovedAtOnce.At(
+                Where,
+                $"Only {staying} of the existing shards would keep a member.",
+                cause: $"At least {DesiredCluster.MinShards} must stay, because they receive the data.",
+                remedy: "Remove shards or add new ones, but don't replace all of them at once.");
+            yield return new CheckFailure("members", refusal.ToString());
         }
     }
 }

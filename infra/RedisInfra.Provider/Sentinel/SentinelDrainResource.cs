@@ -95,9 +95,8 @@ internal sealed class SentinelDrainResource(ProviderEnvironment environment, Eng
         return await SentinelSession.OpenAsync(environment, inputs, others, Timeouts.Make, cancellationToken);
     }
 
-    private static Diagnostic Other(SentinelInputs inputs, string shown, string found) => new("RI3539",
-    inputs.Set.Where, $"its master is {found}, and the plan was shown for {shown}",
-    "only the plan that was shown may run", "Preview again, look at the new plan, and run it");
+    private static Diagnostic Other(SentinelInputs inputs, string shown, string found) =>
+        ServerErrors.PlanOutdated.At(inputs.Set.Where, $"The master is {found}, and the plan was shown for {shown}.");
 
     private static string Names(SentinelInputs old, SentinelInputs inputs) =>
         Amounts.List(inputs.Leaving(old).Select(one => one.Name), 8);

@@ -91,12 +91,12 @@ internal sealed record SentinelInputs(
         return found.Count == items.Count && !reader.IsUnknown(property) ? found.ToImmutable() : null;
     }
 
-    private static string PropertyOf(Diagnostic found) => found.Code switch
+    private static string PropertyOf(Diagnostic found) => found switch
     {
-        "RI3528" => "sentinels",
-        "RI3529" => "quorum",
-        "RI3531" => "minReplicas",
-        "RI3548" => "masterName",
+        _ when found.Is(ServerErrors.InvalidVoterCount) => "sentinels",
+        _ when found.Is(SentinelErrors.InvalidQuorum) => "quorum",
+        _ when found.Is(ServerErrors.TooFewReplicasToWrite) => "minReplicas",
+        _ when found.Is(SentinelErrors.InvalidMasterName) => "masterName",
         _ => "members",
     };
 }

@@ -80,10 +80,7 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
     {
         var bag = request.Inputs;
         if (bag.Find("members") is null)
-        {
-            throw new InvalidOperationException($"RI3544 SentinelTopology {request.Id} can't be imported: its id "
-                + "doesn't name its members. Declare the set and run up: an existing set is adopted");
-        }
+            throw new DiagnosticException(ProviderErrors.CannotImport.At($"SentinelTopology {request.Id}"));
         var inputs = Require(bag);
         await using var session = await SentinelSession.OpenAsync(
             environment, inputs, [], Timeouts.Read, cancellationToken);
@@ -92,8 +89,8 @@ internal sealed class SentinelTopologyResource(ProviderEnvironment environment, 
         var seen = await session.LookAsync(inputs.Set, null, cancellationToken);
         if (!seen.Answering.Any() && !seen.Watching.Any())
         {
-            throw new InvalidOperationException($"RI3543 the state of {inputs.Set.Where} can't be read: no server or "
-                + "Sentinel answers. The set may still exist, so nothing is changed in the stack's state");
+            throw new UnreachableException(
+                ProviderErrors.CannotRefresh.At(inputs.Set.Where, "No server and no Sentinel answers."));
         }
         var errors = SentinelHealth.Check(seen).Where(one => one.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(10))

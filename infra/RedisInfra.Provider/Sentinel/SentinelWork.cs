@@ -69,7 +69,8 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
                         log.WarnAsync(urn, EffectKind.Data, string.Join('\n', refused.Reasons)),
                     SentinelSetPlan.NotReady waiting when Answers(seen) => log.InfoAsync(
                         urn, EffectKind.Data, $"{unknown}; now: "
-                        + Amounts.List(waiting.Reasons.Select(one => $"{one.Where}: {one.What}"), 3)),
+                        + Amounts.List(waiting.Reasons.Select(found => $"{found.Where}: "
+                            + $"{found.What.TrimEnd('.')}"), 3)),
                     SentinelSetPlan.NotReady => log.InfoAsync(urn, EffectKind.Data, unknown),
                     _ => Task.CompletedTask,
                 });

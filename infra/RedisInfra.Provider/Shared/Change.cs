@@ -1,6 +1,5 @@
 using Pulumi;
 using Pulumi.Experimental;
-using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
@@ -27,7 +26,8 @@ internal sealed record Change<TInputs>(
     /// </summary>
     public void RefuseWhatDoesNotFit(IEnumerable<Diagnostic> refusals)
     {
-        var found = refusals.Where(refusal => refusal.Code is BigKey.OutsizedCode or MemoryUse.FullCode).ToList();
+        var found = refusals.Where(refusal =>
+            refusal.Is(ServerErrors.KeyTooLargeForMemory) || refusal.Is(ServerErrors.NotEnoughMemory)).ToList();
         if (found.Count > 0
             && PropertyValues.Same(OldOutputs.Find("workloads"), Outputs.GetValueOrDefault("workloads")))
         {

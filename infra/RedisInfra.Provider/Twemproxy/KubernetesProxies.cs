@@ -23,11 +23,11 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
         var failed = answers.OfType<string>().ToList();
         if (failed.Count == 0)
             return;
-        throw new IOException(new Diagnostic(
-            "RI3464", $"proxies of pool \"{pool}\"", string.Join("; ", failed),
-            "a proxy that still serves the old ring would lose writes",
-            $"{DestructiveAdvice.DeletePod("these proxies", Evidence.Proxy)}. Then run up again: it continues")
-            .ToString());
+        throw new UnreachableException(TwemproxyErrors.ProxyNotStopped.At(
+            $"proxies of pool \"{pool}\"",
+            $"These proxies may still use the old ring: {string.Join("; ", failed)}.",
+            remedy: $"{DestructiveAdvice.DeletePod("these proxies", Evidence.Proxy)}. Then run up again: it "
+                + "continues."));
     }
 
     public async Task StartAsync(CancellationToken cancellationToken)
@@ -39,10 +39,8 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
         // One is enough: the others learn of the new ring from the shards.
         if (answers.Any(answer => answer is null))
             return;
-        throw new IOException(new Diagnostic(
-            "RI3465", $"proxies of pool \"{pool}\"", string.Join("; ", answers),
-            "clients aren't served until one of these works", "Repair these pods and run up again: it continues")
-            .ToString());
+        throw new UnreachableException(TwemproxyErrors.NoProxyServes.At(
+            $"proxies of pool \"{pool}\"", $"No proxy serves the new ring yet: {string.Join("; ", answers)}."));
     }
 
     /// <summary>Null when the proxy has stopped serving the old ring; else the reason why that isn't certain.</summary>

@@ -60,12 +60,10 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
             .Select(server => server.Name).ToHashSet();
         if (needed.IsSubsetOf(stays))
             return;
-        var missing = needed.Except(view.Standing).Order(StringComparer.Ordinal);
-        throw new InvalidOperationException(new Diagnostic("RI3467", inputs.Where,
-            $"{Amounts.List(needed.Except(stays).Order(StringComparer.Ordinal))} would be removed, "
-                + $"and {Amounts.List(missing)} can't be reached",
-            "the keys of removed shards must be moved first",
-            "Start the missing shards, or declare them again, and run up").ToString());
+        var missing = Amounts.List(needed.Except(view.Standing).Order(StringComparer.Ordinal));
+        var leaving = Amounts.List(needed.Except(stays).Order(StringComparer.Ordinal));
+        throw new DiagnosticException(TwemproxyErrors.CannotDrain.At(
+            inputs.Where, $"{leaving} would be removed, and {missing} can't be reached."));
     }
 
     /// <summary>
@@ -79,12 +77,13 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
                 && old.Members.ContainsKey(name) != desired.Members.ContainsKey(name)).ToList();
         if (others.Count == 0)
             return;
-        failures.Add(new CheckFailure("members", new Diagnostic(
-            "RI3469", desired.Where,
-            $"{Amounts.List(others)} would have {(desired.Members.IsEmpty ? "no " : "")}replicas",
-            "then other pods serve these shards, and they start without the keys",
-            $"Declare another pool and let clients write to it. {DestructiveAdvice.RemapRing(Amounts.List(others))}")
-            .ToString()));
+        var names = Amounts.List(others);
+        var change = desired.Members.IsEmpty ? "lose all replicas" : "get replicas";
+        var refusal = TwemproxyErrors.ShardsChangePods.At(
+            desired.Where,
+            $"{names} would {change}.",
+            remedy: $"Declare another pool, and let clients write to it. {DestructiveAdvice.RemapRing(names)}.");
+        failures.Add(new CheckFailure("members", refusal.ToString()));
     }
 
     private async Task CompareAsync(Urn urn, RingInputs old, RingInputs desired, List<CheckFailure> failures)
@@ -94,21 +93,18 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
         var differences = RingForecast.Differences(old.Ring, desired.Ring);
         if (differences.IsEmpty || desired.OnChange == "move")
             return;
-        var what = string.Join("; ", differences);
+        var text = $"The ring changes: {string.Join("; ", differences)}.";
+        var share = RingForecast.Share(old.Ring, desired.Ring);
         if (desired.OnChange == "refuse")
         {
-            failures.Add(new CheckFailure("servers", new Diagnostic(
-                "RI3461", desired.Where, what,
-                $"{RingForecast.Share(old.Ring, desired.Ring)} would belong to other shards, "
-                + "and onRingChange is refuse",
-                "Leave the ring as it is, or set onRingChange to move").ToString()));
+            var refusal = TwemproxyErrors.RingChangeRefused.At(
+                desired.Where, text, cause: $"Then {share} would belong to other shards, and onRingChange is refuse.");
+            failures.Add(new CheckFailure("servers", refusal.ToString()));
             return;
         }
 
-        await log.WarnAsync(urn, EffectKind.DataLoss, new Diagnostic(
-            "RI3462", desired.Where, what,
-            $"{RingForecast.Share(old.Ring, desired.Ring)} will belong to other shards, and they aren't moved there",
-            "Nothing has to be done for a cache: they are written again. Set onRingChange to move to keep them",
-            Severity.Warning).ToString());
+        var warning = TwemproxyErrors.RingRemapped.At(
+            desired.Where, text, cause: $"Then {share} belong to other shards, and they aren't moved there.");
+        await log.WarnAsync(urn, EffectKind.DataLoss, warning.ToString());
     }
 }

@@ -55,7 +55,7 @@ internal sealed class RingTopologyResource(ProviderEnvironment environment, Engi
         {
             var view = await _work.LookAsync(session, inputs, change.Old, cancellationToken);
             if (view is not { CanBegin: true })
-                throw new InvalidOperationException(Missing(inputs, view).ToString());
+                throw new DiagnosticException(Missing(inputs, view));
             await _work.RunAsync(change, session, view, cancellationToken);
         }
 
@@ -68,12 +68,14 @@ internal sealed class RingTopologyResource(ProviderEnvironment environment, Engi
         var missing = (view?.Steps ?? []).SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
             .Select(server => server.Name).Union(inputs.Shards)
             .Where(shard => view?.Standing.Contains(shard) is not true).ToList();
-        // The claims of a destroyed pool were kept, and it is declared again with fewer shards.
-        return missing.Except(inputs.Shards).Any()
-            ? new("RI3471", inputs.Where, $"it is declared without {Amounts.List(missing.Except(inputs.Shards))}",
-                "the data on its volumes was written with these shards",
-                "Declare the shards that the pool had, and run up. Remove shards after that: their keys then move")
-            : new("RI3468", inputs.Where, $"{Amounts.List(missing)} can't be reached",
-                "every shard has to be asked for its keys", "Start them and run up again");
+        var undeclared = missing.Except(inputs.Shards).ToList();
+        if (undeclared.Count == 0)
+            return ServerErrors.Unreachable.At(inputs.Where, $"{Amounts.List(missing)} can't be reached.");
+
+        // The PVCs of a destroyed pool were kept, and it is declared again with fewer shards.
+        return TwemproxyErrors.KeysOfAnotherRing.At(
+            inputs.Where,
+            $"The pool is declared without {Amounts.List(undeclared)}.",
+            cause: "The data on its volumes was written with these shards.");
     }
 }

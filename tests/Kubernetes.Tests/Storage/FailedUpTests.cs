@@ -39,7 +39,7 @@ public sealed class FailedUpTests : ProjectFixture
         (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
 
         Declare(1);
-        (await Project.UpAsync()).Failed("RI3471 ", "without pool-a-1");
+        (await Project.UpAsync()).Failed("RI3466 ", "without pool-a-1");
         Declare(2);
         (await Project.UpAsync()).Succeeded();
 

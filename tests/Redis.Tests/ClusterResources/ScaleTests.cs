@@ -178,7 +178,7 @@ public sealed class ScaleTests : IAsyncLifetime
 
         var refused = await Assert.ThrowsAnyAsync<Exception>(() => UpAsync(null, Inputs(3, 1)));
 
-        Assert.Contains("RI3313", refused.Message);
+        Assert.Contains("RI3011", refused.Message);
     }
 
     private RedisInfraProvider Provider(CancellationToken engineGone) => new(_engine, new ProviderEnvironment(

@@ -36,7 +36,7 @@ public sealed class RefuseTests : IAsyncLifetime
             ["CONFIG", "SET", "cluster-require-full-coverage", "no"]);
         await UntilAsync(member, "SET", "bar", "value");
 
-        await AssertRefusedAsync("RI3013", "cache-1-0", "1 key(s)");
+        await AssertRefusedAsync("RI3013", "cache-1-0", "1 key");
 
         Assert.Equal("value", (await SendAsync(member, ["GET", "bar"]))[0].Text);
         Assert.All((await ObserveAsync()).Live, view => Assert.Single(view.Records));
@@ -117,10 +117,10 @@ public sealed class RefuseTests : IAsyncLifetime
         var failed = await Assert.ThrowsAsync<FormationFailedException>(
             () => new ClusterFormer(_connections, _servers.Desired, options).FormAsync(_deadline.Token));
 
-        Assert.Contains("RI3020", failed.Message);
+        Assert.Contains("RI3254", failed.Message);
         Assert.Contains("cache-2-0 can't be reached", failed.Message);
         Assert.Contains("Nothing was changed", failed.Message);
-        Assert.Contains("Running again continues", failed.Message);
+        Assert.Contains("continues", failed.Message);
     }
 
     [Fact]

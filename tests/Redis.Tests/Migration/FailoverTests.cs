@@ -147,7 +147,7 @@ public sealed class FailoverTests
         var stopped = await Assert.ThrowsAsync<MoveStoppedException>(
             () => cluster.MoveAsync(cluster.Out, new MoveOptions { MaxSources = 1 }, nodes));
 
-        Assert.Matches(@"RI3257 slots [-\d]+: \S+ failed while it received them. They had \d+ keys, and have 0 now",
+        Assert.Matches(@"RI3257 slots [-\d]+: .* had \d+ keys, and have 0 now",
             stopped.Message);
     }
 

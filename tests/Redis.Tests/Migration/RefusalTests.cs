@@ -63,7 +63,7 @@ public sealed class RefusalTests : IAsyncLifetime
 
     [Fact]
     public async Task RunAsync_AnotherTopologyThanPlannedFor_IsRefused() =>
-        await RefusedAsync("RI3253", _cluster.Out, new MoveOptions { ExpectedFingerprint = "0123456789abcdef" });
+        await RefusedAsync("RI3311", _cluster.Out, new MoveOptions { ExpectedFingerprint = "0123456789abcdef" });
 
     [Fact]
     public async Task RunAsync_SomebodyElseMovesSlots_IsRefused()

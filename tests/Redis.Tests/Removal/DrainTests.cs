@@ -133,7 +133,7 @@ public sealed class DrainTests : IAsyncLifetime
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
             () => new ClusterDrainer(_connections, request).RunAsync(_deadline.Token));
 
-        Assert.Contains(refused.Diagnostics, found => found.Code == "RI3301");
+        Assert.Contains(refused.Diagnostics, found => found.Code == "RI3201" && found.What.Contains("stay"));
         Assert.Equal(before,
             ClusterFingerprint.Of(await _connections.ObserveAsync(Desired, _deadline.Token)));
     }

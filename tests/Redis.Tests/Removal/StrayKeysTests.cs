@@ -58,8 +58,8 @@ public sealed class StrayKeysTests : IAsyncLifetime
         var refused = await Assert.ThrowsAsync<DiagnosticException>(DrainAsync);
 
         var found = Assert.Single(refused.Diagnostics);
-        Assert.Equal("RI3315", found.Code);
-        Assert.Contains("2 key(s), of which the slots' owners lack 1", found.What);
+        Assert.Equal("RI3256", found.Code);
+        Assert.Contains("2 keys, of which the slots' owners lack 1", found.What);
         Assert.Contains(only, found.What);
         Assert.Equal(2, (await _cluster.ViewAsync(Leaving)).KeyCount);
         // As the refusal says: by hand, when they were deleted on purpose.

@@ -83,7 +83,7 @@ public sealed class RepairTests
         Assert.Equal(1, result.ExitCode);
         var plan = result.Json.GetProperty("plan");
         Assert.Equal(0, plan.GetProperty("steps").GetArrayLength());
-        Assert.Equal("RI3402", plan.GetProperty("left")[0].GetProperty("code").GetString());
+        Assert.Equal("RI3203", plan.GetProperty("left")[0].GetProperty("code").GetString());
         Assert.DoesNotContain((await cluster.ObserveAsync()).Live, view => view.Self.Slots.Contains(6000));
     }
 

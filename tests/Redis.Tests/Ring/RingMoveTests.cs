@@ -288,7 +288,7 @@ public sealed class RingMoveTests : RingScene
         await Servers.SendAsync(1, Token, "SELECT", "0");
         await Servers.SendAsync(5, Token, "CONFIG", "SET", "maxmemory", "3mb");
 
-        await AssertRefusedAsync("RI3441", "RI3443", "RI3442");
+        await AssertRefusedAsync("RI3206", "RI3433", "RI3442");
 
         await Servers.SendAsync(1, Token, "FLUSHALL", "ASYNC");
         await Servers.SendAsync(5, Token, "CONFIG", "SET", "maxmemory", "0");
@@ -307,7 +307,7 @@ public sealed class RingMoveTests : RingScene
         await Servers.SendAsync(2, ServerNote.Move.Delete, Token);
         await using var other = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         await other.NameAsync(Servers.Member(3), "redisinfra-ring:other", Token);
-        await AssertRefusedAsync("RI3445");
+        await AssertRefusedAsync("RI3255");
         Assert.Equal(0, Proxies.Stops);
     }
 

@@ -100,7 +100,7 @@ public sealed class RingSwitchoverTests : RingServingScene
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
             () => RunAsync(Small, new DirectConnector(), expected: shown));
 
-        Assert.Equal("RI3470", Assert.Single(refused.Diagnostics).Code);
+        Assert.Equal("RI3311", Assert.Single(refused.Diagnostics).Code);
         await AssertServedAsync(Large);
     }
 
@@ -131,7 +131,8 @@ public sealed class RingSwitchoverTests : RingServingScene
         await AssertRefusedAsync("RI3472", () => RunAsync(Large, new DirectConnector()));
         Assert.Empty(await RunAsync(Small, new DirectConnector(), assumed: Large));
         await Servers.SendAsync(5, Token, "FLUSHALL");
-        await AssertRefusedAsync("RI3473", () => RunAsync(Large, new DirectConnector(), assumed: Small));
+        var joining = await AssertRefusedAsync("RI3444", () => RunAsync(Large, new DirectConnector(), assumed: Small));
+        Assert.StartsWith(Large.Servers[5].Name, joining.What);
         await Servers.SendAsync(5, Token, "FUNCTION", "FLUSH");
 
         Assert.Single(await RunAsync(Large, new DirectConnector(), assumed: Small));
@@ -145,17 +146,22 @@ public sealed class RingSwitchoverTests : RingServingScene
         var shown = (await LookAsync(Large)).Fingerprint;
 
         await WriteFenceAsync(1, Large);
-        await AssertRefusedAsync("RI3474", () => RunAsync(Large, new DirectConnector(), assumed: Small));
+        var disputed = await AssertRefusedAsync("RI3444", () => RunAsync(Large, new DirectConnector(), assumed: Small));
+        Assert.Contains("same ring", disputed.What);
 
         for (var server = 0; server < Large.Servers.Length; server++)
             await WriteFenceAsync(server, Large);
-        await AssertRefusedAsync("RI3470", () => RunAsync(Large, new DirectConnector(), Small, expected: shown));
+        var skipped = await AssertRefusedAsync(
+            "RI3444", () => RunAsync(Large, new DirectConnector(), Small, expected: shown));
+        Assert.Contains("preview", skipped.What);
     }
 
-    private static async Task AssertRefusedAsync(string code, Func<Task> run)
+    private static async Task<Diagnostic> AssertRefusedAsync(string code, Func<Task> run)
     {
         var refused = await Assert.ThrowsAsync<DiagnosticException>(run);
-        Assert.Equal(code, Assert.Single(refused.Diagnostics).Code);
+        var found = Assert.Single(refused.Diagnostics);
+        Assert.Equal(code, found.Code);
+        return found;
     }
 
     /// <summary>Writes a fence that is newer than all others.</summary>

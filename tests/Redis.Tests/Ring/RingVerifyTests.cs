@@ -99,7 +99,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => VerifyAsync(pool, pool));
 
-        Assert.Equal(["RI3432", "RI3433", "RI3438"],
+        Assert.Equal(["RI3010", "RI3433", "RI3540"],
             refused.Diagnostics.Select(found => found.Code).Order(StringComparer.Ordinal));
     }
 

@@ -144,7 +144,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
         var foreign = await RefusedAsync(_set.Inputs(2, withoutServers: [3]));
 
         Assert.Contains("RI3534 Sentinel set \"cache\": ", two);
-        Assert.Contains("RI3533 server ", password);
+        Assert.Contains("RI3002 server ", password);
         Assert.DoesNotContain("not-the-password", password);
         Assert.Contains("RI3532 sentinel ", foreign);
         Assert.Contains("RI3536 server ", undeclared);

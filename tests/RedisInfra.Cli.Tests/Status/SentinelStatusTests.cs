@@ -56,6 +56,6 @@ public class SentinelStatusTests
         Assert.Equal(new SentinelServerRow("cache-1", "", null, null, null, "", "no connection"), status.Servers[1]);
         Assert.Equal("cache-0", status.Sentinels[0].Master);
         Assert.Contains("cache: not ok, master cache-0", output.ToString());
-        Assert.Contains("RI3513 server cache-1.n:6379", output.ToString());
+        Assert.Contains("RI3540 server cache-1.n:6379", output.ToString());
     }
 }

@@ -48,7 +48,7 @@ public class SentinelDrainPlannerTests
         foreach (var index in (int[])[0, 1])
             set = set.With(Follower(index, 2) with { IsLinkUp = false });
 
-        Assert.Equal(["RI3537"], Refusals(SentinelDrainPlanner.Plan(set, Declared(), Declared(members: 2))));
+        Assert.Equal(["RI3305"], Refusals(SentinelDrainPlanner.Plan(set, Declared(), Declared(members: 2))));
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public class SentinelDrainPlannerTests
         var failing = Running(members: 4).Each(one => one with { MasterFlags = ["master", "failover_in_progress"] });
 
         Assert.Equal(["RI3540"], Waits(SentinelDrainPlanner.Plan(silent, Declared(members: 4), Declared())));
-        Assert.Contains("RI3512", Waits(SentinelDrainPlanner.Plan(failing, Declared(members: 4), Declared())));
+        Assert.Contains("RI3503", Waits(SentinelDrainPlanner.Plan(failing, Declared(members: 4), Declared())));
     }
 
     /// <summary>It isn't promoted, and all have heard so.</summary>

@@ -42,7 +42,7 @@ public class SentinelRulesTests
 
         Assert.Contains("RI3521", Codes(HandoverRules.Refusals(unlinked)));
         Assert.Contains("RI3521", Codes(HandoverRules.Refusals(unseen)));
-        Assert.Contains("RI3520", Codes(HandoverRules.Refusals(alone)));
+        Assert.Contains("RI3305", Codes(HandoverRules.Refusals(alone)));
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public class SentinelRulesTests
         Assert.Equal("s0:2 s1:2", string.Join(" ", stale.KnownBy));
         Assert.Contains("RI3507", Codes(SentinelHealth.Check(gone)));
         Assert.Empty(StaleInstances.Find(cutOff));
-        Assert.Contains("RI3501", Codes(SentinelHealth.Check(cutOff)));
+        Assert.Contains("RI3540", Codes(SentinelHealth.Check(cutOff)));
     }
 
     private static ObservedSet Gone(int downFor)

@@ -131,7 +131,7 @@ public class SentinelSetPlannerTests
         var recovered = Running().Sentinels[0];
 
         Assert.Equal(["s0:2 forgets the replicas that are gone"], Steps(Plan(set)));
-        Assert.Contains("RI3546", Waits(Plan(set.With(withoutReplicas))));
+        Assert.Contains("RI3508", Waits(Plan(set.With(withoutReplicas))));
         Assert.Contains("RI3508", Waits(Plan(set.With(withoutSentinels))));
         Assert.Equal(["s1:2 forgets the replicas that are gone"], Steps(Plan(set.With(recovered))));
     }
@@ -143,7 +143,7 @@ public class SentinelSetPlannerTests
         var reachedByOne = set.With(Running(members: 4).Sentinels[1]);
 
         Assert.Contains("RI3540", Waits(Plan(set, Declared(members: 4))));
-        Assert.Equal(["RI3513"], Waits(Plan(reachedByOne)));
+        Assert.Equal(["RI3540"], Waits(Plan(reachedByOne)));
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public class SentinelSetPlannerTests
         var plan =
             SentinelSetPlanner.Plan(set, declared, SentinelDrainPlanner.Leaving(before.Members, declared.Members));
 
-        Assert.Equal(["RI3545"], Waits(plan));
+        Assert.Equal(["RI3536"], Waits(plan));
         Assert.Equal(["RI3536"], Refusals(Plan(set)));
     }
 
@@ -180,8 +180,8 @@ public class SentinelSetPlannerTests
         var server = Running().With(new ObservedServer("d1:1") { Problem = "AUTH: WRONGPASS", IsDenied = true });
         var sentinel = Running().With(new ObservedSentinel("s1:2") { Problem = "AUTH: WRONGPASS", IsDenied = true });
 
-        Assert.Equal(["RI3533"], Refusals(Plan(server)));
-        Assert.Equal(["RI3533"], Refusals(Plan(sentinel)));
+        Assert.Equal(["RI3002"], Refusals(Plan(server)));
+        Assert.Equal(["RI3002"], Refusals(Plan(sentinel)));
     }
 
     /// <summary>Sentinel itself makes the old one a replica: that is waited for, and nothing is touched.</summary>
@@ -194,7 +194,7 @@ public class SentinelSetPlannerTests
     {
         var set = WithoutReplica3().Each(sentinel => sentinel with { MasterFlags = ["master", "disconnected"] });
 
-        Assert.Contains("RI3512", Waits(Plan(set)));
+        Assert.Contains("RI3503", Waits(Plan(set)));
     }
 
     [Theory]

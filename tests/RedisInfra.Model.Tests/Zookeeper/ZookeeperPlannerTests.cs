@@ -46,7 +46,7 @@ public sealed class ZookeeperPlannerTests
             [2] = Configuration(version, size),
         });
 
-        Assert.Equal(what, split?.What);
+        Assert.Equal(what is null ? null : $"The {what}.", split?.What);
     }
 
     [Fact]
@@ -105,13 +105,13 @@ public sealed class ZookeeperPlannerTests
         ZookeeperServer[] desired = [new(8, "a"), new(9, "b")];
         var refused = Assert.IsType<ZookeeperPlan.Refused>(
             ZookeeperPlanner.Plan(Where, Ensemble(3), Serving(3, 3), desired));
-        Assert.Equal(["RI3601", "RI3602"], refused.Findings.Select(finding => finding.Code));
+        Assert.Equal(["RI3528", "RI3541"], refused.Findings.Select(finding => finding.Code));
 
         var renamed = ZookeeperPlanner.Plan(Where, Ensemble(1), Serving(1, 1), [new ZookeeperServer(1, "other.host")]);
-        Assert.Equal(
-            "RI3603 ZookeeperEnsemble \"zk\": server 1 is zk-0.zk-servers in it and other.host is declared, but one of "
-            + "the two would vote in the other's name. Declare the existing name.",
-            Assert.Single(Assert.IsType<ZookeeperPlan.Refused>(renamed).Findings).ToString());
+        var found = Assert.Single(Assert.IsType<ZookeeperPlan.Refused>(renamed).Findings);
+        Assert.Equal("RI3603", found.Code);
+        Assert.Contains("zk-0.zk-servers", found.What);
+        Assert.Contains("other.host", found.What);
     }
 
     [Fact]

@@ -86,7 +86,7 @@ public sealed class ClusterDrainTests : IDisposable
 
     [Fact]
     public async Task Check_AllMembersWouldBeOthers_Refused() =>
-        Assert.Equal(["members RI3312"], await CheckAsync(Inputs(3, 1), Single(3, 2)));
+        Assert.Equal(["members RI3541"], await CheckAsync(Inputs(3, 1), Single(3, 2)));
 
     [Fact]
     public async Task Update_NobodyCanBeReached_PreviewSaysUnknownAndNamesWhoMayStay()

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Cluster;
@@ -140,9 +141,9 @@ public sealed class ClusterTopologyTests
         var failed = await Assert.ThrowsAnyAsync<Exception>(() => _provider.Create(
             new CreateRequest(s_urn, inputs, TimeSpan.FromMilliseconds(300), preview: false), default));
 
-        Assert.Contains("RI3020", failed.Message);
+        Assert.Contains("RI3254", failed.Message);
         Assert.Contains("pod cache-0-0 isn't there", failed.Message);
-        Assert.Contains("Running again continues", failed.Message);
+        Assert.Contains("continues", failed.Message);
         Assert.DoesNotContain("a-long-password", failed.ToString());
     }
 
@@ -159,7 +160,7 @@ public sealed class ClusterTopologyTests
     {
         _pods.Ips["cache-0-0"] = "10.0.0.1";
 
-        var failed = await Assert.ThrowsAsync<InvalidOperationException>(ReadAsync);
+        var failed = await Assert.ThrowsAsync<UnreachableException>(ReadAsync);
 
         Assert.Contains("RI3024", failed.Message);
     }

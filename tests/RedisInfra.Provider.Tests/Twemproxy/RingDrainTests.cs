@@ -32,9 +32,8 @@ public sealed class RingDrainTests : IDisposable
     }
 
     [Fact]
-    public async Task Check_ShardsOfAPoolThatRefuses_Refused() => Assert.Equal(
-        "RI3461 pool \"cache/alpha\": cache-alpha-4, cache-alpha-5 are new, but about 33 % of its keys would belong "
-        + "to other shards, and onRingChange is refuse. Leave the ring as it is, or set onRingChange to move.",
+    public async Task Check_ShardsOfAPoolThatRefuses_Refused() => Assert.Matches(
+        "^RI3461 pool \"cache/alpha\": .*cache-alpha-4, cache-alpha-5 are new.* 33 % ",
         Assert.Single(await CheckAsync(Ring(), Ring(shards: 6))));
 
     /// <summary>What each change of a ring moves; of the hash tag only keys that have one.</summary>
@@ -48,12 +47,11 @@ public sealed class RingDrainTests : IDisposable
         Assert.Empty(await CheckAsync(Ring(), Ring(onChange: "remap").SetItem(name, new PropertyValue(value))));
         Assert.Empty(await CheckAsync(Ring(), Ring(onChange: "move").SetItem(name, new PropertyValue(value))));
 
-        Assert.Single(_engine.Lines);
-        Assert.All(_engine.Lines, line => Assert.Equal(
-            $"RI3462 pool \"cache/alpha\": {what}, but about {percent} % of its keys will belong to other shards, and "
-            + "they aren't moved there. Nothing has to be done for a cache: they are written again. Set onRingChange "
-            + "to move to keep them. [effect: data-loss]",
-            line.Message));
+        var warning = Assert.Single(_engine.Lines).Message;
+        Assert.StartsWith("RI3462 pool \"cache/alpha\": ", warning);
+        Assert.Contains(what, warning);
+        Assert.Contains($" {percent} % ", warning);
+        Assert.EndsWith("[effect: data-loss]", warning);
     }
 
     /// <summary>
@@ -78,8 +76,7 @@ public sealed class RingDrainTests : IDisposable
         await CheckAsync(Ring(onChange: "remap"), heavy);
 
         // From a quarter to two fifths, and the others have 128 points each, not 160.
-        Assert.Contains(
-            "cache-alpha-0 is of another weight, but about 23 % of its keys", Assert.Single(_engine.Lines).Message);
+        Assert.Matches("cache-alpha-0 is of another weight.* 23 % ", Assert.Single(_engine.Lines).Message);
     }
 
     [Theory]

@@ -31,15 +31,17 @@ internal static class DiscoveryProblems
         var where = $"{Where(cluster)}, node {view.Member.Name}";
         return view.Reason switch
         {
-            SilentReason.AccessDenied => new Diagnostic("RI3002", where, $"it answers {view.Detail}",
-                "every node must accept the configured user and password",
-                "Set the password in REDISINFRA_PASSWORD, and the user with --user"),
-            SilentReason.NotClustered => new Diagnostic("RI3003", where, "cluster support is off",
-                "only servers started with cluster-enabled yes are nodes of a Redis Cluster",
-                "Give nodes of a Redis Cluster"),
-            SilentReason.TlsFailed => new Diagnostic("RI3004", where, $"TLS failed: {view.Detail}",
-                "the server's certificate must be trusted and contain the given host name",
-                "Give the CA that signed it with --ca, or use --skip-name-check if only the name differs"),
+            SilentReason.AccessDenied => ServerErrors.AccessDenied.At(
+                where,
+                $"The server answers: {view.Detail.TrimEnd('.')}.",
+                remedy: "Set the password in REDISINFRA_PASSWORD, and the user with --user."),
+            SilentReason.NotClustered => ClusterErrors.NotClustered.At(
+                where, remedy: "Name members of a Redis Cluster."),
+            SilentReason.TlsFailed => ServerErrors.TlsFailed.At(
+                where,
+                $"TLS failed: {view.Detail.TrimEnd('.')}.",
+                remedy: "Give the CA that signed the certificate with --ca, or use --skip-name-check if only the name "
+                    + "differs."),
             _ => CommandLineErrors.MemberUnreachable.At(
                 where, $"The member {ClusterHealth.Words(view.Reason)} ({view.Detail})."),
         };

@@ -62,16 +62,13 @@ internal sealed class Arrivals(MoveContext context)
             List<RespCommand> counts = [.. slots.Select(SlotCommands.CountKeys)];
             var replies = await Task.WhenAll(observed.Live.Where(view => view.Self.IsMaster)
                 .Select(view => context.ExecuteAsync(view.Member, counts)));
-            var (before, now) = (same.Sum(one => one.Keys), replies.Sum(reply => reply.Sum(count => count.Integer)));
-            var what = $"{same.Key} failed while it received them. They had {Amounts.Count(before, "key")}, and have "
-                + $"{Amounts.Count(now)} now";
-            context.Options.Report?.Invoke($"slots {slots}: {what}");
+            var before = same.Sum(arrival => arrival.Keys);
+            var now = replies.Sum(reply => reply.Sum(count => count.Integer));
+            var text = $"{same.Key} failed while it received these slots. They had {Amounts.Count(before, "key")}, and "
+                + $"have {Amounts.Count(now)} now.";
+            context.Options.Report?.Invoke($"slots {slots}: {text}");
             if (now < before)
-            {
-                lost.Add(new Diagnostic("RI3257", $"slots {slots}", what,
-                    "keys that hadn't reached its replica or its disk are lost, unless they were deleted or expired",
-                    "Check these slots' keys, and take missing ones from a backup"));
-            }
+                lost.Add(ClusterErrors.KeysLostInMove.At($"slots {slots}", text));
         }
         _unconfirmed.Clear();
         _followed.Clear();

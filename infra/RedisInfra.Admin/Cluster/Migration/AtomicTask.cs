@@ -84,11 +84,12 @@ internal sealed class AtomicTask(
             context.Tally.Waiting = $"{window.To.Name} still holds {left} key(s) of slots that it doesn't own";
             if (!await wait.TryPauseAsync(context.Abort))
             {
-                throw new DiagnosticException(new Diagnostic("RI3251", window.ToString(),
-                    $"{window.To.Name} holds {left} key(s) of them although it doesn't own them, and doesn't delete "
-                        + "them",
-                    "slots can only move to a member that has no keys of them",
-                    DestructiveAdvice.DeleteKeysOfSlots(window.To.Name)));
+                throw new DiagnosticException(ClusterErrors.KeysMissingAtOwner.At(
+                    window.ToString(),
+                    $"{window.To.Name} has {Amounts.Count(left, "key")} of these slots although it doesn't own them, "
+                        + "and doesn't delete these keys.",
+                    cause: "Slots can only move to a member that has none of their keys.",
+                    remedy: $"{DestructiveAdvice.DeleteKeysOfSlots(window.To.Name)}."));
             }
             var counts = await context.SendAsync(window.To, [.. window.Slots.Select(SlotCommands.CountKeys)]);
             var now = counts.Sum(count => count.Integer);

@@ -33,10 +33,9 @@ internal static class ForeignMoveCheck
                 continue;
             var slots = string.Join(", ", masters.SelectMany(view => view.Self.OpenSlots)
                 .Select(open => open.Slot).Distinct().Order().Take(5));
-            throw new DiagnosticException(new Diagnostic("RI3252", $"Redis Cluster \"{cluster}\"",
-                $"slots are open ({slots}) and another client is moving some at {masters[i].Member.Name}",
-                "two clients that move slots at the same time can lose keys",
-                "Wait until the other one has finished, or stop it, and run again"));
+            throw new DiagnosticException(ClusterErrors.ForeignMove.At(
+                $"Redis Cluster \"{cluster}\"",
+                $"Slots are open ({slots}), and another client is moving some at {masters[i].Member.Name}."));
         }
     }
 

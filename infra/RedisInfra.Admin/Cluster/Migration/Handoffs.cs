@@ -136,17 +136,17 @@ internal sealed class Handoffs(MoveContext context)
         return hasGivenUp ? Late(handoff.Window, attempts[0].Error.Trim().TrimEnd('.')) : null;
     }
 
-    private static Diagnostic Unconfirmed(SlotWindow window) => new(
-        "RI3258", $"slots {SlotSet.OfSlots(window.Slots)}",
-        $"{window.To.Name} has taken them, perhaps after the write pause of {window.From.Name} had run out",
-        $"{window.From.Name} is unreachable or has forgotten the migration, so it isn't known whether writes are lost",
-        "Look for a failed migration in the logs of both. If there is one, repeat the writes of that time");
+    private static Diagnostic Unconfirmed(SlotWindow window) => ClusterErrors.WritesLostInMove.At(
+        $"slots {SlotSet.OfSlots(window.Slots)}",
+        $"{window.To.Name} has taken these slots, perhaps after the write pause of {window.From.Name} had run out.",
+        cause: $"{window.From.Name} is unreachable or has forgotten the migration, so it isn't known whether writes "
+            + "are lost.");
 
-    private static Diagnostic Late(SlotWindow window, string error) => new(
-        "RI3258", $"slots {SlotSet.OfSlots(window.Slots)}",
-        $"{window.To.Name} has taken them after {window.From.Name} had given up waiting for that ({error})",
-        $"writes that {window.From.Name} has accepted in between are lost",
-        "Find that time in the logs of both, and repeat the writes of your applications");
+    private static Diagnostic Late(SlotWindow window, string error) => ClusterErrors.WritesLostInMove.At(
+        $"slots {SlotSet.OfSlots(window.Slots)}",
+        $"{window.To.Name} has taken these slots after {window.From.Name} had given up waiting for that ({error}).",
+        cause: $"Writes that {window.From.Name} has accepted in between are lost.",
+        remedy: "Find that time in the logs of both members, and repeat the writes of your applications.");
 
     /// <summary>One migration that was started.</summary>
     internal sealed record Handoff(SlotWindow Window, SlotTaskDialect Dialect, string Id, long RequestedAt)

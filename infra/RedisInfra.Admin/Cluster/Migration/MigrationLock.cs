@@ -232,12 +232,12 @@ internal sealed class MigrationLock : INodes
         }
     }
 
-    private DiagnosticException Refusal(ImmutableArray<OtherRun> others) => new(new Diagnostic("RI3255", Where,
-        $"another run is changing it: {string.Join("; ", others.Take(3))}",
-        "two runs at the same time can lose keys",
-        "Wait until the other one has finished, or stop it, and run again. If its process or network died, the server "
-            + $"keeps the connection until tcp-keepalive ends it: {others.MaxBy(other => other.Idle)!.Kill} "
-            + "closes it at once"));
+    private DiagnosticException Refusal(ImmutableArray<OtherRun> others) => new(ServerErrors.AnotherRun.At(
+        Where,
+        $"Another run is changing this cluster: {string.Join("; ", others.Take(3))}.",
+        remedy: "Wait until the other run has finished, or stop it, and run the command again. If its process or "
+            + "network died, the server keeps the connection until tcp-keepalive ends it: "
+            + $"{others.MaxBy(other => other.Idle)!.Kill} closes it at once."));
 
     /// <summary>Our connection to a member, and those of other runs there.</summary>
     private sealed record Look(Member Member, NamedConnection Connection, OtherRun[] Others);

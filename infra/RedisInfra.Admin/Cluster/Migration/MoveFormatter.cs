@@ -21,11 +21,18 @@ internal static class MoveFormatter
         string cluster, string reason, MoveTally tally, Exception inner, IEnumerable<Diagnostic> possibleLosses)
     {
         var progress = tally.Progress(isPaused: false);
-        var done = !tally.IsTouched || progress is null ? "Nothing was changed"
-            : $"{Amounts.Count(progress.SlotsDone, "slot")} and {Amounts.Count(progress.KeysDone, "key")} have moved "
-                + $"and stay; {Amounts.Count(progress.SlotsTotal - progress.SlotsDone, "slot")} remain";
-        return new MoveStoppedException($"RI3254 Redis Cluster \"{cluster}\": moving slots stopped: {reason}. {done}. "
-            + "Running again continues from there." + string.Concat(possibleLosses.Select(loss => $"\n{loss}")),
-            progress, inner);
+        var state = "Nothing was changed.";
+        if (tally.IsTouched && progress is not null)
+        {
+            state = $"{Amounts.Count(progress.SlotsDone, "slot")} and {Amounts.Count(progress.KeysDone, "key")} have "
+                + $"moved and stay; {Amounts.Count(progress.SlotsTotal - progress.SlotsDone, "slot")} remain.";
+        }
+
+        var stopped = ServerErrors.ChangeStopped.At(
+            $"Redis Cluster \"{cluster}\"",
+            $"Moving slots stopped. {reason}",
+            cause: state,
+            remedy: "Running the command again continues from there.");
+        return new MoveStoppedException([stopped, .. possibleLosses], progress, inner);
     }
 }

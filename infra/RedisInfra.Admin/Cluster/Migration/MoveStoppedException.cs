@@ -1,11 +1,13 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
 /// A move stopped before its end. The cluster is consistent: moved slots stay where they are, and the next run finishes
 /// the open ones.
 /// </summary>
-public sealed class MoveStoppedException(string message, MoveProgress? progress, Exception? inner = null)
-    : Exception(message, inner)
+public sealed class MoveStoppedException(IReadOnlyList<Diagnostic> findings, MoveProgress? progress, Exception inner)
+    : StoppedException(findings, inner)
 {
     /// <summary>The progress so far, or null if nothing had started.</summary>
     public MoveProgress? Progress { get; } = progress;

@@ -64,12 +64,12 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         }
         catch (OperationCanceledException exception)
         {
-            throw Stopped(stop.Reason, exception);
+            throw Stopped(StoppedException.Explain(stop.Reason), exception);
         }
         catch (Exception exception)
             when (exception is MoveTroubleException or DiagnosticException || exception.IsRequestFailure())
         {
-            throw Stopped(exception.Message, exception);
+            throw Stopped(StoppedException.Explain(exception), exception);
         }
         finally
         {
@@ -236,9 +236,9 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         var found = ClusterFingerprint.Of(observed);
         if (_options.ExpectedFingerprint is { } expected && expected != found)
         {
-            throw new DiagnosticException(new Diagnostic("RI3253", $"Redis Cluster \"{request.Desired.Name}\"",
-                $"its masters, epochs or slots have changed since the plan was made ({found}, not {expected})",
-                "a plan is only valid for an unchanged cluster", "Make a new plan, check it, and run it"));
+            throw new DiagnosticException(ServerErrors.PlanOutdated.At(
+                $"Redis Cluster \"{request.Desired.Name}\"",
+                $"The masters, epochs or slots have changed since the plan was made ({found}, not {expected})."));
         }
         await ForeignMoveCheck.RefuseAsync(_nodes, request.Desired.Name, observed, cancellationToken);
     }

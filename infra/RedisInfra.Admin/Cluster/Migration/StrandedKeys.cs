@@ -144,12 +144,11 @@ public static class StrandedKeys
             names + (missing.Count > Shown ? ", …" : ""));
     }
 
-    private static Diagnostic Words(string where, Finding found) => new("RI3256",
+    private static Diagnostic Words(string where, Finding found) => ClusterErrors.StrandedKeys.At(
         $"{where}, member {found.Holder.Name}",
-        $"it holds {found.Count} key(s) of slots {found.Slots} that the slots' owners lack: {found.Which}",
-        "no client finds them there; this happens if both nodes of a stopped move fail over. They "
-            + "may be the only copies, or may have been deleted since",
-        $"{DestructiveAdvice.DeleteKeysOfSlots(found.Holder.Name)}. Then run again");
+        $"This member has {Amounts.Count(found.Count, "key")} of slots {found.Slots} that the slots' owners lack: "
+            + $"{found.Which}.",
+        remedy: $"{DestructiveAdvice.DeleteKeysOfSlots(found.Holder.Name)}. Then run the command again.");
 
     private sealed record Finding(Member Holder, long Count, SlotSet Slots, string Which);
 }

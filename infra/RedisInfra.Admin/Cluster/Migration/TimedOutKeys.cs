@@ -53,10 +53,10 @@ internal sealed class TimedOutKeys(MoveContext context)
         _keys.Clear();
         return names is [] ? [] :
         [
-            new Diagnostic("RI3259", Amounts.Count(names.Count, "key"),
-                $"a MIGRATE timed out, and the source no longer had these afterwards: {Amounts.List(names, MaxListed)}",
-                "they exist at the destination. If a client has deleted one meanwhile, its old value is back",
-                "Check each of these keys: only your applications know whether it should still exist"),
+            ClusterErrors.DeletedKeysMayBeBack.At(
+                Amounts.Count(names.Count, "key"),
+                "A MIGRATE timed out, and the source no longer had these keys afterwards: "
+                    + $"{Amounts.List(names, MaxListed)}."),
         ];
     }
 }

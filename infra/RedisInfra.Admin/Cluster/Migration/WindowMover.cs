@@ -102,10 +102,10 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
         if (missing.Count == 0)
             return keys;
         throw new DiagnosticException([.. missing.GroupBy(key => key.Slot).Select(
-            slot => new Diagnostic("RI3251", $"slot {slot.Key}",
-                $"it must move from {window.From.Name} to {window.To.Name}, which already holds {slot.Count()} "
-                    + "key(s) of it that the owner lacks, or too many to compare",
-                "they may have been deleted at the owner, or be the last copies of lost keys",
-                DestructiveAdvice.DeleteKeysOfSlots(window.To.Name)))]);
+            slot => ClusterErrors.KeysMissingAtOwner.At(
+                $"slot {slot.Key}",
+                $"This slot must move from {window.From.Name} to {window.To.Name}, which already has "
+                    + $"{Amounts.Count(slot.Count(), "key")} of it that the owner lacks, or too many to compare.",
+                remedy: $"{DestructiveAdvice.DeleteKeysOfSlots(window.To.Name)}."))]);
     }
 }

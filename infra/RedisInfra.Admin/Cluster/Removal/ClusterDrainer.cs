@@ -104,7 +104,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             output = reason;
             nextStep.Timeout = IsCopying(observed) ? _options.CopyTimeout : _options.StallTimeout;
             if (!await nextStep.TryPauseAsync(cancellationToken))
-                throw new DrainStoppedException(request.Staying.Name, reason, [.. _done]);
+                throw new DrainStoppedException(request.Staying.Name, StoppedException.Explain(reason), [.. _done]);
         }
     }
 
@@ -190,17 +190,17 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             throw Refusal(plan.Refusals);
         if (_options.ExpectedFingerprint is not { } expected || expected == plan.Fingerprint)
             return;
-        throw Refusal([new Diagnostic("RI3311", $"Redis Cluster \"{request.Staying.Name}\"",
-            $"its masters, epochs or slots have changed since the preview ({plan.Fingerprint}, not "
-                + $"{expected})",
-            "only the previewed plan may be carried out", "Preview again, check the new plan, and run it")]);
+        throw Refusal([ServerErrors.PlanOutdated.At(
+            $"Redis Cluster \"{request.Staying.Name}\"",
+            $"The masters, epochs or slots have changed since the preview ({plan.Fingerprint}, not {expected}).")]);
     }
 
     private Exception Refusal(IReadOnlyList<Diagnostic> found)
     {
         var refusal = new DiagnosticException(found);
-        return _done.Count == 0 ? refusal
-            : new DrainStoppedException(request.Staying.Name, refusal.Message, [.. _done], refusal);
+        if (_done.Count == 0)
+            return refusal;
+        return new DrainStoppedException(request.Staying.Name, StoppedException.Explain(refusal), [.. _done], refusal);
     }
 
     /// <summary>Adds the refusals of the moves, unless a master is lost meanwhile.</summary>

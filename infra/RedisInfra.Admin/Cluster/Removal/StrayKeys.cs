@@ -64,9 +64,8 @@ internal sealed class StrayKeys(INodes nodes, RemovalRequest request)
         return owners.Count == 1 ? owners[0].Member : null;
     }
 
-    private Diagnostic Refusal(Member member, int keys, string which) => new("RI3315",
+    private Diagnostic Refusal(Member member, int keys, string which) => ClusterErrors.StrandedKeys.At(
         $"Redis Cluster \"{request.Staying.Name}\", member {member.Name}",
-        $"it owns no slots any more and still holds {keys} key(s), {which}",
-        "a crash or a failover brought them back, and they may be the last copies of lost keys",
-        $"{DestructiveAdvice.DeleteKeysOfSlots(member.Name)}. Then run again");
+        $"This member owns no slots any more, and still has {Amounts.Count(keys, "key")}, {which}.",
+        remedy: $"{DestructiveAdvice.DeleteKeysOfSlots(member.Name)}. Then run the command again.");
 }

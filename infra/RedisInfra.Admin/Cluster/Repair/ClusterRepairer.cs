@@ -45,13 +45,10 @@ public sealed class ClusterRepairer(
         {
             return new RepairOutcome([.. _done], [.. refused.Diagnostics], _nodes.Time.GetElapsedTime(start));
         }
-        catch (OperationCanceledException exception)
+        catch (Exception exception)
+            when (exception is OperationCanceledException or MoveStoppedException || exception.IsRequestFailure())
         {
-            throw new RepairStoppedException(_where, "it was cancelled", [.. _done], exception);
-        }
-        catch (Exception exception) when (exception is MoveStoppedException || exception.IsRequestFailure())
-        {
-            throw new RepairStoppedException(_where, exception.Message, [.. _done], exception);
+            throw new RepairStoppedException(_where, [.. _done], exception);
         }
         finally
         {
@@ -168,7 +165,9 @@ public sealed class ClusterRepairer(
         }
     }
 
-    private Diagnostic Unsettled(string reason) => new("RI3408", _where, reason,
-        $"that didn't change within {_options.SettleTimeout.TotalSeconds:0} s",
-        "Check that node's log and network, and run again");
+    private Diagnostic Unsettled(string reason) => ServerErrors.ChangeStopped.At(
+        _where,
+        $"The repair made no progress for {_options.SettleTimeout.TotalSeconds:0} s.",
+        cause: StoppedException.Explain(reason),
+        remedy: "Check the log and the network of that member, and run the command again.");
 }

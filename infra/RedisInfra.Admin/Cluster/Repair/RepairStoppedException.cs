@@ -1,18 +1,26 @@
 using RedisInfra.Model.Cluster.Repair;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Admin.Cluster.Repair;
 
 /// <summary>
 /// A repair stopped before its end. Finished steps stay and are complete, and the next run continues.
 /// </summary>
-public sealed class RepairStoppedException(
-    string where, string reason, IReadOnlyList<RepairStep> done, Exception inner)
-    : Exception($"RI3409 {where}: the repair stopped: {reason.TrimEnd('.')}. {Words(done)}. Running again continues "
-        + "from there.", inner)
+public sealed class RepairStoppedException(string where, IReadOnlyList<RepairStep> done, Exception inner)
+    : StoppedException([Describe(where, done, inner)], inner)
 {
     /// <summary>The finished steps.</summary>
     public IReadOnlyList<RepairStep> Done { get; } = done;
 
-    private static string Words(IReadOnlyList<RepairStep> done) => done.Count == 0 ? "No step was taken"
-        : $"{done.Count} step(s) were taken and stay";
+    private static Diagnostic Describe(string where, IReadOnlyList<RepairStep> done, Exception inner)
+    {
+        var reason = inner is OperationCanceledException ? Explain("it was cancelled") : Explain(inner);
+        var state = done.Count == 0 ? "No step was "
+            + "finished." : $"It keeps {Amounts.Count(done.Count, "finished step")}.";
+        return ServerErrors.ChangeStopped.At(
+            where,
+            $"The repair stopped. {reason}",
+            cause: state,
+            remedy: "Running the command again continues from there.");
+    }
 }

@@ -2,6 +2,7 @@ using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Diagnostics;
 using StackExchange.Redis;
 using StackExchange.Redis.Configuration;
 
@@ -99,9 +100,11 @@ internal sealed class ClientCheck(
             {
                 if (!await wait.TryPauseAsync(cancellationToken))
                 {
-                    var where = $"RI3022 Redis Cluster \"{cluster}\"";
-                    throw new VerificationFailedException($"{where}: its members agree, but a client can't write and "
-                        + $"read on the shard of {member}: {exception.Message}", exception);
+                    var failure = ClusterErrors.VerificationFailed.At(
+                        $"Redis Cluster \"{cluster}\"",
+                        $"The members agree, but a client can't write and read on the shard of {member}: "
+                            + $"{exception.Message.TrimEnd('.')}.");
+                    throw new VerificationFailedException([failure], exception);
                 }
             }
         }

@@ -26,7 +26,7 @@ public sealed class ClusterVerifier(
         var stranded = await StrandedKeys.FindAsync(
             connections, $"Redis Cluster \"{desired.Name}\"", observed, desired.Members, cancellationToken);
         if (!stranded.IsEmpty)
-            throw new VerificationFailedException(string.Join("; ", stranded));
+            throw new VerificationFailedException(stranded);
         var shards = await UseAsync(observed, cancellationToken);
         var warnings = ClusterHealth.Check(observed);
         return new VerificationReport(observed, warnings, shards, connections.Time.GetElapsedTime(start));
@@ -45,8 +45,11 @@ public sealed class ClusterVerifier(
                 return observed;
             if (!await wait.TryPauseAsync(cancellationToken))
             {
-                throw new VerificationFailedException($"RI3021 Redis Cluster \"{desired.Name}\" isn't healthy after "
-                    + $"{_options.HealthTimeout.TotalSeconds:0} s: {string.Join("; ", errors.Take(6))}");
+                throw new VerificationFailedException([ClusterErrors.VerificationFailed.At(
+                    $"Redis Cluster \"{desired.Name}\"",
+                    $"The cluster isn't healthy after {_options.HealthTimeout.TotalSeconds:0} s: "
+                        + $"{string.Join("; ", errors.Take(6))}.",
+                    remedy: "Remove the cause, and run up again.")]);
             }
         }
     }

@@ -39,19 +39,20 @@ public sealed class SentinelSetRunner(
                 case SentinelSetPlan.Refused refused:
                     throw new DiagnosticException(refused.Reasons);
                 case SentinelSetPlan.NotReady waiting:
-                    await WaitAsync(waiting.Reasons, nextStep, cancellationToken);
+                    await WaitAsync(seen, waiting.Reasons, nextStep, cancellationToken);
                     break;
                 case SentinelSetPlan.Steps steps:
                     if (await DoAsync(seen, steps.All, cancellationToken))
                         nextStep.Renew();
                     else
-                        await WaitAsync([], nextStep, cancellationToken);
+                        await WaitAsync(seen, [], nextStep, cancellationToken);
                     break;
             }
         }
     }
 
-    private async Task WaitAsync(ImmutableArray<Diagnostic> reasons, Wait wait, CancellationToken cancellationToken)
+    private async Task WaitAsync(
+        ObservedSet seen, ImmutableArray<Diagnostic> reasons, Wait wait, CancellationToken cancellationToken)
     {
         var message = reasons.IsEmpty ? "" : $"waiting: {reasons[0].Where}: {reasons[0].What}";
         if (message.Length > 0 && message != _waited)
@@ -60,9 +61,12 @@ public sealed class SentinelSetRunner(
         if (await wait.TryPauseAsync(cancellationToken))
             return;
 
-        var what = reasons.IsEmpty ? "The last step had no effect." : string.Join(' ', reasons);
-        throw new SentinelStoppedException($"RI3538 there was no progress for {Amounts.About(options.Patience)}: "
-            + $"{what} Correct this, and run it again: it continues.");
+        var stopped = ServerErrors.ChangeStopped.At(
+            $"master \"{seen.MasterName}\"",
+            $"There was no progress for {Amounts.About(options.Patience)}.",
+            cause: reasons.IsEmpty ? "The last step had no effect." : "The following errors say why.",
+            remedy: "Remove the cause, and run up again: it continues.");
+        throw new SentinelStoppedException([stopped, .. reasons]);
     }
 
     /// <summary>
@@ -82,8 +86,12 @@ public sealed class SentinelSetRunner(
             }
             catch (Exception failed) when (failed.IsRequestFailure())
             {
-                throw new SentinelStoppedException($"RI3538 stopped: {SentinelSetStepText.Of(step, name => name)}: "
-                    + $"{failed.Message.TrimEnd('.')}. Run it again: it continues.", failed);
+                var stopped = ServerErrors.ChangeStopped.At(
+                    $"master \"{seen.MasterName}\"",
+                    $"This step failed: {SentinelSetStepText.Of(step, name => name)}.",
+                    cause: StoppedException.Explain(failed),
+                    remedy: "Run up again: it continues.");
+                throw new SentinelStoppedException([stopped], failed);
             }
             isNew |= !_done.Contains(step);
             _done.Add(step);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Waiting;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 
@@ -45,9 +46,12 @@ internal sealed class SentinelSetSteps(SentinelNodes nodes, SentinelSetOptions o
         {
             if (await wait.TryUntilAsync(() => HasLearnedAsync(sentinel), cancellationToken))
                 continue;
-            throw new SentinelStoppedException($"RI3538 sentinel {sentinel} hasn't learned within "
-                + $"{s_heardWithin.TotalSeconds:0} s that {string.Join(", ", servers)} must not be promoted. "
-                + "Check its log, and run it again: it continues.");
+            throw new SentinelStoppedException([ServerErrors.ChangeStopped.At(
+                $"sentinel {sentinel}",
+                $"This Sentinel hasn't learned within {s_heardWithin.TotalSeconds:0} s that "
+                    + $"{string.Join(", ", servers)} must not be promoted.",
+                cause: "Finished steps are kept.",
+                remedy: "Check its log, and run up again: it continues.")]);
         }
 
         async Task<bool> HasLearnedAsync(string sentinel)

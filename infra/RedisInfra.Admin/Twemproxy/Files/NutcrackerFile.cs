@@ -34,9 +34,11 @@ public static class NutcrackerFile
         var names = string.Join(", ", pools.Select(pool => pool.Name));
         if (name is null && pools.Length == 1)
             return pools[0];
-        return pools.FirstOrDefault(pool => pool.Name == name) ?? throw new DiagnosticException(new Diagnostic(
-            "RI3427", file, name is null ? $"it has the pools {names}" : $"it has no pool \"{name}\"",
-            "a single pool is needed", $"Set --pool to one of {names}"));
+        if (pools.FirstOrDefault(pool => pool.Name == name) is { } chosen)
+            return chosen;
+        var text = name is null ? "The file has several pools." : $"The file has no pool \"{name}\".";
+        throw new DiagnosticException(TwemproxyErrors.PoolNotSelected.At(
+            file, text, remedy: $"Set takeOver.pool, or --pool for redisinfra inspect, to one of {names}."));
     }
 
     /// <summary>Reports texts that occur more than once.</summary>
@@ -45,8 +47,10 @@ public static class NutcrackerFile
     {
         foreach (var same in all.GroupBy(one => one.Text).Where(same => same.Count() > 1))
         {
-            found.Add(new Diagnostic("RI3424", $"{file}:{same.Last().Line}", $"it has \"{same.Key}\"",
-                $"line {same.First().Line} already has {what}", "Remove or rename one"));
+            found.Add(TwemproxyErrors.InvalidFile.At(
+                $"{file}:{same.Last().Line}",
+                $"\"{same.Key}\" appears twice: line {same.First().Line} already has {what}.",
+                remedy: "Remove or rename one of them."));
         }
     }
 

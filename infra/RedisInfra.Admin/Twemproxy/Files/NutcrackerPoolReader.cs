@@ -28,15 +28,12 @@ internal sealed class NutcrackerPoolReader(string file, NutcrackerEntry pool, Li
         foreach (var needed in new[] { "listen", "servers" })
         {
             if (Entry(needed) is null)
-            {
-                Add("RI3425", pool.Line, $"{pool.Key} has no \"{needed}\"", "nutcracker needs it",
-                    "Add it");
-            }
+                Add(pool.Line, $"The pool {pool.Key} has no \"{needed}\".", "Add this key.");
         }
         var servers = Servers();
         var isRedis = Text("redis") == "true";
         if (!isRedis && Entry("redis_auth") is { } auth)
-            Add("RI3422", auth.Line, "it has redis_auth", "redis isn't true", "Add redis: true, or remove it");
+            Add(auth.Line, "The pool has redis_auth, but redis isn't true.", "Add redis: true, or remove the key.");
         var tag = Text("hash_tag") ?? "";
         return new RingPool(pool.Key, servers)
         {
@@ -59,14 +56,13 @@ internal sealed class NutcrackerPoolReader(string file, NutcrackerEntry pool, Li
         if (!s_numbers.Contains(key) && !s_switches.Contains(key) && !s_others.Contains(key))
         {
             var keys = string.Join(", ", s_others.Concat(s_numbers).Concat(s_switches));
-            Add("RI3421", entry.Line, $"it has \"{key}\"", "nutcracker doesn't know this key",
-                $"Correct or remove it; the keys are {keys}");
+            Add(entry.Line, $"The key \"{key}\" is unknown.", $"Correct or remove it. The known keys are {keys}.");
             return;
         }
         var isList = key == "servers";
         if (isList == entry.Items.IsDefault)
         {
-            Value(entry, isList ? "a list is needed" : "a text is needed");
+            Value(entry, isList ? "a list is needed" : "a string is needed");
             return;
         }
         var text = entry.Text ?? "";
@@ -92,14 +88,14 @@ internal sealed class NutcrackerPoolReader(string file, NutcrackerEntry pool, Li
         if (entry is null || entry.Items.IsDefault)
             return [];
         if (entry.Items.IsEmpty)
-            Add("RI3425", entry.Line, $"{pool.Key} has no servers", "nutcracker needs some", "Add them");
+            Add(entry.Line, $"The pool {pool.Key} has no servers.", "Add at least one.");
         var servers = new List<(RingServer Server, int Line)>();
         foreach (var (text, line) in entry.Items)
         {
             if (RingServerText.Read(text, out var why) is { } server)
                 servers.Add((server, line));
             else
-                Add("RI3423", line, $"it has the server \"{text}\"", why!, "Write it like cache-0:6379:1 cache-0");
+                Add(line, $"The server \"{text}\" is invalid: {why}.", "Write it like cache-0:6379:1 cache-0.");
         }
         NutcrackerFile.Twice(servers.Select(one => (one.Server.Name, one.Line)), "a server of that name", file, found);
         return [.. servers.Select(one => one.Server)];
@@ -109,11 +105,11 @@ internal sealed class NutcrackerPoolReader(string file, NutcrackerEntry pool, Li
     {
         // A password must not appear in messages, whatever else is wrong with it.
         var what = entry.Key == "redis_auth" || entry.Text is null ? entry.Key : $"{entry.Key}: {entry.Text}";
-        Add("RI3422", entry.Line, $"it has \"{what}\"", why, "Write a value that nutcracker accepts");
+        Add(entry.Line, $"\"{what}\" is invalid: {why}.", "Write a value that nutcracker accepts.");
     }
 
-    private void Add(string code, int line, string what, string why, string fix) =>
-        found.Add(new Diagnostic(code, $"{file}:{line}", what, why, fix));
+    private void Add(int line, string text, string remedy) =>
+        found.Add(TwemproxyErrors.InvalidFile.At($"{file}:{line}", text, remedy: remedy));
 
     private NutcrackerEntry? Entry(string key) => pool.Entries.FirstOrDefault(entry => entry.Key == key);
 

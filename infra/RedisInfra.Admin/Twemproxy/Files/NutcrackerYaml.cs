@@ -20,7 +20,7 @@ internal static class NutcrackerYaml
             Refuse(text, file, found);
             if (!parser.TryConsume<DocumentStart>(out _) || !parser.TryConsume<MappingStart>(out _))
             {
-                found.Add(Wrong(file, 1, "the file", "contains no pools"));
+                found.Add(Wrong(file, 1, "The file contains no pools."));
                 return [];
             }
             var pools = Map(parser, file, found, depth: 0);
@@ -29,7 +29,7 @@ internal static class NutcrackerYaml
         }
         catch (YamlException exception)
         {
-            found.Add(Wrong(file, exception.Start.Line, "the text", $"isn't YAML: {exception.Message.TrimEnd('.')}"));
+            found.Add(Wrong(file, exception.Start.Line, $"The file isn't YAML: {exception.Message.TrimEnd('.')}."));
             return [];
         }
     }
@@ -45,7 +45,7 @@ internal static class NutcrackerYaml
             {
                 entry = entry with { Text = value.Value };
                 if (depth == 0)
-                    found.Add(Wrong(file, key.Start.Line, $"\"{key.Value}\"", "isn't a pool with keys"));
+                    found.Add(Wrong(file, key.Start.Line, $"\"{key.Value}\" isn't a pool with keys."));
             }
             else if (depth == 0 && parser.TryConsume<MappingStart>(out _))
             {
@@ -57,7 +57,7 @@ internal static class NutcrackerYaml
             }
             else
             {
-                found.Add(Wrong(file, key.Start.Line, $"\"{key.Value}\"", "has a value that nutcracker can't read"));
+                found.Add(Wrong(file, key.Start.Line, $"\"{key.Value}\" has a value that nutcracker can't read."));
                 parser.SkipThisAndNestedEvents();
             }
             entries.Add(entry);
@@ -75,7 +75,7 @@ internal static class NutcrackerYaml
                 items.Add((item.Value, (int)item.Start.Line));
                 continue;
             }
-            found.Add(Wrong(file, parser.Current?.Start.Line ?? 0, "an item of a list", "isn't a text"));
+            found.Add(Wrong(file, parser.Current?.Start.Line ?? 0, "An item of a list isn't a string."));
             parser.SkipThisAndNestedEvents();
         }
         return items.ToImmutable();
@@ -102,10 +102,10 @@ internal static class NutcrackerYaml
                 _ => null,
             };
             if (what is not null)
-                found.Add(Wrong(file, parser.Current!.Start.Line, what, "is YAML that nutcracker refuses"));
+                found.Add(Wrong(file, parser.Current!.Start.Line, $"The file has {what}, which nutcracker refuses."));
         }
     }
 
-    private static Diagnostic Wrong(string file, long line, string what, string why) => new("RI3420", $"{file}:{line}",
-        $"{what} was found", $"it {why}", "Name the file that the proxies use, and check it with nutcracker -t");
+    private static Diagnostic Wrong(string file, long line, string text) =>
+        TwemproxyErrors.InvalidFile.At($"{file}:{line}", text);
 }

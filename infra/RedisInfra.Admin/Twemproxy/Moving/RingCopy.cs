@@ -150,7 +150,5 @@ internal sealed class RingCopy : IAsyncDisposable
         return counts.Sum();
     }
 
-    private static DiagnosticException TooFast() => new(new Diagnostic("RI3451", "the move",
-        "clients change keys faster than they are copied",
-        "writers would be paused for longer than allowed", "Run up again at a time when clients write less"));
+    private static DiagnosticException TooFast() => new(TwemproxyErrors.WritesTooFast.At("the move"));
 }

@@ -101,10 +101,13 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
         return found;
     }
 
-    private static DiagnosticException Refusal(List<(Member Member, NamedClient Client)> others) => new(new Diagnostic(
-        "RI3445", "servers " + string.Join(", ", others.Select(other => other.Member.Name).Distinct()),
-        $"another run is moving keys there (client {others[0].Client.Address}, {others[0].Client.Name})",
-        "two runs at the same time can lose keys",
-        "Wait until it has finished, or stop it, and run again. If its process or network died, "
-            + $"CLIENT KILL ID {others[0].Client.Id} at {others[0].Member.Name} closes its connection"));
+    private static DiagnosticException Refusal(List<(Member Member, NamedClient Client)> others)
+    {
+        var (member, client) = others[0];
+        return new(ServerErrors.AnotherRun.At(
+            "servers " + string.Join(", ", others.Select(other => other.Member.Name).Distinct()),
+            $"Another run is moving keys on these servers (client {client.Address}, {client.Name}).",
+            remedy: "Wait until the other run has finished, or stop it, and run up again. If its process or network "
+                + $"died, CLIENT KILL ID {client.Id} at {member.Name} closes its connection."));
+    }
 }

@@ -1,11 +1,13 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
 /// <summary>
 /// A move stopped before its end. No key is lost, running it again continues, and the message describes the state for
 /// clients.
 /// </summary>
-public sealed class RingMoveStoppedException(string message, RingMoveProgress? progress, Exception? inner = null)
-    : Exception(message, inner)
+public sealed class RingMoveStoppedException(Diagnostic state, RingMoveProgress? progress, Exception inner)
+    : StoppedException([state], inner)
 {
     /// <summary>The progress so far, or null if nothing had started.</summary>
     public RingMoveProgress? Progress { get; } = progress;

@@ -71,9 +71,11 @@ public sealed class RingMover(
         catch (Exception exception)
             when (exception.IsRequestFailure() || exception is OperationCanceledException or DiagnosticException)
         {
-            var why = cancellationToken.IsCancellationRequested ? "it was cancelled"
-                : exception.Message.TrimEnd('.');
-            throw new RingMoveStoppedException(RingStopText.Of(run.Phase, why), run.Context.Tally.Progress, exception);
+            var reason = cancellationToken.IsCancellationRequested
+                ? StoppedException.Explain("it was cancelled")
+                : StoppedException.Explain(exception);
+            var state = RingStopText.Describe($"pool \"{change.New.Pool.Name}\"", run.Phase, reason);
+            throw new RingMoveStoppedException(state, run.Context.Tally.Progress, exception);
         }
         finally
         {
@@ -132,10 +134,9 @@ public sealed class RingMover(
         var replicas = _options.Replicas.GetValueOrDefault(server.Name, atStart.Replicas.Count());
         return new(nodes.At(server), replicas, nodes.Time, Failure) { Report = _options.Report };
 
-        DiagnosticException Failure(string why) => new(new Diagnostic(
-            "RI3454", $"server {server.Name} at {server.Endpoint}", "it has received keys",
-            $"they aren't safe there yet: {why}",
-            "The old servers still have these keys. Check this server's disk and replicas, and run again"));
+        DiagnosticException Failure(string reason) => new(TwemproxyErrors.KeysNotDurable.At(
+            $"server {server.Name} at {server.Endpoint}",
+            $"The keys that this server has received aren't safe yet: {reason.TrimEnd('.')}."));
     }
 
     /// <summary>Does everything until the new proxies are in use.</summary>
@@ -237,10 +238,10 @@ public sealed class RingMover(
         var wrong = reports.Where(report => report.Wrong > 0).ToImmutableArray();
         if (wrong.IsEmpty)
             return;
-        throw new DiagnosticException([.. wrong.Select(report => new Diagnostic("RI3453",
+        throw new DiagnosticException([.. wrong.Select(report => TwemproxyErrors.WritesBypassProxies.At(
             $"server {report.Member.Name} at {report.Member.Endpoint}",
-            $"{Amounts.Count(report.Wrong, "key")} are there after the switch, {report.Samples[0]} for one",
-            "the new ring places them elsewhere", "Stop the client that bypasses the new proxies, and run again"))]);
+            $"After the switch, this server has {Amounts.Count(report.Wrong, "key")} that the new ring places "
+                + $"elsewhere, for example {report.Samples[0]}."))]);
     }
 
     /// <summary>The state of one run.</summary>

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
@@ -5,14 +6,24 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 /// <summary>The message for a run that stopped before its end.</summary>
 internal static class RingStopText
 {
-    public static string Of(RingMovePhase phase, string why) => $"RI3450 the move stopped: {why}. " + phase switch
+    public static Diagnostic Describe(string where, RingMovePhase phase, string reason) =>
+        TwemproxyErrors.MoveStopped.At(where, $"The move stopped. {reason}", State(phase), Remedy(phase));
+
+    private static string State(RingMovePhase phase) => phase switch
     {
-        RingMovePhase.None => "Nothing was changed; running it again starts from the beginning.",
-        RingMovePhase.Copying => "The proxies work as before, and no key was deleted. Running it again continues. "
-            + "With the previous ring declared, up deletes the copies instead.",
-        RingMovePhase.Stopping => "The proxies may be stopped, and no key was deleted. Running it again continues. "
-            + "With the previous ring declared, up deletes the copies and lets the proxies serve again.",
-        _ => "Every key is at its new server, and the old proxies must not be started again. Running it again starts "
-            + "the new ones if necessary, and deletes the old copies.",
+        RingMovePhase.None => "Nothing was changed.",
+        RingMovePhase.Copying => "The proxies work as before, and no key was deleted.",
+        RingMovePhase.Stopping => "The proxies may be stopped, and no key was deleted.",
+        _ => "Every key is at its new server, and the old proxies must not be started again.",
+    };
+
+    private static string Remedy(RingMovePhase phase) => phase switch
+    {
+        RingMovePhase.None => "Running up again starts from the beginning.",
+        RingMovePhase.Copying => "Running up again continues. With the previous ring declared, up deletes the copies "
+            + "instead.",
+        RingMovePhase.Stopping => "Running up again continues. With the previous ring declared, up deletes the copies "
+            + "and lets the proxies serve again.",
+        _ => "Running up again starts the new proxies if necessary, and deletes the old copies.",
     };
 }

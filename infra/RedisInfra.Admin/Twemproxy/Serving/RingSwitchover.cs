@@ -120,10 +120,10 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
             return;
         if (!view.Steps.IsEmpty)
         {
-            throw new DiagnosticException(new Diagnostic("RI3470", where,
-                $"its shards use another ring, or have started another move, since the preview "
-                    + $"({view.Fingerprint}, not {expected})",
-                "only the previewed plan may be carried out", "Preview again, check the new plan, and run it"));
+            throw new DiagnosticException(ServerErrors.PlanOutdated.At(
+                where,
+                $"Since the preview, the shards use another ring or have started another move ({view.Fingerprint}, not "
+                    + $"{expected})."));
         }
 
         // Shards that leave count too, because their keys would be lost with them.
@@ -131,10 +131,10 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         var misplaced = await CountMisplacedAsync(target, withLeaving, view.Standing, cancellationToken);
         if (misplaced == 0)
             return;
-        throw new DiagnosticException(new Diagnostic("RI3470", where,
-            "the preview showed a move, and the shards now report that they already use the declared ring",
-            $"that ring doesn't find {Amounts.Count(misplaced, "key")}",
-            $"Find out which shard has changed before you run up again: see {RingMembership.Guide}"));
+        throw new DiagnosticException(TwemproxyErrors.ConflictingRecords.At(
+            where,
+            "The preview showed a move, but the shards now report that they already use the declared ring.",
+            cause: $"That ring doesn't find {Amounts.Count(misplaced, "key")}."));
     }
 
     private async Task<ShardState[]> ReadShardsAsync(
@@ -166,10 +166,10 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         var misplaced = await CountMisplacedAsync(target, target, standing, cancellationToken);
         if (misplaced == 0)
             return;
-        throw new DiagnosticException(new Diagnostic("RI3466", where,
-            $"this ring doesn't find {Amounts.Count(misplaced, "key")} that its shards have",
-            "no shard stores the ring with which they were written",
-            "Declare the ring with which they were written, run up, and then change it"));
+        throw new DiagnosticException(TwemproxyErrors.KeysOfAnotherRing.At(
+            where,
+            $"The declared ring doesn't find {Amounts.Count(misplaced, "key")} that the shards have.",
+            cause: "No shard has a record of the ring with which they were written."));
     }
 
     private async Task RefuseDisputedRingAsync(
@@ -178,10 +178,11 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         var misplaced = await CountMisplacedAsync(ring, ring, standing, cancellationToken);
         if (misplaced == 0)
             return;
-        throw new DiagnosticException(new Diagnostic("RI3474", where,
-            "its shards don't all record the same ring",
-            $"the newest record can't be trusted, because its ring doesn't find {Amounts.Count(misplaced, "key")}",
-            $"Find out which shards have old files: see {RingMembership.Guide}"));
+        throw new DiagnosticException(TwemproxyErrors.ConflictingRecords.At(
+            where,
+            "The shards don't all record the same ring.",
+            cause: "The newest record can't be trusted, because its ring doesn't find "
+                + $"{Amounts.Count(misplaced, "key")}."));
     }
 
     /// <summary>Counts the keys on the servers of both pools that <paramref name="ring"/> places elsewhere.</summary>

@@ -1,10 +1,6 @@
 using System.CommandLine;
-using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Cluster.Removal;
-using RedisInfra.Admin.Cluster.Repair;
 using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Diagnostics;
 using Spectre.Console;
@@ -42,8 +38,7 @@ internal static class CommandRun
         DiagnosticException or RefusedException => (ExitCodes.Refused, exception.Message),
         OperationCanceledException when isLate => (ExitCodes.Failed, "not finished within --timeout"),
         OperationCanceledException => (ExitCodes.Failed, "cancelled"),
-        RingMoveStoppedException or MoveStoppedException or DrainStoppedException or RepairStoppedException
-            or FormationFailedException => (ExitCodes.Failed, exception.Message),
+        StoppedException => (ExitCodes.Failed, exception.Message),
         _ when exception.IsRequestFailure() => (ExitCodes.Failed, exception.Message),
         _ => null,
     };

@@ -27,9 +27,9 @@ public static class DeadReplicas
     }
 
     /// <summary>The warning that an update continues without them.</summary>
-    public static Diagnostic Warning(string cluster, IEnumerable<Member> dead) => new(
-        "RI3033", $"Redis Cluster \"{cluster}\"",
-        $"replicas have failed ({string.Join(", ", dead.Select(member => member.Name))})",
-        "their shards have a master, so up doesn't wait for them",
-        "Look at their pods. They join by themselves when they run again", Severity.Warning);
+    public static Diagnostic Warning(string cluster, IEnumerable<Member> dead) => ServerErrors.LittleRedundancy.At(
+        $"Redis Cluster \"{cluster}\"",
+        $"These replicas have failed: {string.Join(", ", dead.Select(member => member.Name))}.",
+        cause: "Their shards have a master, so up doesn't wait for them.",
+        remedy: "Check their pods. They join by themselves when they run again.");
 }

@@ -92,8 +92,8 @@ internal static class FormationChecks
         // A finding that all members share is reported once; findings for information only (a new shard without
         // slots) aren't.
         var found = findings.Where(finding => finding.Severity > Severity.Info).GroupBy(finding => finding.What)
-            .Select(same => new Diagnostic("RI3030", cluster, same.First().ToString(),
-                "a new cluster would be different", "Nothing needs to be done now", Severity.Warning))
+            .Select(same => ClusterErrors.UnusualLayout.At(
+                cluster, $"The cluster differs from a new one: {same.First()}."))
             .ToList();
         var fewest = SlotRange.SlotCount / situation.Desired.Shards.Length;
         foreach (var view in situation.Owners.OrderBy(view => view.Member.Name, StringComparer.Ordinal))
@@ -101,10 +101,9 @@ internal static class FormationChecks
             var count = view.Self.Slots.Count;
             if (count == fewest || count == fewest + 1)
                 continue;
-            found.Add(new Diagnostic("RI3031", cluster, $"{view.Member.Name} owns {count} slots",
-                $"an even spread gives it {fewest} or {fewest + 1}",
-                    "Nothing needs to be done now; rebalancing evens it out",
-                Severity.Info));
+            found.Add(ClusterErrors.UnevenSlots.At(
+                cluster,
+                $"{view.Member.Name} owns {count} slots instead of an even share of {fewest} or {fewest + 1}."));
         }
         return [.. found];
     }
@@ -114,15 +113,10 @@ internal static class FormationChecks
         var where = $"Redis Cluster \"{desired.Name}\", member {view.Member.Name}";
         return view.Reason switch
         {
-            SilentReason.AccessDenied => new Diagnostic("RI3002", where, $"it answers {view.Detail}",
-                "every member must accept the configured user and password",
-                    "Set the password that the server was started with"),
-            SilentReason.NotClustered => new Diagnostic("RI3003", where, "cluster support is off",
-                "only a server started with cluster-enabled yes can join a cluster",
-                "Set cluster-enabled yes in its redis.conf and restart it"),
-            _ => new Diagnostic("RI3004", where, $"TLS failed: {view.Detail}",
-                "the server's certificate must be trusted and contain the member's host name",
-                "Set the CA that signed it, or pass --skip-name-check if only the name differs"),
+            SilentReason.AccessDenied => ServerErrors.AccessDenied.At(
+                where, $"The server answers: {view.Detail.TrimEnd('.')}."),
+            SilentReason.NotClustered => ClusterErrors.NotClustered.At(where),
+            _ => ServerErrors.TlsFailed.At(where, $"TLS failed: {view.Detail.TrimEnd('.')}."),
         };
     }
 

@@ -44,11 +44,11 @@ internal static class FormationPredecessors
             return stuck.IsEmpty ? new FormationResult.NotReady(string.Join("; ", gone.Select(Words)))
                 : new FormationResult.Steps(stuck, true);
         }
-        return new FormationResult.Refused([.. lost.Select(step => new Diagnostic(
-            "RI3019", $"Redis Cluster \"{situation.Desired.Name}\"",
-            $"slots {step.Slots} have no owner: it has lost its disk, and no replica has their keys",
-            "giving them to an empty member would make the loss final",
-            $"Restore its disk and restart it. {DestructiveAdvice.AbandonSlots()}"))]);
+        return new FormationResult.Refused([.. lost.Select(step => ClusterErrors.SlotsWithoutOwner.At(
+            $"Redis Cluster \"{situation.Desired.Name}\"",
+            $"Slots {step.Slots} have no owner: their master has lost its disk, and no replica has their keys.",
+            cause: "Giving them to an empty member would make the loss final.",
+            remedy: $"Restore the master's disk and restart it. {DestructiveAdvice.AbandonSlots()}."))]);
     }
 
     /// <summary>Its replicas with keys, or all if none has any. After a restart, offsets don't show which.</summary>

@@ -24,9 +24,8 @@ internal static class FormationRefusals
 
     private static IEnumerable<Diagnostic> SharedProcesses(FormationSituation situation) =>
         situation.Observed.Live.GroupBy(view => view.Self.Id).Where(group => group.Count() > 1)
-            .Select(group => new Diagnostic("RI3010", Where(situation),
-                $"{Names(group)} are the same server {group.Key.Short}",
-                "each member must be a separate process", "Correct the host or the port of one of them"));
+            .Select(group => ServerErrors.SameServer.At(
+                Where(situation), $"{Names(group)} are the same server {group.Key.Short}."));
 
     /// <summary>
     /// Reports nodes outside of the declaration: they belong to another cluster. Dead ones without slots are ignored in
@@ -43,11 +42,12 @@ internal static class FormationRefusals
                 continue;
             var peers = string.Join(", ",
                 foreign.Take(3).Select(record => $"{record.Id.Short} at {record.Address}"));
-            yield return new Diagnostic("RI3011", $"{Where(situation)}, member {view.Member.Name}",
-                $"it belongs to a cluster with {foreign.Count} node(s) that aren't declared ({peers})",
-                "forming would merge two clusters",
-                "Declare all of that cluster's nodes, or let this member start over. "
-                    + ResetChoice.Advise(situation.Observed, [view]));
+            var advice = ResetChoice.Advise(situation.Observed, [view]);
+            yield return ClusterErrors.UndeclaredMember.At(
+                $"{Where(situation)}, member {view.Member.Name}",
+                $"This member belongs to a cluster with {Amounts.Count(foreign.Count, "undeclared member")} ({peers}).",
+                cause: "Forming would merge two clusters.",
+                remedy: $"Declare all members of that cluster, or let this member start over. {advice}.");
         }
     }
 
@@ -62,10 +62,10 @@ internal static class FormationRefusals
                 var both = owners[i].Self.Slots.Intersect(owners[j].Self.Slots);
                 if (both.IsEmpty || AreOfOneCluster(situation, owners[i], owners[j]))
                     continue;
-                yield return new Diagnostic("RI3012", Where(situation),
-                    $"{owners[i].Member.Name} and {owners[j].Member.Name} both own slots {both}",
-                    "one of them isn't known to the cluster of the other, so they are parts of two clusters",
-                    OneStartsOver(situation, [owners[i], owners[j]]));
+                yield return ClusterErrors.TwoClusters.At(
+                    Where(situation),
+                    $"{owners[i].Member.Name} and {owners[j].Member.Name} both own slots {both}.",
+                    remedy: OneStartsOver(situation, [owners[i], owners[j]]));
             }
         }
     }
@@ -97,13 +97,15 @@ internal static class FormationRefusals
             var isPart = situation.IsCovered && (!view.Self.Slots.IsEmpty || isReplica);
             if (isPart)
                 continue;
-            var why = situation.IsCovered
-                ? "becoming a replica would delete them"
-                : "some slots have no owner, so the cluster is incomplete, and forming one could lose these keys";
-            yield return new Diagnostic("RI3013", $"{Where(situation)}, member {view.Member.Name}",
-                $"it holds {view.KeyCount} key(s)", why,
-                "If another deployment has taken this one over, remove this one. Otherwise, repair its cluster first. "
-                + DestructiveAdvice.EmptyServer(view.Member.Name, Evidence.None));
+            var cause = situation.IsCovered
+                ? "Becoming a replica would delete its keys."
+                : "Some slots have no owner, so the cluster is incomplete, and forming it could lose these keys.";
+            yield return ClusterErrors.MemberHasKeys.At(
+                $"{Where(situation)}, member {view.Member.Name}",
+                $"This member has {Amounts.Count(view.KeyCount, "key")}.",
+                cause,
+                remedy: "If another deployment has taken this one over, remove this one. Otherwise, repair its cluster "
+                    + $"first. {DestructiveAdvice.EmptyServer(view.Member.Name, Evidence.None)}.");
         }
     }
 
@@ -120,15 +122,18 @@ internal static class FormationRefusals
         }
         foreach (var group in owners.GroupBy(view => view.Member.Shard).Where(group => group.Count() > 1))
         {
-            yield return new Diagnostic("RI3015", Where(situation),
-                $"{Names(group)} of shard {group.Key} both own slots", "a shard has one master",
-                OneStartsOver(situation, group));
+            yield return ClusterErrors.ShardWithoutMaster.At(
+                Where(situation),
+                $"{Names(group)} of shard {group.Key} both own slots, and a shard can only have one master.",
+                remedy: OneStartsOver(situation, group));
         }
         foreach (var shard in situation.Desired.Shards.Where(shard => !situation.Masters.ContainsKey(shard.Index)))
         {
-            yield return new Diagnostic("RI3016", Where(situation),
-                $"all members of shard {shard.Index} are replicas", "none of them can take the shard's slots",
-                OneStartsOver(situation, situation.Observed.Live.Where(view => view.Member.Shard == shard.Index)));
+            var members = situation.Observed.Live.Where(view => view.Member.Shard == shard.Index);
+            yield return ClusterErrors.ShardWithoutMaster.At(
+                Where(situation),
+                $"All members of shard {shard.Index} are replicas, so none of them can take its slots.",
+                remedy: OneStartsOver(situation, members));
         }
         var free = SlotSet.All.Except(situation.Observed.ClaimedSlots);
         var layout = SlotLayout.Even(declared);
@@ -136,10 +141,11 @@ internal static class FormationRefusals
         {
             if (!master.Self.Slots.IsEmpty || free.Overlaps(SlotSet.Of(layout[shard])))
                 continue;
-            yield return new Diagnostic("RI3018", Where(situation),
-                $"no slot is left for shard {shard}: {Names(owners)} own those of an even layout",
-                "an earlier run started with another number of shards",
-                $"Declare that number again, or let the masters start over. {ResetAll(situation, owners)}");
+            yield return ClusterErrors.ShardWithoutMaster.At(
+                Where(situation),
+                $"No slot is left for shard {shard}: {Names(owners)} own its share of the slots.",
+                cause: "An earlier run started with another number of shards.",
+                remedy: $"Declare that number again, or let the masters start over. {ResetAll(situation, owners)}.");
         }
     }
 
@@ -151,24 +157,28 @@ internal static class FormationRefusals
         var declared = situation.Desired.Shards.Length;
         if (owners.Count + situation.NewShards.Count == declared)
             return null;
-        var what = $"{declared} shards are declared and {owners.Count} masters own slots ({Names(owners)})";
+        var text = $"{declared} shards are declared, and {owners.Count} masters own slots ({Names(owners)}).";
         if (owners.Count > declared)
         {
-            return new Diagnostic("RI3014", Where(situation), what,
-                "the slots of a shard must be moved before it is removed, which forming doesn't do",
-                $"Declare {owners.Count} shards, or drain the surplus ones first");
+            return ClusterErrors.WrongShardCount.At(
+                Where(situation),
+                text,
+                cause: "The slots of a shard must be moved before it is removed, which forming doesn't do.",
+                remedy: $"Declare {owners.Count} shards, or drain the surplus ones first.");
         }
         var stuck = situation.Desired.Shards.Where(shard => !situation.NewShards.Contains(shard.Index)
             && !owners.Any(owner => owner.Member.Shard == shard.Index)).Select(shard => shard.Index);
         var candidates = situation.Observed.Live.Where(view => stuck.Contains(view.Member.Shard));
-        return new Diagnostic("RI3014", Where(situation), what,
-            $"all members of shard {string.Join(", ", stuck)} replicate others, so none can be its master",
-            $"Declare {owners.Count} shards, or let a member of that shard start over. "
-                + ResetChoice.Advise(situation.Observed, candidates));
+        return ClusterErrors.WrongShardCount.At(
+            Where(situation),
+            text,
+            cause: $"All members of shard {string.Join(", ", stuck)} replicate others, so none can be its master.",
+            remedy: $"Declare {owners.Count} shards, or let a member of that shard start over. "
+                + $"{ResetChoice.Advise(situation.Observed, candidates)}.");
     }
 
     private static string OneStartsOver(FormationSituation situation, IEnumerable<NodeView.Live> candidates) =>
-        $"One of them has to start over. {ResetChoice.Advise(situation.Observed, candidates)}";
+        $"One of them has to start over. {ResetChoice.Advise(situation.Observed, candidates)}.";
 
     private static string ResetAll(FormationSituation situation, List<NodeView.Live> owners)
     {
@@ -183,10 +193,8 @@ internal static class FormationRefusals
             .GroupBy(view => view.FunctionsDigest).ToList();
         if (situation.IsStanding || sets.Count < 2)
             yield break;
-        yield return new Diagnostic("RI3017", Where(situation),
-            $"{Names(sets[0])} and {Names(sets[1])} have different functions loaded",
-            "all masters of a cluster need the same ones, and it isn't known which are right",
-            "Compare them with FUNCTION LIST WITHCODE, and load the same functions on all members");
+        yield return ClusterErrors.FunctionsDiffer.At(
+            Where(situation), $"{Names(sets[0])} and {Names(sets[1])} have different functions.");
     }
 
     /// <summary>
@@ -201,9 +209,10 @@ internal static class FormationRefusals
             var becomesReplica = view.Self.IsMaster && view.Self.Slots.IsEmpty && !situation.IsNewMaster(view);
             if (!becomesReplica || !situation.Observed.HasOwnFunctions(view))
                 continue;
-            yield return new Diagnostic("RI3017", $"{Where(situation)}, member {view.Member.Name}",
-                "it has other functions than the masters", "becoming a replica would delete them",
-                "Compare them with FUNCTION LIST WITHCODE, and load the same functions on this member and the masters");
+            yield return ClusterErrors.FunctionsDiffer.At(
+                $"{Where(situation)}, member {view.Member.Name}",
+                "This member has other functions than the masters.",
+                cause: "Becoming a replica would delete them.");
         }
     }
 

@@ -10,9 +10,6 @@ namespace RedisInfra.Model.Cluster.Migration;
 /// </summary>
 internal static class OpenSlotEvidence
 {
-    private const string ByHand =
-        "Compare the slot's keys on those nodes (CLUSTER GETKEYSINSLOT), correct them by hand, then run again";
-
     public static void Judge(
         OpenSlotScene scene, OpenSlotCase open, OpenSlotCounts counts, OpenSlotVerdicts verdicts)
     {
@@ -30,7 +27,11 @@ internal static class OpenSlotEvidence
         switch (open.Claimants.Length)
         {
             case 0:
-                verdicts.Refuse(open, "RI3214", "no member claims them", "it isn't known which one should", ByHand);
+                verdicts.Refuse(open, ClusterErrors.SlotsWithoutOwner.At(
+                    OpenSlotVerdicts.Where,
+                    "These slots are open, and no member claims them.",
+                    cause: "It isn't known which member should own them.",
+                    remedy: ClusterErrors.OpenSlotUndecidable.Remedy));
                 break;
             case 1:
                 Owned(slot, open.Claimants[0], verdicts);
@@ -53,9 +54,10 @@ internal static class OpenSlotEvidence
     {
         if (slot.Keys(source) > 0)
         {
-            verdicts.Refuse(slot.Open, "RI3212",
-                $"{owner.Member.Name} owns them now and {source.Member.Name} still holds some of their keys",
-                $"{source.Member.Name} would delete these keys when it learns of the new owner", ByHand);
+            verdicts.Refuse(slot.Open, ClusterErrors.OpenSlotUndecidable.At(
+                OpenSlotVerdicts.Where,
+                $"{owner.Member.Name} owns these slots now, and {source.Member.Name} still has some of their keys.",
+                cause: $"{source.Member.Name} would delete these keys when it learns of the new owner."));
             return;
         }
         if (!CloseOthers(slot, [owner, source], verdicts))
@@ -68,8 +70,7 @@ internal static class OpenSlotEvidence
         var holders = slot.Masters.Where(view => view != owner && slot.Keys(view) > 0).ToList();
         if (holders.Count > 1)
         {
-            verdicts.Refuse(slot.Open, "RI3211", $"{owner.Member.Name} owns them and {Names(holders)} also hold keys",
-                "any of them may have the latest value of a key", ByHand);
+            verdicts.Refuse(slot.Open, KeysElsewhere(owner, holders));
             return;
         }
         if (holders.Count == 1)
@@ -95,10 +96,11 @@ internal static class OpenSlotEvidence
     {
         if (slot.Open.IsOpenedByStart(holder, slot.Counts))
         {
-            verdicts.Refuse(slot.Open, "RI3218",
-                $"{holder.Member.Name} has restarted with keys of them that their owner {owner.Member.Name} lacks",
-                "clients may have deleted these keys since they moved, or they may be the last copies",
-                $"{DestructiveAdvice.DeleteKeysOfSlots(holder.Member.Name)}. Then run again");
+            verdicts.Refuse(slot.Open, ClusterErrors.KeysMissingAtOwner.At(
+                OpenSlotVerdicts.Where,
+                $"{holder.Member.Name} has restarted with keys of these slots that their owner {owner.Member.Name} "
+                    + "lacks.",
+                remedy: $"{DestructiveAdvice.DeleteKeysOfSlots(holder.Member.Name)}. Then run the command again."));
             return;
         }
         var incoming = slot.Open.Ends.FirstOrDefault(end => end.At == holder && end.IsImporting);
@@ -106,9 +108,10 @@ internal static class OpenSlotEvidence
         var isDestination = incoming is null ? outgoing?.PeerMaster == holder : incoming.PeerMaster == owner;
         if (!isDestination)
         {
-            verdicts.Refuse(slot.Open, "RI3213",
-                $"{holder.Member.Name} holds keys of them that didn't come from their owner {owner.Member.Name}",
-                "either of the two may have the latest value of a key", ByHand);
+            verdicts.Refuse(slot.Open, ClusterErrors.OpenSlotUndecidable.At(
+                OpenSlotVerdicts.Where,
+                $"{holder.Member.Name} has keys of these slots that didn't come from their owner "
+                    + $"{owner.Member.Name}."));
             return;
         }
         foreach (var end in slot.Open.Ends.Where(end => end.At != holder && end.At != owner))
@@ -129,15 +132,18 @@ internal static class OpenSlotEvidence
         var holders = slot.Masters.Where(view => !parts.Contains(view) && slot.Keys(view) > 0).ToList();
         if (holders.Count > 0)
         {
-            verdicts.Refuse(slot.Open, "RI3213",
-                $"{parts[0].Member.Name} owns them and {Names(holders)} also hold keys",
-                "either of the two may have the latest value of a key", ByHand);
+            verdicts.Refuse(slot.Open, KeysElsewhere(parts[0], holders));
             return false;
         }
         foreach (var end in slot.Open.Ends.Where(end => !parts.Contains(end.At)))
             verdicts.Close(slot.Open, end.At, Unneeded(end));
         return true;
     }
+
+    private static Diagnostic KeysElsewhere(NodeView.Live owner, IEnumerable<NodeView.Live> holders) =>
+        ClusterErrors.OpenSlotUndecidable.At(
+            OpenSlotVerdicts.Where,
+            $"{owner.Member.Name} owns these slots, and some of their keys are on {Names(holders)}.");
 
     private static string Unneeded(OpenSlotCase.End end) => end.IsImporting
         ? $"{end.At.Member.Name} imports it from {end.Peer} but holds no keys that its owner lacks"

@@ -7,8 +7,11 @@ namespace RedisInfra.Model.Cluster.Migration;
 /// <summary>Collects the decisions about slots, and groups equal refusals.</summary>
 internal sealed class OpenSlotVerdicts(OpenSlotScene scene)
 {
+    /// <summary>The place of a refusal. Equal refusals are reported once, with their slots after this word.</summary>
+    public const string Where = "slots";
+
     private readonly List<OpenSlotStep> _steps = [];
-    private readonly List<(int Slot, string Code, string What, string Why, string Fix)> _refusals = [];
+    private readonly List<(int Slot, Diagnostic Finding)> _refusals = [];
     private readonly List<(string Member, int Slot)> _uncounted = [];
     private readonly List<(int Slot, string Reason)> _unsettled = [];
 
@@ -27,13 +30,7 @@ internal sealed class OpenSlotVerdicts(OpenSlotScene scene)
     public void Finish(OpenSlotCase open, NodeView.Live from, NodeView.Live to, string reason) =>
         _steps.Add(new OpenSlotStep.Finish(open.Slot, from.Member, to.Member, reason));
 
-    /// <param name="open">The slot.</param>
-    /// <param name="code">The code.</param>
-    /// <param name="what">The problem, as a clause about the slots ("them").</param>
-    /// <param name="why">The reason why nothing is done.</param>
-    /// <param name="fix">The instruction for the user.</param>
-    public void Refuse(OpenSlotCase open, string code, string what, string why, string fix) =>
-        _refusals.Add((open.Slot, code, what, why, fix));
+    public void Refuse(OpenSlotCase open, Diagnostic finding) => _refusals.Add((open.Slot, finding));
 
     public void Uncounted(OpenSlotCase open, NodeView.Live at) => _uncounted.Add((at.Member.Name, open.Slot));
 
@@ -41,9 +38,8 @@ internal sealed class OpenSlotVerdicts(OpenSlotScene scene)
 
     public OpenSlotResolution ToResolution() => new(
         [.. _steps.OrderBy(Rank).ThenBy(Ends, StringComparer.Ordinal).ThenBy(step => step.Slot)],
-        [.. _refusals.GroupBy(found => (found.Code, found.What, found.Why, found.Fix))
-            .Select(group => new Diagnostic(group.Key.Code, $"slots {Slots(group.Select(found => found.Slot))}",
-                group.Key.What, group.Key.Why, group.Key.Fix))
+        [.. _refusals.GroupBy(found => found.Finding, found => found.Slot)
+            .Select(slots => slots.Key with { Where = $"{Where} {Slots(slots)}" })
             .OrderBy(found => found.Code, StringComparer.Ordinal).ThenBy(found => found.Where, StringComparer.Ordinal)],
         Waiting());
 

@@ -9,13 +9,11 @@ namespace RedisInfra.Model.Cluster.Observation;
 /// <param name="Bytes">Its memory in bytes.</param>
 public sealed record BigKey(string Member, int Slot, string Name, long Bytes)
 {
-    /// <summary>The code of <see cref="Outsized"/>.</summary>
-    public const string OutsizedCode = "RI3217";
-
     /// <summary>The refusal to move it between servers that have room for at most <paramref name="limit"/> bytes.
     /// </summary>
-    public Diagnostic Outsized(string where, long limit) => new(
-        OutsizedCode, where, $"key {Name} at {Member} takes {Amounts.Bytes(Bytes)} and must move",
-        $"these servers have room to move {Amounts.Bytes(limit)} at once: a larger key could get one of them killed",
-        "Split the key, or declare more memory in an up of its own first");
+    public Diagnostic Outsized(string where, long limit) => ServerErrors.KeyTooLargeForMemory.At(
+        where,
+        $"The key {Name} at {Member} takes {Amounts.Bytes(Bytes)} and must move.",
+        cause: $"These servers have room to move {Amounts.Bytes(limit)} at once, and a larger key could get one of "
+            + "them killed.");
 }

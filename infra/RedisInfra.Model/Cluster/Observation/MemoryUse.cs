@@ -6,9 +6,6 @@ namespace RedisInfra.Model.Cluster.Observation;
 /// <param name="Policy">maxmemory-policy: noeviction, allkeys-lru, …</param>
 public sealed record MemoryUse(long UsedBytes, long MaxBytes, string Policy)
 {
-    /// <summary>The code of the refusal of keys that don't fit.</summary>
-    public const string FullCode = "RI3206";
-
     /// <summary>Whether the server evicts keys when it reaches maxmemory.</summary>
     public bool Evicts => Policy is not ("noeviction" or "");
 }

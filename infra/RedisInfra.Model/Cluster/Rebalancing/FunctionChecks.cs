@@ -13,10 +13,8 @@ internal static class FunctionChecks
         var sets = Loaded(draft).GroupBy(master => master.View!.FunctionsDigest, StringComparer.Ordinal).ToList();
         if (sets.Count < 2)
             yield break;
-        yield return new Diagnostic("RI3208", draft.Situation.Where,
-            $"{sets[0].First().Name} and {sets[1].First().Name} have different functions loaded",
-            "all masters of a cluster need the same ones, and it isn't known which are right",
-            "Load the same functions on all masters (FUNCTION LOAD REPLACE) and run again");
+        yield return ClusterErrors.FunctionsDiffer.At(
+            draft.Situation.Where, $"{sets[0].First().Name} and {sets[1].First().Name} have different functions.");
     }
 
     /// <summary>Lists the staying masters without functions, which get those of the others.</summary>

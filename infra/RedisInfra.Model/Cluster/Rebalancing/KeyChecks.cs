@@ -33,12 +33,11 @@ internal static class KeyChecks
             yield return key.Outsized(draft.Situation.Where, Room(draft.Load));
         foreach (var key in TooBig(draft, Limit(draft.Situation)).Except(outsized))
         {
-            yield return new Diagnostic("RI3207", draft.Situation.Where,
-                $"key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must "
-                    + "move",
-                $"MIGRATE of more than {Amounts.Bytes(Limit(draft.Situation))} may block both ends until one is "
-                    + "failed over",
-                "Split the key, raise cluster-node-timeout, or allow bigger keys");
+            yield return ClusterErrors.KeyTooLargeForMigrate.At(
+                draft.Situation.Where,
+                Describe(key),
+                cause: $"A MIGRATE of more than {Amounts.Bytes(Limit(draft.Situation))} may block both servers until a "
+                    + "failover starts.");
         }
     }
 
@@ -47,13 +46,11 @@ internal static class KeyChecks
         if (draft.Method == MigrationMethod.Windows)
             yield break;
         foreach (var key in TooBig(draft, Limit(draft.Situation)))
-        {
-            yield return new Diagnostic("RI3220", draft.Situation.Where,
-                $"key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must move",
-                "clients of both nodes may wait while it is sent and loaded", "Nothing needs to be done",
-                Severity.Warning);
-        }
+            yield return ClusterErrors.LargeKey.At(draft.Situation.Where, Describe(key));
     }
+
+    private static string Describe(BigKey key) =>
+        $"The key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must move.";
 
     /// <summary>The biggest key that may be moved with MIGRATE, in bytes.</summary>
     private static long Limit(RebalanceSituation situation)

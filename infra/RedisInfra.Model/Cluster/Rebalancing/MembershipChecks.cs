@@ -23,42 +23,42 @@ internal static class MembershipChecks
         var shards = situation.Request.Desired.Shards.Count(shard => shard.Weight > 0);
         if (shards >= DesiredCluster.MinShards)
             yield break;
-        yield return new Diagnostic("RI3201", situation.Where,
-            $"{Amounts.Count(shards, "master")} would be left with slots",
-            "a Redis Cluster needs at least 3 to elect one", "Keep 3 shards or more that own slots");
+        yield return ClusterErrors.TooFewMasters.At(
+            situation.Where, $"Only {Amounts.Count(shards, "master")} would be left with slots.");
     }
 
     private static IEnumerable<Diagnostic> SharedProcesses(RebalanceSituation situation) =>
         situation.Live.GroupBy(view => view.Self.Id, NodeIdComparer.Instance).Where(group => group.Count() > 1)
-            .Select(group => new Diagnostic("RI3010", situation.Where,
-                $"{Names(group)} are the same server {group.Key.Short}",
-                "each member must be a separate process", "Correct the host or the port of one of them"));
+            .Select(group => ServerErrors.SameServer.At(
+                situation.Where, $"{Names(group)} are the same server {group.Key.Short}."));
 
     private static IEnumerable<Diagnostic> Undeclared(RebalanceSituation situation, ViewScan scan) =>
         scan.Strangers.Where(stranger => stranger.Record is { IsFailing: false, IsConnected: true }
                 && !(stranger.Record.Slots.IsEmpty && situation.Request.Departed.Contains(stranger.Record.Id)))
-            .Select(stranger => new Diagnostic("RI3202", situation.Where,
-                $"{stranger.SeenBy} knows {stranger.Record.Id.Short} at {stranger.Record.Address}, "
-                    + "which isn't declared",
-                "an undeclared node isn't checked, and may own or import slots",
-                "Declare it, or remove it from the cluster first"));
+            .Select(stranger => ClusterErrors.UndeclaredMember.At(
+                situation.Where,
+                $"{stranger.SeenBy} knows {stranger.Record.Id.Short} at {stranger.Record.Address}, which isn't "
+                    + "declared.",
+                cause: "An undeclared member isn't checked, and may own or import slots.",
+                remedy: "Declare it, or remove it from the cluster first."));
 
     /// <summary>Reports shards that have no master: all of their members follow masters of other shards.</summary>
     private static IEnumerable<Diagnostic> Masterless(RebalanceSituation situation)
     {
         var served = situation.PlannedMasters.Select(master => master.Shard?.Index).ToHashSet();
         return situation.Request.Desired.Shards.Where(shard => shard.Weight > 0 && !served.Contains(shard.Index))
-            .Select(shard => new Diagnostic("RI3204", situation.Where,
-                $"all members of shard {shard.Index} ({Names(shard.Members)}) are replicas",
-                "only a master can take slots",
-                Mixed(situation, shard) ?? StartOver(situation, shard)));
+            .Select(shard => ClusterErrors.ShardWithoutMaster.At(
+                situation.Where,
+                $"All members of shard {shard.Index} ({Names(shard.Members)}) are replicas, so none of them can take "
+                    + "slots.",
+                remedy: Mixed(situation, shard) ?? StartOver(situation, shard)));
     }
 
     private static string StartOver(RebalanceSituation situation, Shard shard)
     {
         var members = situation.Live.Where(view => view.Member.Shard == shard.Index);
         return $"One of them has to start over as a new master. {ResetChoice.Advise(situation.Observed, members)}. "
-            + "Then form the cluster again";
+            + "Then form the cluster again.";
     }
 
     /// <summary>
@@ -80,10 +80,10 @@ internal static class MembershipChecks
                 && master.Member.Shard != shard.Index && home is not null;
             if (!isMixed)
                 continue;
-            return "Redis' own replica migration has mixed two shards. Run CLUSTER FAILOVER at "
-                + $"{replica.Member.Name}, so that it takes over from {master.Member.Name} of shard "
-                + $"{master.Member.Shard}, then CLUSTER REPLICATE {home!.Self.Id} at {master.Member.Name}, "
-                + $"so that it follows {home.Member.Name} of its own shard; neither loses a key. Then run again";
+            return $"Redis' own replica migration has mixed two shards. Run CLUSTER FAILOVER at {replica.Member.Name}, "
+                + $"so that it replaces {master.Member.Name} of shard {master.Member.Shard}, then CLUSTER REPLICATE "
+                + $"{home!.Self.Id} at {master.Member.Name}, so that it follows {home.Member.Name} of its own shard. "
+                + "Neither step loses a key. Then run the command again.";
         }
         return null;
     }

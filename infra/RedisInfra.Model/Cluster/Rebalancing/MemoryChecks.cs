@@ -21,23 +21,23 @@ internal static class MemoryChecks
             var moved = group.Sum(move => move.Bytes);
             if ((Int128)(memory.UsedBytes + moved) * Percent < (Int128)memory.MaxBytes * percent)
                 continue;
-            var why = memory.Evicts
+            var consequence = memory.Evicts
                 ? $"its policy {memory.Policy} would evict keys silently"
                 : "with noeviction the move would fail half way";
-            yield return new Diagnostic(MemoryUse.FullCode, draft.Situation.Where,
+            yield return ServerErrors.NotEnoughMemory.At(
+                draft.Situation.Where,
                 $"{group.Key} uses {Amounts.Bytes(memory.UsedBytes)} of {Amounts.Bytes(memory.MaxBytes)} (maxmemory) "
-                    + $"and would get {Amounts.Bytes(moved)}",
-                $"that is more than {percent} %, and {why}",
-                "Raise its maxmemory, add shards, or lower its weight");
+                    + $"and would get {Amounts.Bytes(moved)}.",
+                cause: $"That is more than {percent} %, and {consequence}.",
+                remedy: "Increase its maxmemory, add shards, or decrease its weight.");
         }
     }
 
     public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft) =>
         ByDestination(draft).Where(group => group.Any(move => move.Keys > 0)
                 && !draft.Load.Memory.ContainsKey(group.Key) && !draft.Situation.Assumed.Contains(group.Key))
-            .Select(group => new Diagnostic("RI3226", draft.Situation.Where,
-                $"the memory of {group.Key} isn't known", "the moved keys may not fit",
-                "Allow INFO and CONFIG GET for the configured user", Severity.Warning));
+            .Select(group => ClusterErrors.MemoryUnknown.At(
+                draft.Situation.Where, $"The memory of {group.Key} isn't known."));
 
     private static IEnumerable<IGrouping<string, SlotMove>> ByDestination(RebalanceDraft draft) =>
         draft.Moves.GroupBy(move => move.To.Name, StringComparer.Ordinal)

@@ -26,11 +26,11 @@ internal static class MethodChecks
             .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
         if (versions.Count < 2)
             yield break;
-        var why = versions.Select(MigrationMethods.Of).Distinct().Count() > 1
-            ? "only the method that all of them support can be used, which is slower"
-            : "an older version can't read everything that a newer one writes";
-        yield return new Diagnostic("RI3221", draft.Situation.Where, $"masters run {string.Join(", ", versions)}",
-            why, "Run the same version everywhere", Severity.Warning);
+        var cause = versions.Select(MigrationMethods.Of).Distinct().Count() > 1
+            ? "Slots can only move with the method that all of them support, which is slower."
+            : ClusterErrors.MixedVersions.Cause;
+        yield return ClusterErrors.MixedVersions.At(
+            draft.Situation.Where, $"The masters run different versions: {string.Join(", ", versions)}.", cause);
     }
 
     private static IEnumerable<Diagnostic> Lacking(RebalanceDraft draft)
@@ -42,10 +42,11 @@ internal static class MethodChecks
             .MinBy(master => master.Name, StringComparer.Ordinal);
         if (other is null)
             yield break;
-        yield return new Diagnostic("RI3215", draft.Situation.Where,
-            $"the method for moving slots is {PlanFormatter.Method(draft.Method)}",
-            $"{other.Name} runs {other.View!.Version}, which doesn't support it",
-            "Don't set a method, or run the same version everywhere");
+        yield return ServerErrors.ServerTooOld.At(
+            draft.Situation.Where,
+            $"The requested method for moving slots is {PlanFormatter.Method(draft.Method)}.",
+            cause: $"{other.Name} runs {other.View!.Version}, which doesn't support it.",
+            remedy: "Don't set a method, or run the same version everywhere.");
     }
 
     /// <summary>
@@ -59,9 +60,10 @@ internal static class MethodChecks
                 && !ServerVersion.Of(reader).CanRead(ServerVersion.Of(versions[move.From.Name])))
             .OrderBy(move => move.From.Name, StringComparer.Ordinal)
             .ThenBy(move => move.To.Name, StringComparer.Ordinal)
-            .Select(move => new Diagnostic("RI3216", draft.Situation.Where,
-                $"keys must move from {move.From.Name}, which runs {versions[move.From.Name]}, to {move.To.Name}, "
-                    + $"which runs {versions[move.To.Name]}",
-                $"{move.To.Name} can't read them", "Upgrade it first"));
+            .Select(move => ServerErrors.ServerTooOld.At(
+                draft.Situation.Where,
+                $"Keys must move from {move.From.Name}, which runs {versions[move.From.Name]}, to {move.To.Name}, "
+                    + $"which runs {versions[move.To.Name]}.",
+                cause: $"{move.To.Name} can't read them."));
     }
 }

@@ -22,10 +22,10 @@ internal static class OwnershipChecks
             return [];
         return
         [
-            new Diagnostic("RI3203", situation.Where,
-                $"slots {uncovered} have no owner{situation.Observed.Hearsay(uncovered)}",
-                "their keys may be on a lost node, and giving the slots to another node would make the loss final",
-                $"Bring back the member that had them. {DestructiveAdvice.AbandonSlots()}"),
+            ClusterErrors.SlotsWithoutOwner.At(
+                situation.Where,
+                $"Slots {uncovered} have no owner{situation.Observed.Hearsay(uncovered)}.",
+                remedy: $"Bring back the member that had them. {DestructiveAdvice.AbandonSlots()}."),
         ];
     }
 

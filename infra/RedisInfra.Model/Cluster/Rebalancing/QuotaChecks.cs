@@ -12,18 +12,19 @@ internal static class QuotaChecks
         {
             if (planned[i].Shard is not { } shard || draft.Quotas.Of[i] > 0 || shard.Weight == 0)
                 continue;
-            yield return new Diagnostic("RI3210", draft.Situation.Where,
-                $"shard {shard.Index} has weight {shard.Weight}",
-                "its share of the 16384 slots is less than one, and a master needs a slot",
-                "Raise its weight or lower the others'");
+            yield return ServerErrors.InvalidWeight.At(
+                draft.Situation.Where,
+                $"With weight {shard.Weight}, shard {shard.Index} would get none of the 16,384 slots.",
+                remedy: "Increase its weight, or decrease the others.");
         }
         foreach (var master in planned.Where(master =>
             master is { Weight: > 0, View.KeyCount: > 0, Owned.IsEmpty: true }))
         {
-            yield return new Diagnostic("RI3205", draft.Situation.Where,
-                $"{master.Name} holds {master.View!.KeyCount} key(s) but owns no slots",
-                "these keys would mix with those that are moved to it",
-                $"{DestructiveAdvice.EmptyServer(master.Name, Evidence.None)}. Then run again");
+            yield return ClusterErrors.MemberHasKeys.At(
+                draft.Situation.Where,
+                $"{master.Name} has {Amounts.Count(master.View!.KeyCount, "key")}, but owns no slots.",
+                cause: "These keys would mix with those that are moved to it.",
+                remedy: $"{DestructiveAdvice.EmptyServer(master.Name, Evidence.None)}. Then run the command again.");
         }
     }
 }

@@ -21,10 +21,11 @@ internal static class ShardChecks
             var live = replicas[master.View!.Self.Id].Count();
             if (live >= declared)
                 continue;
-            yield return new Diagnostic("RI3222", situation.Where,
-                $"{master.Name} gets slots and has {live} of {declared} replicas connected",
-                "its data is lost if it fails before they are", "Wait for its replicas, or accept the risk",
-                Severity.Warning);
+            yield return ServerErrors.LittleRedundancy.At(
+                situation.Where,
+                $"{master.Name} gets slots, and has {live} of {declared} replicas connected.",
+                cause: "Its data is lost if it fails before they are connected.",
+                remedy: "Wait for its replicas, or accept the risk.");
         }
     }
 
@@ -32,23 +33,28 @@ internal static class ShardChecks
         draft.Situation.Request.Desired.Shards.Where(shard => shard.Members.Length > 1
                 && shard.Members[0].Place is not null
                 && shard.Members.All(member => member.Place == shard.Members[0].Place))
-            .Select(shard => new Diagnostic("RI3223", draft.Situation.Where,
-                $"all members of shard {shard.Index} are in {shard.Members[0].Place}",
-                "they fail together, and its slots with them", "Spread them over hosts or zones", Severity.Warning));
+            .Select(shard => ServerErrors.LittleRedundancy.At(
+                draft.Situation.Where,
+                $"All members of shard {shard.Index} are in {shard.Members[0].Place}.",
+                cause: "They fail together, and the shard's slots with them.",
+                remedy: "Spread them over nodes or zones."));
 
     private static IEnumerable<Diagnostic> SecondOwners(RebalanceDraft draft)
     {
         var leaving = draft.Situation.Request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
         return draft.Situation.PlannedMasters.Where(master => master.Shard is null && !leaving.Contains(master.Name))
-            .Select(master => new Diagnostic("RI3225", draft.Situation.Where,
-                $"{master.Name} of shard {master.Member.Shard} owns slots, but isn't the shard's main master",
-                "a shard has one master, so its slots are moved", "Nothing needs to be done", Severity.Warning));
+            .Select(master => ClusterErrors.UnusualLayout.At(
+                draft.Situation.Where,
+                $"{master.Name} is a second master with slots in shard {master.Member.Shard}.",
+                cause: "A shard has one master, so these slots are moved."));
     }
 
     private static IEnumerable<Diagnostic> Lingering(RebalanceDraft draft) =>
         draft.Scan.Strangers.Where(stranger => stranger.IsLingering)
-            .Select(stranger => new Diagnostic("RI3224", draft.Situation.Where,
-                $"{stranger.Seers} member(s) still know {stranger.Record.Id.Short}, which is down and without slots",
-                "slots can move without it", "If it will never return, run CLUSTER FORGET for it on every node",
-                Severity.Warning));
+            .Select(stranger => ClusterErrors.UnusualLayout.At(
+                draft.Situation.Where,
+                $"{stranger.Record.Id.Short} is down and has no slots, but is still known to "
+                    + $"{Amounts.Count(stranger.Seers, "member")}.",
+                cause: "Slots can move without it.",
+                remedy: "If it will never return, run CLUSTER FORGET for it on every member."));
 }

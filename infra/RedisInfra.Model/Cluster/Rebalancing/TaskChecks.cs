@@ -25,9 +25,8 @@ internal static class TaskChecks
         var foreign = tasks.Where(task => !IsSeenByReplica(task) && !Helps(draft.Situation, task, spare)).ToList();
         if (foreign.Count == 0)
             return new RebalanceResult.NotReady(string.Join("; ", tasks.Select(task => Text(draft.Situation, task))));
-        return new RebalanceResult.Refused([.. foreign.Select(task => new Diagnostic("RI3209", draft.Situation.Where,
-            Text(draft.Situation, task), "this isn't part of the plan, and two plans at once would undo each other",
-            "Wait until it has ended, and run again"))]);
+        return new RebalanceResult.Refused([.. foreign.Select(task => ClusterErrors.ForeignMove.At(
+            draft.Situation.Where, $"{Text(draft.Situation, task)}, which isn't part of the plan."))]);
     }
 
     /// <summary>A replica of Valkey lists its master's imports without their nodes, and for longer.</summary>

@@ -44,16 +44,15 @@ internal static class RemovalChecks
         var shards = situation.Request.Staying.Shards.Length;
         if (shards >= DesiredCluster.MinShards)
             yield break;
-        yield return new Diagnostic("RI3301", situation.Where, $"{shards} master(s) would stay",
-            "a Redis Cluster needs at least 3 to elect one", "Keep 3 shards or more");
+        yield return ClusterErrors.TooFewMasters.At(
+            situation.Where, $"Only {Amounts.Count(shards, "master")} would stay.");
     }
 
     private static IEnumerable<Diagnostic> SharedProcesses(RemovalSituation situation) =>
         situation.Observed.Live.GroupBy(view => view.Self.Id).Where(group => group.Count() > 1)
-            .Select(group => new Diagnostic("RI3010", situation.Where,
-                $"{string.Join(", ", group.Select(view => view.Member.Name))} are the same server "
-                    + group.Key.Short,
-                "each member must be a separate process", "Correct the host or the port of one of them"));
+            .Select(group => ServerErrors.SameServer.At(
+                situation.Where,
+                $"{string.Join(", ", group.Select(view => view.Member.Name))} are the same server {group.Key.Short}."));
 
     /// <summary>Reports slots whose owner doesn't answer and that no replica can take over.</summary>
     private static IEnumerable<Diagnostic> Uncovered(RemovalSituation situation)
@@ -64,64 +63,69 @@ internal static class RemovalChecks
         var owner = situation.Strangers.FirstOrDefault(stranger => stranger.Record.Slots.Overlaps(uncovered));
         if (owner.Record is null || situation.Silent.IsEmpty)
         {
-            yield return new Diagnostic("RI3309", situation.Where,
-                $"slots {uncovered} have no owner{situation.Observed.Hearsay(uncovered)}",
-                "their keys may be on a lost node, and members must not leave a cluster with missing slots",
-                "Bring back the node that had them, or repair the cluster first");
+            yield return ClusterErrors.SlotsWithoutOwner.At(
+                situation.Where,
+                $"Slots {uncovered} have no owner{situation.Observed.Hearsay(uncovered)}.",
+                cause: "Their keys may be on a lost member, so no member is removed.",
+                remedy: "Bring back the member that had them, or repair the cluster first.");
             yield break;
         }
         var who = string.Join(", ", situation.Silent.Select(view =>
             $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})"));
-        yield return new Diagnostic("RI3302", situation.Where,
-            $"{who}, and slots {uncovered} belong to {owner.Record.Id.Short} at {owner.Record.Address}",
-            "only their owner can hand them over, and it has no replica that could take over",
-            "Start that member again and run up; it leaves when its slots have moved");
+        yield return ClusterErrors.LeavingOwnerUnreachable.At(
+            situation.Where,
+            $"{who}, and slots {uncovered} belong to {owner.Record.Id.Short} at {owner.Record.Address}.");
     }
 
     private static IEnumerable<Diagnostic> Strangers(RemovalSituation situation) =>
         situation.Strangers.Where(stranger => IsAlive(stranger.Record) && !situation.MayBeSilent(stranger.Record))
             .GroupBy(stranger => stranger.Record.Id).Select(group => group.First())
-            .Select(stranger => new Diagnostic("RI3303", situation.Where,
-                $"{stranger.SeenBy.Member.Name} knows {stranger.Record.Id.Short} at {stranger.Record.Ip}:"
-                    + $"{stranger.Record.Port}, which isn't declared",
-                "an undeclared node isn't told to forget the leaving members, so it brings them back",
-                "Declare it, or remove it from the cluster first"));
+            .Select(stranger => ClusterErrors.UndeclaredMember.At(
+                situation.Where,
+                $"{stranger.SeenBy.Member.Name} knows {stranger.Record.Id.Short} at "
+                    + $"{stranger.Record.Ip}:{stranger.Record.Port}, which isn't declared.",
+                cause: "An undeclared member isn't told to forget the removed members, so it brings them back.",
+                remedy: "Declare it, or remove it from the cluster first."));
 
     /// <summary>Reports servers at a leaving member's address that belong to another cluster and hold data.</summary>
     private static IEnumerable<Diagnostic> Outsiders(RemovalSituation situation) =>
         situation.Leaving.Where(view => !situation.IsPart(view))
             .Where(view => situation.Observed.HasOwnData(view) || !view.Self.Slots.IsEmpty)
-            .Select(view => new Diagnostic("RI3304", $"{situation.Where}, member {view.Member.Name}",
-                $"it isn't part of the cluster and holds {situation.Observed.DescribeOwnData(view)} "
-                    + $"and {view.Self.Slots.Count} slot(s)",
-                "removing it would delete them, and it isn't known to whom they belong",
-                $"Let it rejoin its cluster. {DestructiveAdvice.EmptyServer(view.Member.Name, Evidence.None)}"));
+            .Select(view => ClusterErrors.MemberHasKeys.At(
+                $"{situation.Where}, member {view.Member.Name}",
+                $"This server isn't part of the cluster, and has {situation.Observed.DescribeOwnData(view)} and "
+                    + $"{Amounts.Count(view.Self.Slots.Count, "slot")}.",
+                cause: "Removing the server would delete them, and it isn't known to whom they belong.",
+                remedy: "Let it rejoin its cluster. "
+                    + $"{DestructiveAdvice.EmptyServer(view.Member.Name, Evidence.None)}."));
 
     /// <summary>Reports a leaving replica that has won an election just when the others were forgetting it.</summary>
     private static IEnumerable<Diagnostic> ForgottenOwners(RemovalSituation situation) =>
         situation.Leaving.Where(view => situation.IsPart(view) && !situation.IsKnown(view) && !view.Self.Slots.IsEmpty)
-            .Select(view => new Diagnostic("RI3316", $"{situation.Where}, member {view.Member.Name}",
-                $"the cluster has forgotten it, and it has taken over slots {view.Self.Slots}",
-                "clients may have written to it and to the cluster's owner of these slots",
-                "Stop its clients, and copy the keys that are newer there to the cluster. "
-                    + $"{DestructiveAdvice.ResetMember(view.Member.Name, Evidence.None)}. Then run again"));
+            .Select(view => ClusterErrors.ForgottenOwner.At(
+                $"{situation.Where}, member {view.Member.Name}",
+                $"The cluster has forgotten this member, which has been promoted and claims slots {view.Self.Slots}.",
+                remedy: "Stop its clients, and copy the keys that are newer there to the cluster. "
+                    + $"{DestructiveAdvice.ResetMember(view.Member.Name, Evidence.None)}. Then run the command "
+                    + "again."));
 
     private static IEnumerable<Diagnostic> Masterless(RemovalSituation situation) =>
         situation.Leaving.Where(view => situation.HandsOver(view) && !situation.StayingReplicasOf(view).Any()
                 && !situation.Changing.Any(other => other.Member.Shard == view.Member.Shard))
-            .Select(view => new Diagnostic("RI3305", $"{situation.Where}, member {view.Member.Name}",
-                $"it owns {view.Self.Slots.Count} slots of shard {view.Member.Shard} and leaves",
-                "no staying member replicates it, so none can take over",
-                "Keep it, or make a staying member of the shard its replica first"));
+            .Select(view => ServerErrors.NoReplicaToPromote.At(
+                $"{situation.Where}, member {view.Member.Name}",
+                $"This master of shard {view.Member.Shard} would be removed with "
+                    + $"{Amounts.Count(view.Self.Slots.Count, "slot")}.",
+                cause: "No member that stays replicates it, so none could be promoted.",
+                remedy: "Keep it, or first make a member of the shard that stays its replica."));
 
     /// <summary>A new master doesn't know which slots its predecessor had open (redis #6339).</summary>
     private static IEnumerable<Diagnostic> OpenAtHandOver(RemovalSituation situation) =>
         situation.Leaving.Where(situation.HandsOver).Concat(situation.Changing.Where(situation.OwnsItsOld))
             .Where(view => !view.Self.OpenSlots.IsEmpty)
-            .Select(view => new Diagnostic("RI3307", $"{situation.Where}, member {view.Member.Name}",
-                $"it must hand its shard over and has {view.Self.OpenSlots.Length} open slot(s)",
-                "the replica that takes over doesn't know of them",
-                "Finish the interrupted move (redisinfra cluster repair) and run again"));
+            .Select(view => ClusterErrors.OpenSlotsBeforeSwitchover.At(
+                $"{situation.Where}, member {view.Member.Name}",
+                $"This master needs a switchover, and has {Amounts.Count(view.Self.OpenSlots.Length, "open slot")}."));
 
     /// <summary>Waits for the replica of a dead owner to take over.</summary>
     private static string? FailoverDue(RemovalSituation situation)

@@ -19,11 +19,13 @@ internal static class MeetChoice
         var risky = lost.ToDictionary(view => view.Self.Id, view => Rivals(observed, view));
         foreach (var view in lost.Where(view => !risky[view.Self.Id].IsEmpty))
         {
-            left.Add(new Diagnostic("RI3404", $"{where}, node {view.Member.Name}",
-                $"not all nodes know it, and it claims slots {risky[view.Self.Id]}, which another node has, too",
-                "when they meet, the one with the older epoch loses these slots and deletes their keys",
-                "One of the two has to release the slots first. "
-                    + DestructiveAdvice.DeleteKeysOfSlots(view.Member.Name)));
+            left.Add(ClusterErrors.SlotsClaimedTwice.At(
+                $"{where}, member {view.Member.Name}",
+                $"Not all members know this member, and it claims slots {risky[view.Self.Id]}, which another member "
+                    + "also has.",
+                cause: "When the two meet, the one with the older epoch loses these slots and deletes their keys.",
+                remedy: "One of the two has to release the slots first. "
+                    + $"{DestructiveAdvice.DeleteKeysOfSlots(view.Member.Name)}."));
         }
         foreach (var view in live)
         {
@@ -37,9 +39,8 @@ internal static class MeetChoice
                     continue;
                 if (ip is null)
                 {
-                    left.Add(new Diagnostic("RI3405", $"{where}, node {other.Member.Name}",
-                        $"{view.Member.Name} doesn't know it", "no node reports its IP, which CLUSTER MEET needs",
-                        "Run CLUSTER MEET by hand"));
+                    left.Add(ClusterErrors.AddressUnknown.At(
+                        $"{where}, member {other.Member.Name}", $"{view.Member.Name} doesn't know this member."));
                     continue;
                 }
                 steps.Add(new RepairStep.Meet(

@@ -14,21 +14,23 @@ internal static class RepairLimits
         [.. Silent(where, observed), .. Uncovered(where, observed), .. ClaimedTwice(where, observed)];
 
     private static IEnumerable<Diagnostic> Silent(string where, ObservedCluster observed) =>
-        observed.Silent.Select(view => new Diagnostic("RI3401", $"{where}, node {view.Member.Name}",
-            $"it {ClusterHealth.Words(view.Reason)} ({view.Detail})",
-            "its slots and keys aren't known, so open slots and replicas aren't repaired",
-            "Start it, or give its new address in --nodes if it has moved; if it is down for good and owns no "
-            + "slots, leave it out with --without"));
+        observed.Silent.Select(view => ServerErrors.Unreachable.At(
+            $"{where}, member {view.Member.Name}",
+            $"This member {ClusterHealth.Words(view.Reason)} ({view.Detail}).",
+            cause: "Its slots and keys aren't known, so open slots and replicas aren't repaired.",
+            remedy: "Start it, or give its new address in --nodes if it has moved. If it is down for good and owns no "
+                + "slots, leave it out with --without."));
 
     private static IEnumerable<Diagnostic> Uncovered(string where, ObservedCluster observed)
     {
         var uncovered = SlotSet.All.Except(observed.ClaimedSlots);
         if (uncovered.IsEmpty)
             yield break;
-        yield return new Diagnostic("RI3402", where,
-            $"slots {uncovered} have no owner that answers{observed.Hearsay(uncovered)}",
-            "giving them to a node would make keys that are still on the former owner's disk or replica unreachable",
-            $"Bring back the member that had them, or fail over to its replica. {DestructiveAdvice.AbandonSlots()}");
+        yield return ClusterErrors.SlotsWithoutOwner.At(
+            where,
+            $"Slots {uncovered} have no owner that answers{observed.Hearsay(uncovered)}.",
+            remedy: "Bring back the member that had them, or fail over to its replica. "
+                + $"{DestructiveAdvice.AbandonSlots()}.");
     }
 
     private static IEnumerable<Diagnostic> ClaimedTwice(string where, ObservedCluster observed)
@@ -44,11 +46,11 @@ internal static class RepairLimits
                     .Select(open => open.Slot)));
                 if (both.IsEmpty)
                     continue;
-                yield return new Diagnostic("RI3403", where,
-                    $"{live[i].Member.Name} and {live[j].Member.Name} both claim slots {both}",
-                    "the one that loses them deletes its keys, and either may have the only value of a key",
-                    "Wait some seconds for them to agree. If they don't, one of them has to release the slots. "
-                        + DestructiveAdvice.DeleteKeysOfSlots("either member"));
+                yield return ClusterErrors.SlotsClaimedTwice.At(
+                    where,
+                    $"{live[i].Member.Name} and {live[j].Member.Name} both claim slots {both}.",
+                    remedy: "Wait some seconds for them to agree. If they don't, one of them has to release the slots. "
+                        + $"{DestructiveAdvice.DeleteKeysOfSlots("either member")}.");
             }
         }
     }

@@ -27,11 +27,11 @@ internal static class ReplicaChoice
             var to = Head(observed, replica);
             if (to is null && observed.HasOwnData(replica))
             {
-                left.Add(new Diagnostic("RI3406", $"{where}, node {replica.Member.Name}",
-                    $"it replicates {MasterOf(observed, replica)}, which is gone, and holds "
-                        + observed.DescribeOwnData(replica),
-                    "following another master deletes them, and they may not exist anywhere else",
-                    DestructiveAdvice.ResetMember(replica.Member.Name, Evidence.None)));
+                left.Add(ClusterErrors.OrphanedReplica.At(
+                    $"{where}, member {replica.Member.Name}",
+                    $"This member replicates {MasterOf(observed, replica)}, which is gone, and has "
+                        + $"{observed.DescribeOwnData(replica)}.",
+                    remedy: $"{DestructiveAdvice.ResetMember(replica.Member.Name, Evidence.None)}."));
                 continue;
             }
             var why = to is null ? $"its master {MasterOf(observed, replica)} is gone, and it holds no keys"
@@ -63,9 +63,10 @@ internal static class ReplicaChoice
                 .ThenBy(view => view.Member.Name, StringComparer.Ordinal).FirstOrDefault();
             if (donor is null)
             {
-                left.Add(new Diagnostic("RI3407", $"{where}, node {bare.Member.Name}", "no node replicates it",
-                    "no other master has a replica to spare", "Start another node and let it replicate this one",
-                    Severity.Warning));
+                left.Add(ServerErrors.LittleRedundancy.At(
+                    $"{where}, member {bare.Member.Name}",
+                    "This master has no replica, and no other master has one to spare.",
+                    remedy: "Start another server, and let it replicate this master."));
                 continue;
             }
             var replica = followers[donor.Self.Id].Where(other => other.IsMasterLinkUp)

@@ -21,10 +21,15 @@ public static class DeclaredRules
         var count = set.Sentinels.Length;
         if (count >= FewestSentinels && count % 2 == 1)
             yield break;
-        yield return new Diagnostic("RI3528", set.Where, $"{Amounts.Count(count, "Sentinel")} are declared",
-            count < FewestSentinels ? "no majority is left if one fails"
-                : $"{count - 1} would tolerate as many failures, and half of them isn't a majority",
-            $"Declare {Math.Max(FewestSentinels, count - 1)} or {Math.Max(FewestSentinels, count - 1) + 2}");
+        var fewer = Math.Max(FewestSentinels, count - 1);
+        var cause = count < FewestSentinels
+            ? "No majority is left if one fails."
+            : $"{count - 1} would tolerate as many failures, and half of them isn't a majority.";
+        yield return ServerErrors.InvalidVoterCount.At(
+            set.Where,
+            $"The set has {Amounts.Count(count, "Sentinel")}.",
+            cause,
+            remedy: $"Declare {fewer} or {fewer + 2}.");
     }
 
     private static IEnumerable<Diagnostic> Quorum(DeclaredSet set)
@@ -32,12 +37,20 @@ public static class DeclaredRules
         var count = set.Sentinels.Length;
         if (set.Quorum >= SmallestQuorum && set.Quorum < count)
             yield break;
-        var why = set.Quorum < SmallestQuorum ? "one isolated Sentinel would start a failover of a working master"
-            : set.Quorum > count ? "no failover could ever start"
-            : "no failover could start if a Sentinel fails together with the master";
-        yield return new Diagnostic("RI3529", set.Where,
-            $"the quorum is {set.Quorum} of {Amounts.Count(count, "Sentinel")}", why,
-            $"Set it to {Math.Max(SmallestQuorum, (count / 2) + 1)}, their majority");
+        yield return SentinelErrors.InvalidQuorum.At(
+            set.Where,
+            $"The quorum is {set.Quorum} of {Amounts.Count(count, "Sentinel")}.",
+            cause: QuorumRisk(set.Quorum, count),
+            remedy: $"Set it to {Math.Max(SmallestQuorum, (count / 2) + 1)}, their majority.");
+    }
+
+    private static string QuorumRisk(int quorum, int sentinels)
+    {
+        if (quorum < SmallestQuorum)
+            return "One isolated Sentinel would start a failover of a working master.";
+        if (quorum > sentinels)
+            return "No failover could ever start.";
+        return "No failover could start if a Sentinel fails together with the master.";
     }
 
     private static IEnumerable<Diagnostic> Members(DeclaredSet set)
@@ -45,15 +58,16 @@ public static class DeclaredRules
         var replicas = set.Members.Length - 1;
         if (set.Members.Length < FewestMembers)
         {
-            yield return new Diagnostic("RI3530", set.Where, $"it has {Amounts.Count(set.Members.Length, "server")}",
-                "no replica could replace the master", "Declare two or more, or use a single server without Sentinel");
+            yield return SentinelErrors.InvalidMembers.At(
+                set.Where,
+                $"The set has {Amounts.Count(set.Members.Length, "server")}, so no replica could replace the master.");
         }
         if (set.MinReplicas is { } least && (least < 0 || least > Math.Max(replicas, 0)))
         {
-            yield return new Diagnostic("RI3531", set.Where,
-                $"min-replicas-to-write is {least} and there are {Amounts.Count(Math.Max(replicas, 0), "replica")}",
-                "the master would never accept writes",
-                $"Set it to {Math.Max(replicas - 1, 0)}, which tolerates a failure, or declare more members");
+            yield return ServerErrors.TooFewReplicasToWrite.At(
+                set.Where,
+                $"The set has {Amounts.Count(Math.Max(replicas, 0), "replica")}, and min-replicas-to-write is {least}.",
+                remedy: $"Set it to {Math.Max(replicas - 1, 0)}, which tolerates a failure, or declare more members.");
         }
     }
 
@@ -62,20 +76,18 @@ public static class DeclaredRules
         var all = set.Members.Concat(set.Sentinels).ToList();
         foreach (var twice in all.GroupBy(one => one.Name).Where(group => group.Count() > 1))
         {
-            yield return new Diagnostic("RI3547", set.Where, $"the name {twice.Key} is used {twice.Count()} times",
-                "each must be a separate process", "Give each its own name");
+            yield return SentinelErrors.InvalidMembers.At(
+                set.Where, $"The name {twice.Key} is used {twice.Count()} times.", remedy: "Give each its own name.");
         }
         foreach (var twice in all.GroupBy(one => one.Endpoint).Where(group => group.Count() > 1))
         {
-            yield return new Diagnostic("RI3547", set.Where,
-                $"{string.Join(", ", twice.Select(one => one.Name))} have the same address {twice.Key}",
-                "each must be a separate process", "Give each its own host or port");
+            yield return SentinelErrors.InvalidMembers.At(
+                set.Where,
+                $"{string.Join(", ", twice.Select(member => member.Name))} have the same address {twice.Key}.",
+                remedy: "Give each its own host or port.");
         }
         if (set.MasterName.Length == 0 || set.MasterName.Any(letter => !IsPlain(letter)))
-        {
-            yield return new Diagnostic("RI3548", set.Where, "its name isn't made of letters, digits, ., - and _",
-                "Sentinel refuses others, and SENTINEL RESET expects a pattern", "Give the master another name");
-        }
+            yield return SentinelErrors.InvalidMasterName.At(set.Where);
     }
 
     private static bool IsPlain(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_';

@@ -26,26 +26,28 @@ public static class SentinelDrainPlanner
         var view = new SentinelSetView(seen, declared, [.. servers, .. sentinels]);
         if (!seen.Watching.Any())
         {
-            return new SentinelSetPlan.NotReady([new Diagnostic("RI3540", declared.Where,
-                "none of its Sentinels answers", "the present master isn't known", "Start them")]);
+            return new SentinelSetPlan.NotReady([ServerErrors.Unreachable.At(
+                declared.Where,
+                "No Sentinel answers, so the present master isn't known.",
+                remedy: "Start the Sentinels.")]);
         }
-        var unclear = SentinelHealth.Check(seen).Where(finding => SentinelHealth.IsUnclear(finding.Code))
-            .ToImmutableArray();
+        var unclear = SentinelHealth.Check(seen).Where(SentinelHealth.IsUnclear).ToImmutableArray();
         if (seen.Master is not { } master || !unclear.IsEmpty)
             return new SentinelSetPlan.NotReady(unclear);
         var staying = view.Watching.Count();
         if (!sentinels.IsEmpty && staying < Majority(before))
         {
-            return new SentinelSetPlan.NotReady([new Diagnostic("RI3540", declared.Where,
-                $"only {staying} of its staying Sentinels answer",
-                $"a failover needs {Majority(before)} until the leaving ones are forgotten",
-                "Check their pods, and run up again")]);
+            return new SentinelSetPlan.NotReady([ServerErrors.Unreachable.At(
+                declared.Where,
+                $"Only {staying} of the Sentinels that stay answer.",
+                cause: $"A failover needs {Majority(before)} until the removed ones are forgotten.",
+                remedy: "Check their pods, and run up again.")]);
         }
         if (view.IsLeaving(master.Endpoint) && !view.Members.Any(one => CanTakeOver(view, one, master)))
         {
-            return new SentinelSetPlan.Refused([new Diagnostic("RI3537", declared.Where,
-                $"its master {master.Endpoint} leaves, and no staying replica is connected to it",
-                "no server could take over its keys", "Start a replica, and run up again")]);
+            return new SentinelSetPlan.Refused([ServerErrors.NoReplicaToPromote.At(
+                declared.Where,
+                $"The master {master.Endpoint} would be removed, and no replica that stays is connected to it.")]);
         }
         ImmutableArray<SentinelSetStep> steps = [.. Steps(view, master)];
         return steps.IsEmpty ? new SentinelSetPlan.Settled() : new SentinelSetPlan.Steps(steps);
@@ -63,22 +65,27 @@ public static class SentinelDrainPlanner
         var sentinels = before.Sentinels.Length - Leaving(before.Sentinels, declared.Sentinels).Length;
         if (servers == 0)
         {
-            yield return new Diagnostic("RI3541", declared.Where, "none of the existing servers would stay",
-                "their keys would be lost", "Declare old and new ones, run up, and then remove the old ones");
+            yield return ServerErrors.TooManyRemovedAtOnce.At(
+                declared.Where,
+                "None of the existing servers would stay.",
+                cause: "Their keys would be lost.",
+                remedy: "Declare the old and the new servers, run up, and then remove the old ones.");
         }
         if (sentinels < declared.Quorum)
         {
-            yield return new Diagnostic("RI3541", declared.Where,
-                $"{sentinels} of the existing Sentinels would stay, and the quorum is {declared.Quorum}",
-                "no failover could start before the new ones run",
-                "Declare old and new ones, run up, and then remove the old ones");
+            yield return ServerErrors.TooManyRemovedAtOnce.At(
+                declared.Where,
+                $"{sentinels} of the existing Sentinels would stay, and the quorum is {declared.Quorum}.",
+                cause: "No failover could start before the new ones run.",
+                remedy: "Declare the old and the new Sentinels, run up, and then remove the old ones.");
         }
         else if (sentinels < Majority(before))
         {
-            yield return new Diagnostic("RI3541", declared.Where,
-                $"{sentinels} of its {before.Sentinels.Length} Sentinels would stay",
-                $"a failover needs {Majority(before)} until the leaving ones are forgotten",
-                $"Remove them in steps: keep at least {Majority(before)}, run up, and then remove more");
+            yield return ServerErrors.TooManyRemovedAtOnce.At(
+                declared.Where,
+                $"{sentinels} of the {before.Sentinels.Length} Sentinels would stay.",
+                cause: $"A failover needs {Majority(before)} until the removed ones are forgotten.",
+                remedy: $"Remove them in steps: keep at least {Majority(before)}, run up, and then remove more.");
         }
     }
 

@@ -42,7 +42,7 @@ public static class SentinelSetPlanner
         var pending = missing.AddRange(Unsettled(view, master));
         if (pending.IsEmpty)
             return new SentinelSetPlan.Settled();
-        if (pending.Any(finding => finding.Code != SentinelHealth.StaleReplica))
+        if (pending.Any(finding => !finding.Is(SentinelErrors.StaleReplica)))
             return new SentinelSetPlan.NotReady(pending);
 
         // A Sentinel that was reset can't fail over until it knows all others and all replicas again. Until then the
@@ -103,9 +103,8 @@ public static class SentinelSetPlanner
         }
     }
 
-    private static Diagnostic Gone(string what, DeclaredMember one, string problem) => new("RI3540",
-        $"{what} {one.Name} ({one.Endpoint})", problem.TrimEnd('.'), "every declared one must answer",
-        "Check its pod, and run up again");
+    private static Diagnostic Gone(string kind, DeclaredMember member, string problem) => ServerErrors.Unreachable.At(
+        $"{kind} {member.Name} ({member.Endpoint})", $"This {kind} isn't available: {problem.TrimEnd('.')}.");
 
     private static IEnumerable<Diagnostic> Unsettled(SentinelSetView view, ObservedServer master)
     {
@@ -115,17 +114,23 @@ public static class SentinelSetPlanner
             .Concat(view.LeavingSentinels.Where(one => one.IsWatching).Select(one => one.Endpoint));
         foreach (var endpoint in gone)
         {
-            yield return new Diagnostic("RI3545", endpoint, "it isn't declared any more and still answers",
-                "until it stops, the others would discover it again", "Check why its pod still exists");
+            yield return SentinelErrors.Undeclared.At(
+                endpoint,
+                "This server or Sentinel isn't declared any more, and still answers.",
+                cause: "Until it stops, the others would discover it again.",
+                remedy: "Check why its pod still exists.");
         }
         foreach (var one in view.Watching)
         {
             var known = one.Replicas.Select(replica => view.Seen.Identity(replica.Endpoint)).ToHashSet();
             foreach (var server in view.Members.Where(two => two.RunId != master.RunId && !known.Contains(two.RunId)))
             {
-                yield return new Diagnostic("RI3546", $"sentinel {one.Endpoint}",
-                    $"it doesn't know the replica {server.Endpoint}", "it couldn't promote it",
-                    "Wait 10 s, until it asks the master again; otherwise check the replica's link");
+                yield return SentinelErrors.PeerUnknown.At(
+                    $"sentinel {one.Endpoint}",
+                    $"This Sentinel doesn't know the replica {server.Endpoint}.",
+                    cause: "It couldn't promote that replica.",
+                    remedy: "Wait 10 s, until it asks the master again. If the error remains, check the replica's "
+                        + "link.");
             }
         }
     }

@@ -15,8 +15,10 @@ internal static class SentinelSetRefusals
             .Concat(seen.Servers.Where(one => one.IsDenied).Select(one => ("server", one.Endpoint, one.Problem)));
         foreach (var (what, endpoint, problem) in all)
         {
-            yield return new Diagnostic("RI3533", $"{what} {endpoint}", $"it reports: {problem?.TrimEnd('.')}",
-                "its state can't be read without its password", "Declare its user and password");
+            yield return ServerErrors.AccessDenied.At(
+                $"{what} {endpoint}",
+                $"The {what} answers: {problem?.TrimEnd('.')}.",
+                remedy: "Declare its user and password.");
         }
     }
 
@@ -29,10 +31,9 @@ internal static class SentinelSetRefusals
                 continue; // the same set: see Undeclared
             if (!areAllThere && !view.Seen.AnswersAt(one.Master))
                 continue; // it may be a declared server's old address
-            yield return new Diagnostic("RI3532", $"sentinel {one.Endpoint}",
-                $"its master \"{view.Declared.MasterName}\" is {one.Master}",
-                "that server isn't declared and has no declared replica: it belongs to another set with the same name",
-                "Give this set another name, or remove the other one from that Sentinel with SENTINEL REMOVE");
+            yield return SentinelErrors.NameInUse.At(
+                $"sentinel {one.Endpoint}",
+                $"This Sentinel monitors another set, whose master \"{view.Declared.MasterName}\" is {one.Master}.");
         }
     }
 
@@ -41,16 +42,21 @@ internal static class SentinelSetRefusals
         var sentinels = view.Sentinels.Concat(view.LeavingSentinels).Select(one => one.Id).ToHashSet();
         foreach (var one in view.Seen.Watching.Where(one => !sentinels.Contains(one.Id)))
         {
-            yield return new Diagnostic("RI3536", $"sentinel {one.Endpoint}", "it watches this set and isn't declared",
-                "it counts for the majority", "Declare it, or run SENTINEL REMOVE there and stop it");
+            yield return SentinelErrors.Undeclared.At(
+                $"sentinel {one.Endpoint}",
+                "This Sentinel monitors the set, but isn't declared.",
+                cause: "It counts for the majority.",
+                remedy: "Declare it, or run SENTINEL REMOVE there and stop it.");
         }
         var master = view.Seen.Master;
         foreach (var one in view.Seen.Answering.Where(one => !view.IsOurs(one.Endpoint)
             && !view.IsLeaving(one.Endpoint) && (one.RunId == master?.RunId || IsPart(view, one, master))))
         {
-            yield return new Diagnostic("RI3536", $"server {one.Endpoint}",
-                $"it is {(one.IsMaster ? "the master" : "a replica")} of this set and isn't declared",
-                "Sentinel may promote it", "Declare it, or stop it and let the Sentinels forget it");
+            yield return SentinelErrors.Undeclared.At(
+                $"server {one.Endpoint}",
+                $"This server is {(one.IsMaster ? "the master" : "a replica")} of the set, but isn't declared.",
+                cause: "The Sentinels may promote it.",
+                remedy: "Declare it, or stop it and let the Sentinels forget it.");
         }
     }
 
@@ -60,10 +66,11 @@ internal static class SentinelSetRefusals
     private static IEnumerable<Diagnostic> Strangers(SentinelSetView view) =>
         from one in view.Members
         where !one.IsMaster && !view.IsOurs(one.Follows) && !view.IsLeaving(one.Follows) && IsOther(view, one)
-        select new Diagnostic("RI3535", $"server {one.Endpoint}", $"it replicates {one.Follows}",
-            "that server isn't declared, so this one has another set's data",
-            "Declare that server, or detach this one with REPLICAOF NO ONE. It can only join without keys. "
-                + DestructiveAdvice.EmptyServer(one.Endpoint, Evidence.None));
+        select SentinelErrors.ReplicaOfAnotherSet.At(
+            $"server {one.Endpoint}",
+            $"This server replicates {one.Follows}, which isn't declared.",
+            remedy: "Declare that server, or detach this one with REPLICAOF NO ONE. It can only join without keys. "
+                + $"{DestructiveAdvice.EmptyServer(one.Endpoint, Evidence.None)}.");
 
     /// <summary>
     /// Whether a server replicates one of another set. If Sentinels know that one, it is reported as undeclared; if it
@@ -85,11 +92,11 @@ internal static class SentinelSetRefusals
         {
             var all = string.Join(" and ", masters.Select(
                 one => $"{one.Endpoint} with {Amounts.Count(one.Keys, "key")}"));
-            yield return new Diagnostic("RI3534", view.Declared.Where, isWatched
-                ? $"{all} {(masters.Count == 1 ? "is a master" : "are masters")} that no Sentinel knows"
-                : $"{all} are masters",
-                "a master that becomes a replica loses its keys",
-                $"Only one master can keep its keys. {DestructiveAdvice.EmptyServer("these masters", Evidence.None)}");
+            yield return SentinelErrors.SeveralMastersHaveKeys.At(
+                view.Declared.Where,
+                isWatched ? $"No Sentinel knows these masters: {all}." : $"Several servers are masters: {all}.",
+                remedy: "Only one master can keep its keys. "
+                    + $"{DestructiveAdvice.EmptyServer("these masters", Evidence.None)}.");
         }
     }
 }

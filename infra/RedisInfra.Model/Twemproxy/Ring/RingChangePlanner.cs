@@ -60,8 +60,9 @@ public static class RingChangePlanner
         _ => [],
     };
 
-    private static DiagnosticException Stranger(string where, string begun) => new(new Diagnostic(
-        "RI3463", where, $"its shards have noted a move ({begun}) that this deployment didn't start",
-        "its details aren't known here, and two moves at once would lose keys",
-        $"Find out which shards have old files: see {RingMembership.Guide}"));
+    private static DiagnosticException Stranger(string where, string begun) =>
+        new(TwemproxyErrors.ConflictingRecords.At(
+            where,
+            $"The shards have the record of a move ({begun}) that this deployment didn't start.",
+            cause: "Its details aren't known here, and two moves at once would lose keys."));
 }

@@ -20,17 +20,15 @@ public static class RingChecks
     private static IEnumerable<Diagnostic> CheckRing(RingPool pool, string where)
     {
         if (!pool.IsCertain)
-        {
-            yield return new Diagnostic("RI3428", where, "distribution = random",
-                "a proxy then chooses a random server for each command, so a key may be at any or several of them",
-                "Use ketama for a pool that keeps data");
-        }
+            yield return TwemproxyErrors.RandomDistribution.At(where);
         var weights = pool.Servers.Sum(server => (long)server.Weight);
         if (pool.Distribution == RingDistribution.Modula && weights > MaxModulaWeights)
         {
-            yield return new Diagnostic("RI3439", where, $"the sum of its weights is {Amounts.Count(weights)}",
-                $"with modula at most {Amounts.Count(MaxModulaWeights)} are supported",
-                "Divide all weights by a common factor");
+            yield return ServerErrors.InvalidWeight.At(
+                where,
+                $"The sum of the weights is {Amounts.Count(weights)}, and modula supports at most "
+                    + $"{Amounts.Count(MaxModulaWeights)}.",
+                remedy: "Divide all weights by a common factor.");
         }
     }
 
@@ -49,10 +47,10 @@ public static class RingChecks
                 ?? from.Servers.FirstOrDefault(server => server.Endpoint == same.Endpoint);
             if (other is null)
                 continue;
-            yield return new Diagnostic("RI3430", $"pool \"{to.Name}\"",
-                $"{old.Name} is at {same.Endpoint} and was at {old.Endpoint}, one of which is {other.Name}'s as well",
-                "it isn't clear whether servers changed their addresses or their names",
-                "Change addresses and names in two steps, or keep the names");
+            yield return TwemproxyErrors.AmbiguousShards.At(
+                $"pool \"{to.Name}\"",
+                $"{old.Name} is at {same.Endpoint} and was at {old.Endpoint}, and one of these addresses also belongs "
+                    + $"to {other.Name}.");
         }
     }
 }

@@ -133,16 +133,15 @@ public sealed class RingMembership
     private static bool Includes(RingPool ring, ShardState shard) =>
         ring.Servers.Any(server => server.Name == shard.Name);
 
-    private static Diagnostic HasKeys(string where, ShardState shard) => new(
-        "RI3472", where,
-        $"{shard.Name} isn't in the ring that the other shards record and has {Amounts.Count(shard.Keys, "key")}",
-        "only an empty shard can join a pool",
-        $"Find out where these keys come from: see {Guide}. "
-            + DestructiveAdvice.EmptyServer(shard.Name, Evidence.None));
+    private static Diagnostic HasKeys(string where, ShardState shard) => TwemproxyErrors.NewShardHasKeys.At(
+        where,
+        $"{shard.Name} isn't in the ring that the other shards record, and has {Amounts.Count(shard.Keys, "key")}.",
+        remedy: $"Find out where these keys come from: see {Guide}. "
+            + $"{DestructiveAdvice.EmptyServer(shard.Name, Evidence.None)}.");
 
-    private static Diagnostic HasRecords(string where, ShardState shard) => new(
-        "RI3473", where,
-        $"{shard.Name} is about to join and has the record of another ring or of an unfinished move",
-        "only the shards that serve the pool may say where its keys are",
-        $"Find out where its files come from, and remove the record: see {Guide}");
+    private static Diagnostic HasRecords(string where, ShardState shard) => TwemproxyErrors.ConflictingRecords.At(
+        where,
+        $"{shard.Name} is about to join, and has the record of another ring or of an unfinished move.",
+        cause: "Only the shards that serve the pool may say where its keys are.",
+        remedy: $"Find out where its files come from, and remove the record: see {Guide}.");
 }

@@ -39,14 +39,18 @@ public static class RingMoveChecks
     {
         if (Read(server.Version) < s_oldest)
         {
-            yield return new Diagnostic("RI3440", Where(server), $"its version is {server.Version}",
-                $"a move stores its state in functions, which exist since {s_oldest}", "Upgrade it");
+            yield return ServerErrors.ServerTooOld.At(
+                Where(server),
+                $"This server runs version {server.Version}.",
+                cause: $"A move stores its state in functions, which exist since {s_oldest}.");
         }
         if (server.OtherDatabase is { } number)
         {
-            yield return new Diagnostic("RI3443", Where(server), $"database {number} has keys",
-                "proxies of this ring use database 0, and clients of other databases would be disconnected",
-                "Move them to a separate server");
+            yield return TwemproxyErrors.UnsuitableServer.At(
+                Where(server),
+                $"Database {number} has keys.",
+                cause: "The proxies of this ring use database 0, and clients of other databases would be disconnected.",
+                remedy: "Move these keys to a separate server.");
         }
     }
 
@@ -56,9 +60,11 @@ public static class RingMoveChecks
         var desired = givers.FirstOrDefault(giver => Minor(Read(giver.Version)) > Minor(Read(server.Version)));
         if (desired is null)
             yield break;
-        yield return new Diagnostic("RI3448", Where(server),
-            $"its version is {server.Version} and it gets keys from {desired.Server.Name}, which has {desired.Version}",
-            "an older server may not be able to read them", "Upgrade it first");
+        yield return ServerErrors.ServerTooOld.At(
+            Where(server),
+            $"This server runs version {server.Version}, and would get keys from {desired.Server.Name}, which runs "
+                + $"{desired.Version}.",
+            cause: "An older server may not be able to read them.");
     }
 
     private static IEnumerable<Diagnostic> Room(RingMoveServer server, int index, RingLoad load)
@@ -67,10 +73,10 @@ public static class RingMoveChecks
             .Sum(move => move.Value * load.BytesPerKey(move.Key.From));
         if (server.MaxMemory == 0 || incoming == 0 || server.UsedMemory + incoming <= server.MaxMemory)
             yield break;
-        yield return new Diagnostic("RI3441", Where(server),
-            $"it uses {Amounts.Bytes(server.UsedMemory)} of {Amounts.Bytes(server.MaxMemory)} (maxmemory) and would "
-                + $"get about {Amounts.Bytes((long)incoming)}",
-            "it would refuse or evict keys", "Give it more memory, or declare more shards");
+        yield return ServerErrors.NotEnoughMemory.At(
+            Where(server),
+            $"This server uses {Amounts.Bytes(server.UsedMemory)} of {Amounts.Bytes(server.MaxMemory)} (maxmemory) and "
+                + $"would get about {Amounts.Bytes((long)incoming)}.");
     }
 
     private static IEnumerable<Diagnostic> Strangers(RingChange change, RingLoad load)
@@ -79,10 +85,10 @@ public static class RingMoveChecks
             yield break;
         var where = load.Strays.Select((count, i) => (Count: count, change.Members[i].Name))
             .Where(one => one.Count > 0).Select(one => $"{one.Name} ({Amounts.Count(one.Count)})");
-        yield return new Diagnostic("RI3442", $"servers {string.Join(", ", where)}",
-            $"{Amounts.Count(load.Strays.Sum(), "key")} are where the old ring doesn't place them",
-            "no client of the proxies can read them, and a move could overwrite or delete them",
-            DestructiveAdvice.DeleteMisplacedKeys());
+        yield return TwemproxyErrors.MisplacedKeys.At(
+            $"servers {string.Join(", ", where)}",
+            $"These servers have {Amounts.Count(load.Strays.Sum(), "key")} that the old ring places elsewhere.",
+            remedy: $"{DestructiveAdvice.DeleteMisplacedKeys()}.");
     }
 
     private static Version Read(string text) =>

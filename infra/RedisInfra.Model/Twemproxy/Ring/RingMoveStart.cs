@@ -23,20 +23,20 @@ public static class RingMoveStart
         var others = marks.Where(one => one.Mark is { } mark && mark.Fingerprint != fingerprint).ToList();
         if (others.Count > 0)
         {
-            throw new DiagnosticException(others.GroupBy(one => one.Mark!.Fingerprint).Select(same => new Diagnostic(
-                "RI3444", "servers " + string.Join(", ", same.Select(one => one.Server.Name)),
-                $"another move is in progress there ({same.Key}, {Word(same.Max(one => one.Mark!.Phase))})",
-                "each of two moves would treat the other's keys as misplaced",
-                $"Find out which shards have old files: see {RingMembership.Guide}")).ToList());
+            var refusals = others.GroupBy(other => other.Mark!.Fingerprint).Select(same =>
+                TwemproxyErrors.ConflictingRecords.At(
+                    "servers " + string.Join(", ", same.Select(other => other.Server.Name)),
+                    $"Another move is in progress on these servers ({same.Key}, "
+                        + $"{Word(same.Max(other => other.Mark!.Phase))}).",
+                    cause: "Each of two moves would treat the keys of the other as misplaced."));
+            throw new DiagnosticException([.. refusals]);
         }
         var phase = marks.Max(one => one.Mark?.Phase ?? RingMovePhase.None);
         if (isUndo && phase == RingMovePhase.Switched)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI3446", "servers " + string.Join(", ", marks
-                    .Where(one => one.Mark is { Phase: RingMovePhase.Switched }).Select(one => one.Server.Name)),
-                "the new proxies may already be in use", "new writes through them would be lost",
-                "Run up again: it finishes this move, and then moves the keys to the declared ring"));
+            var switched = marks.Where(entry => entry.Mark is { Phase: RingMovePhase.Switched });
+            throw new DiagnosticException(TwemproxyErrors.AlreadySwitched.At(
+                "servers " + string.Join(", ", switched.Select(entry => entry.Server.Name))));
         }
         var ids = marks.Select(one => one.Mark?.Id).Distinct().ToList();
         // Each receiver has noted "stopping" before any server notes "switched". A note is saved and replicated in
@@ -47,13 +47,13 @@ public static class RingMoveStart
     }
 
     /// <summary>The error for notes that disagree, so that a key may be a copy or the only one.</summary>
-    public static Diagnostic Doubt(ImmutableArray<(Member Server, RingMoveMark? Mark)> marks) => new(
-        "RI3447", "servers " + string.Join(", ", marks.Where(one => one.Mark is not null)
-            .Select(one => $"{one.Server.Name} ({Word(one.Mark!.Phase)})")),
-        "they have notes about a run of this move that the other servers don't have",
-        "a server came back from a crash without its notes, or with old ones; it isn't known which of two copies "
-            + "of a key is valid",
-        DestructiveAdvice.DeleteKeysOfRing());
+    public static Diagnostic Doubt(ImmutableArray<(Member Server, RingMoveMark? Mark)> marks)
+    {
+        var servers = marks.Where(entry => entry.Mark is not null)
+            .Select(entry => $"{entry.Server.Name} ({Word(entry.Mark!.Phase)})");
+        return TwemproxyErrors.MoveRecordsDiffer.At(
+            $"servers {string.Join(", ", servers)}", remedy: $"{DestructiveAdvice.DeleteKeysOfRing()}.");
+    }
 
     /// <summary>The name of a phase in messages and notes.</summary>
     public static string Word(RingMovePhase phase) => phase switch

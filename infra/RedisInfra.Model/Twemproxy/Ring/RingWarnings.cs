@@ -14,13 +14,15 @@ public static class RingWarnings
         var found = ImmutableArray.CreateBuilder<Diagnostic>();
         var where = $"pool \"{to.Name}\"";
         var movedKeys = moves.Sum(move => move.Keys);
-        var moved = $"{Amounts.Count(movedKeys)} of {Amounts.Count(load.TotalKeys, "key")} move in all";
+        var moved = $"In all, {Amounts.Count(movedKeys)} of {Amounts.Count(load.TotalKeys, "key")} move.";
         AddChanged(found, where, from, to, moved);
         if (to is { Hash: RingHash.Crc32, Distribution: RingDistribution.Ketama, Servers.Length: > 1 })
         {
-            found.Add(Warning("RI3436", where, "hash = crc32 with ketama",
-                "it has only values up to 32767, so that one server gets nearly all keys",
-                "Use murmur for a new pool"));
+            found.Add(TwemproxyErrors.DistributionWarning.At(
+                where,
+                "The pool uses the hash crc32 with ketama.",
+                cause: "This hash only has values up to 32767, so one server gets nearly all keys.",
+                remedy: "Use murmur for a new pool."));
         }
         AddStrays(found, where, change, load);
         return found.ToImmutable();
@@ -44,8 +46,11 @@ public static class RingWarnings
             .Select(pair => $"the weight of {pair.old.Name} was {pair.old.Weight}, is {pair.desired.Weight}"));
         if (changes.Count == 0)
             return;
-        found.Add(Warning("RI3434", where, Amounts.List(changes),
-            moved, "Nothing needs to be done if this is intended"));
+        found.Add(TwemproxyErrors.DistributionWarning.At(
+            where,
+            $"The ring changes: {Amounts.List(changes)}.",
+            cause: moved,
+            remedy: "Nothing needs to be done if this is intended."));
     }
 
     private static void AddStrays(
@@ -55,11 +60,9 @@ public static class RingWarnings
             .Select(one => $"{Amounts.Count(one.count)} at {one.Name}").ToList();
         if (strays.Count == 0)
             return;
-        found.Add(Warning("RI3437", where, $"keys are where the old ring doesn't place them: {Amounts.List(strays)}",
-            "clients of a proxy with that ring can't read them, and they aren't moved",
-            DestructiveAdvice.DeleteMisplacedKeys()));
+        found.Add(TwemproxyErrors.MisplacedKeysStay.At(
+            where,
+            $"Some keys are where the old ring doesn't place them: {Amounts.List(strays)}.",
+            remedy: $"{DestructiveAdvice.DeleteMisplacedKeys()}."));
     }
-
-    private static Diagnostic Warning(string code, string where, string what, string why, string fix) =>
-        new(code, where, what, why, fix, Severity.Warning);
 }

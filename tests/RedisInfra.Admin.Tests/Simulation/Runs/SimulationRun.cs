@@ -18,7 +18,7 @@ internal sealed class SimulationRun
     private const int FaultyAttempts = 4;
     private const int QuietAttempts = 5;
     private static readonly TimeSpan s_attemptWithin = TimeSpan.FromMinutes(10);
-    private static readonly string[] s_justified = ["RI3211", "RI3212", "RI3213", "RI3218", "RI3251"];
+    private static readonly string[] s_justified = ["RI3211", "RI3218"];
     private readonly World _world;
     private readonly List<Attempt> _attempts = [];
     private readonly Func<SimulatedProcess, INodes>? _broken;
@@ -110,8 +110,6 @@ internal sealed class SimulationRun
         var code = Scenario.Occupied >= 0
             ? message.Contains("RI3013", StringComparison.Ordinal) ? "RI3013" : null
             : s_justified.FirstOrDefault(code => hasLost && message.Contains(code, StringComparison.Ordinal));
-        if (hasLost && HoldsTheLast(message))
-            code = "RI3315";
         if (hasLost && HoldsStranded(message))
             code = "RI3256";
         if (code is null)
@@ -119,12 +117,6 @@ internal sealed class SimulationRun
         _world.Count($"end: refused, {code}");
         return true;
     }
-
-    /// <summary>Whether the member that is named really has a key which its slot's owner doesn't have.</summary>
-    private bool HoldsTheLast(string message) => message.Contains("RI3315", StringComparison.Ordinal)
-        && _world.Nodes.Any(node => node is { IsMaster: true, View.Myself.SlotCount: 0 }
-            && message.Contains($"member {node}:", StringComparison.Ordinal)
-            && Strays.Keys(node).Any(key => !Strays.IsAtOwner(_world, key)));
 
     /// <summary>Whether a member that is named really has a key that neither is its own nor at its owner.</summary>
     private bool HoldsStranded(string message) => message.Contains("RI3256", StringComparison.Ordinal)
@@ -146,7 +138,7 @@ internal sealed class SimulationRun
     /// <summary>What the refusal says: newer keys are copied to the cluster, and the member is reset.</summary>
     private void ResetForgottenOwners(string message)
     {
-        foreach (var node in _world.Nodes.Where(node => message.Contains($"member {node}: the cluster has forgotten")))
+        foreach (var node in _world.Nodes.Where(node => message.Contains($"member {node}: The cluster has forgotten")))
         {
             _world.Count("forgotten owner reset by hand, as a refusal says");
             foreach (var key in Strays.Keys(node).ToList())

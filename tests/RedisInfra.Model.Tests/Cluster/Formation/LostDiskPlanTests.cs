@@ -100,8 +100,8 @@ public sealed class LostDiskPlanTests
         var refused = Assert.IsType<FormationResult.Refused>(FormationPlan.Plan(cluster.Observe(), cluster.Desired));
 
         var found = Assert.Single(refused.Diagnostics);
-        Assert.Equal("RI3019", found.Code);
-        Assert.Contains("slots 5461-10921", found.What);
+        Assert.Equal("RI3203", found.Code);
+        Assert.Contains("5461-10921", found.What);
     }
 
     private static (SimulatedCluster Cluster, SlotSet Slots) WithoutMaster()

@@ -19,22 +19,22 @@ public sealed class OpenSlotPlanTests
     [InlineData("a>b", "a", "ab", "finish a b")] // Migrating alone: the destination lost its flag in a failover.
     [InlineData("a>b", "ab", "b", "announce b: a")] // Committed at the destination; the source is told first.
     [InlineData("a>b b<a", "ab", "", "announce b: a")]
-    [InlineData("a>b", "ab", "ab", "RI3212")] // The source would delete them when it is told.
+    [InlineData("a>b", "ab", "ab", "RI3211")] // The source would delete them when it is told.
     [InlineData("b<a", "b", "b", "close b")] // Committed; its own flag stayed.
     [InlineData("a>b", "b", "b", "close a")] // Committed and known; the source's flag stayed.
-    [InlineData("a>b", "b", "ab", "RI3213")]
+    [InlineData("a>b", "b", "ab", "RI3211")]
     [InlineData("a>b c<a", "a", "a", "close a; close c")] // Open towards different peers.
     [InlineData("a>b c<a", "a", "ab", "close c; finish a b")]
     [InlineData("a>b c<a", "a", "ac", "close a; finish a c")]
     [InlineData("a>b c<a", "a", "abc", "RI3211")]
     [InlineData("b<a c<a", "a", "ac", "close b; finish a c")]
-    [InlineData("b<c", "a", "ab", "RI3213")] // Keys that aren't the owner's.
-    [InlineData("b<c", "a", "ac", "RI3213")]
+    [InlineData("b<c", "a", "ab", "RI3211")] // Keys that aren't the owner's.
+    [InlineData("b<c", "a", "ac", "RI3211")]
     [InlineData("b<c", "a", "a", "close b")]
-    [InlineData("b<a", "", "b", "RI3214")]
+    [InlineData("b<a", "", "b", "RI3203")]
     [InlineData("a>b b<a", "a", "abd", "RI3211")] // A bystander, perhaps after failovers.
-    [InlineData("a>b b<a", "a", "ad", "RI3213")]
-    [InlineData("a>b c<a", "ab", "bc", "RI3213")] // Committed, and a third holds keys.
+    [InlineData("a>b b<a", "a", "ad", "RI3211")]
+    [InlineData("a>b c<a", "ab", "bc", "RI3211")] // Committed, and a third holds keys.
     [InlineData("c<a", "ab", "b", "announce b: a; close c")]
     public void Resolve_AnOpenSlot_ByItsEvidence(string flags, string claimants, string holders, string expected) =>
         Assert.Equal(expected, OpenSlotTable.Text(
@@ -45,9 +45,9 @@ public sealed class OpenSlotPlanTests
     [InlineData("a>b", "ab", "bd", "d of b", "announce b: a")]
     [InlineData("a>b b<a", "a", "abd", "d of a", "finish a b")]
     [InlineData("a>b b<a", "a", "ab", "", "finish a b")]
-    [InlineData("a>b", "b", "ab", "", "RI3213")] // The source has a part in it: what it holds may not have moved.
+    [InlineData("a>b", "b", "ab", "", "RI3211")] // The source has a part in it: what it holds may not have moved.
     [InlineData("a>b", "a", "ab", "", "finish a b")]
-    [InlineData("b<a", "", "bd", "", "RI3214")]
+    [InlineData("b<a", "", "bd", "", "RI3203")]
     public void Bystanders_WhoHoldsKeysWithoutAPart_DoesNotCountWhenTheOwnerHasThem(
         string flags, string claimants, string holders, string bystanders, string resolved)
     {
@@ -134,7 +134,7 @@ public sealed class OpenSlotPlanTests
     /// <summary>Whoever took its place may have got keys: nothing but their counts tells.</summary>
     [Theory]
     [InlineData("a", "close a")]
-    [InlineData("ac", "RI3213")]
+    [InlineData("ac", "RI3211")]
     public void Resolve_AnEndThatIsGone_ClosedWhenNobodyElseHoldsKeys(string holders, string expected)
     {
         var table = new OpenSlotTable().Keys(holders);

@@ -108,7 +108,7 @@ internal sealed class OpenSlotTable
         }
     }
 
-    /// <summary>"finish a b", "close c", "announce b: a c", "RI3212", "wait: …".</summary>
+    /// <summary>"finish a b", "close c", "announce b: a c", "RI3211", "wait: …".</summary>
     public static string Text(OpenSlotResolution resolution) => string.Join("; ",
     [
         .. resolution.Steps.Select(step => step switch

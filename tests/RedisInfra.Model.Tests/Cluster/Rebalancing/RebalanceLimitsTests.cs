@@ -145,7 +145,7 @@ public sealed class RebalanceLimitsTests
         var cluster = Growing();
         (cluster["a-0"].Functions, cluster["c-0"].Functions) = ("f1", "f2");
 
-        Assert.Contains("a-0 and c-0", Refusal("RI3208", cluster.Plan(cluster.Request())));
+        Assert.Contains("a-0 and c-0", Refusal("RI3017", cluster.Plan(cluster.Request())));
     }
 
     [Fact]
@@ -154,7 +154,7 @@ public sealed class RebalanceLimitsTests
         var cluster = Growing();
         cluster["d-0"].Keys = 2;
 
-        Assert.Contains("d-0 holds 2 key(s)", Refusal("RI3205", cluster.Plan(cluster.Request())));
+        Assert.Contains("d-0 has 2 keys", Refusal("RI3013", cluster.Plan(cluster.Request())));
     }
 
     [Fact]
@@ -165,7 +165,7 @@ public sealed class RebalanceLimitsTests
 
         var result = cluster.Plan(request with { Desired = request.Desired.WithWeights([int.MaxValue, 1, 1]) });
 
-        Assert.Contains("shard 2 has weight 1", Refusal("RI3210", result));
+        Assert.Contains("weight 1, shard 2", Refusal("RI3210", result));
     }
 
     /// <summary>It has the smallest remainder, and with none of the slots it would be no master.</summary>
@@ -269,7 +269,7 @@ public sealed class RebalanceLimitsTests
 
         var result = cluster.Plan(cluster.Request() with { Method = MigrationMethod.RedisImport });
 
-        Assert.Contains("b-0 runs 8.2.1, which doesn't support it", Refusal("RI3215", result));
+        Assert.Contains("b-0 runs 8.2.1, which doesn't support it", Refusal("RI3216", result));
     }
 
     /// <summary>As measured with DUMP and RESTORE between these servers.</summary>
@@ -339,7 +339,7 @@ public sealed class RebalanceLimitsTests
         Assert.Empty(Warnings(cluster, ClusterLoad.Empty));
         cluster["d-1"].IsLinkUp = false;
 
-        Assert.Equal(["RI3222"], Warnings(cluster, ClusterLoad.Empty));
+        Assert.Equal(["RI3033"], Warnings(cluster, ClusterLoad.Empty));
     }
 
     [Fact]
@@ -352,7 +352,7 @@ public sealed class RebalanceLimitsTests
         Assert.Empty(Warnings(cluster, ClusterLoad.Empty));
         cluster["b-1"].Member = cluster["b-1"].Member with { Place = "zone-0" };
 
-        Assert.Equal(["RI3223"], Warnings(cluster, ClusterLoad.Empty));
+        Assert.Equal(["RI3033"], Warnings(cluster, ClusterLoad.Empty));
     }
 
     private static StandingCluster Growing()

@@ -16,7 +16,7 @@ public sealed class RebalanceMastersTests
 
         var plan = cluster.Steps(cluster.Request());
 
-        Assert.Equal(["RI3222", "RI3225"], plan.Warnings.Select(found => found.Code));
+        Assert.Equal(["RI3033", "RI3030"], plan.Warnings.Select(found => found.Code));
         Assert.Equal(["b-1"], plan.KeepRole.Select(member => member.Name));
         Assert.Equal(("b-1", "b-0", 100), plan.Moves.Select(move => (move.From.Name, move.To.Name, move.Slots.Count))
             .Single());
@@ -35,7 +35,7 @@ public sealed class RebalanceMastersTests
         var plan = cluster.Steps(cluster.Request());
 
         Assert.Equal(["a-1", "b-0", "c-0"], plan.Moves.Select(move => move.From.Name).Order());
-        Assert.DoesNotContain(plan.Warnings, found => found.Code == "RI3225");
+        Assert.DoesNotContain(plan.Warnings, found => found.Code == "RI3030");
     }
 
     /// <summary>The member that owns the slots, whichever its index: after a failover it is another.</summary>

@@ -145,7 +145,7 @@ public sealed class RebalanceReadinessTests
         var cluster = Growing();
         cluster["a-0"].Foreign.Add(Foreign(NodeFlags.Master));
 
-        AssertRefused("RI3202", cluster.Plan(cluster.Request()));
+        AssertRefused("RI3011", cluster.Plan(cluster.Request()));
     }
 
     [Fact]
@@ -164,7 +164,7 @@ public sealed class RebalanceReadinessTests
         var cluster = Growing();
         cluster["a-0"].Foreign.Add(Foreign(NodeFlags.Master | NodeFlags.Failed) with { IsConnected = false });
 
-        Assert.Equal("RI3224", Assert.Single(cluster.Steps(cluster.Request()).Warnings).Code);
+        Assert.Equal("RI3030", Assert.Single(cluster.Steps(cluster.Request()).Warnings).Code);
     }
 
     [Fact]
@@ -177,7 +177,7 @@ public sealed class RebalanceReadinessTests
 
         var refused = AssertRefused("RI3203", cluster.Plan(cluster.Request()));
 
-        Assert.Contains("slots 6000-6001 have no owner", refused);
+        Assert.Contains("6000-6001", refused);
     }
 
     [Fact]
@@ -262,7 +262,7 @@ public sealed class RebalanceReadinessTests
 
         var refused = AssertRefused("RI3204", cluster.Plan(cluster.Request()));
 
-        Assert.Contains("Run CLUSTER FAILOVER at a-0, so that it takes over from b-1 of shard 1", refused);
+        Assert.Contains("CLUSTER FAILOVER at a-0", refused);
         Assert.Contains($"CLUSTER REPLICATE {cluster["b-0"].Id} at b-1", refused);
     }
 

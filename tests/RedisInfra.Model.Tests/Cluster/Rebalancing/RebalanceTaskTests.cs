@@ -32,7 +32,8 @@ public sealed class RebalanceTaskTests
         var refused = Assert.IsType<RebalanceResult.Refused>(cluster.Plan(cluster.Request()));
 
         var found = Assert.Single(refused.Diagnostics);
-        Assert.Equal(("RI3209", $"{from} is moving slots {slots} to {to} (sending)"), (found.Code, found.What));
+        Assert.Equal("RI3252", found.Code);
+        Assert.Contains($"{from} is moving slots {slots} to {to} (sending)", found.What);
     }
 
     [Fact]
@@ -43,7 +44,7 @@ public sealed class RebalanceTaskTests
 
         var refused = Assert.IsType<RebalanceResult.Refused>(cluster.Plan(cluster.Request()));
 
-        Assert.Contains("a-0 is moving slots 5 to a node (sending), but", StandingCluster.Text(refused));
+        Assert.Contains("a-0 is moving slots 5 to a node (sending)", StandingCluster.Text(refused));
     }
 
     [Fact]

@@ -114,7 +114,7 @@ public sealed class RemovalPlanTests
 
     [Fact]
     public void Plan_FewerThanThreeMastersWouldStay_Refused() =>
-        AssertRefused("RI3301", Plan(StandingCluster.Even(3), "c-0"));
+        AssertRefused("RI3201", Plan(StandingCluster.Even(3), "c-0"));
 
     [Fact]
     public void Plan_AnOwnerThatLeavesIsDownWithoutAReplica_Refused()
@@ -132,7 +132,7 @@ public sealed class RemovalPlanTests
         var request = RemovalRequest.Of("test", cluster.Nodes.Take(4).Select(node => node.Member),
             new HashSet<string> { "d-0" });
 
-        AssertRefused("RI3303", RemovalPlan.Plan(Observe(cluster, request), request));
+        AssertRefused("RI3011", RemovalPlan.Plan(Observe(cluster, request), request));
     }
 
     [Fact]
@@ -144,7 +144,7 @@ public sealed class RemovalPlanTests
         foreach (var node in cluster.Nodes)
             cluster["d-0"].Unknown.Add(node.Member.Name);
 
-        AssertRefused("RI3304", Plan(cluster, "d-0", "d-1"));
+        AssertRefused("RI3013", Plan(cluster, "d-0", "d-1"));
     }
 
     /// <summary>A member that was reset still has the functions of its cluster. The next run must go on.</summary>
@@ -166,7 +166,7 @@ public sealed class RemovalPlanTests
         var plan = Plan(cluster, "d-0", "d-1");
 
         if (isRefused)
-            AssertRefused("RI3304", plan);
+            AssertRefused("RI3013", plan);
         else
             Assert.IsNotType<RemovalResult.Refused>(plan);
     }

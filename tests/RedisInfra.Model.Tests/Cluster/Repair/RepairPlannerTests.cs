@@ -43,7 +43,9 @@ public class RepairPlannerTests
         cluster["a-0"].Unknown.Add("b-0");
         cluster["c-0"].Slots = cluster["c-0"].Slots.Union(SlotSet.OfSlots(cluster["b-0"].Slots.First()));
 
-        AssertLeft(cluster, "RI3403", "RI3404");
+        AssertLeft(cluster, "RI3403");
+        Assert.Contains(Plan(cluster).Left, found => found.Where.EndsWith("member b-0", StringComparison.Ordinal));
+        Assert.Contains(Plan(cluster).Left, found => found.What.Contains("b-0 and c-0", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -54,7 +56,7 @@ public class RepairPlannerTests
         cluster["c-0"].Foreign.Add(new NodeRecord(s_gone, "10.0.0.9", 7999, 17999, null,
             NodeFlags.Master | NodeFlags.Failed, null, 9, false, SlotSet.OfSlots(cluster["b-0"].Slots.First()), []));
 
-        AssertLeft(cluster, "RI3404");
+        AssertLeft(cluster, "RI3403");
     }
 
     [Fact]
@@ -65,7 +67,7 @@ public class RepairPlannerTests
         Open(cluster, 7);
         cluster["c-1"].Master = s_gone;
 
-        AssertLeft(cluster, "RI3401");
+        AssertLeft(cluster, "RI3540");
     }
 
     [Fact]
@@ -75,7 +77,7 @@ public class RepairPlannerTests
         cluster["a-0"].Slots = cluster["a-0"].Slots.Except(SlotSet.OfSlots(5));
         cluster["b-1"].Master = s_gone;
 
-        AssertLeft(cluster, "RI3402");
+        AssertLeft(cluster, "RI3203");
     }
 
     [Fact]
@@ -185,7 +187,7 @@ public class RepairPlannerTests
         var plan = Plan(cluster);
 
         Assert.Empty(plan.Steps);
-        Assert.Equal(["RI3407"], plan.Left.Select(found => found.Code));
+        Assert.Equal(["RI3033"], plan.Left.Select(found => found.Code));
     }
 
     private static void AssertFollows(StandingCluster cluster, params (string, string)[] expected) =>

@@ -46,7 +46,7 @@ public sealed class RingChangePlannerTests
     [InlineData("")]
     [InlineData("open 4")]
     [InlineData("open 4 5")]
-    public void Of_AMoveThatNobodyKnows_Refused(string fence) => Assert.Equal("RI3463",
+    public void Of_AMoveThatNobodyKnows_Refused(string fence) => Assert.Equal("RI3444",
         Assert.Single(Assert.Throws<DiagnosticException>(() => RingChangePlanner.Of(
             "pool", Fence(fence), "4>6", RingMovePhase.Copying, Ring(6), Name)).Diagnostics).Code);
 

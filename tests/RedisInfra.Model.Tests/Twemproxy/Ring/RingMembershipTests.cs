@@ -13,7 +13,7 @@ public sealed class RingMembershipTests
     [Theory]
     [InlineData(true, 5, "RI3472")]
     [InlineData(false, 5, "RI3472")]
-    [InlineData(true, 0, "RI3473")]
+    [InlineData(true, 0, "RI3444")]
     public void JoiningShard_WithANewerFence_DoesNotWinAndIsRefused(bool hasState, int keys, string code)
     {
         var membership = new RingMembership(
@@ -30,7 +30,7 @@ public sealed class RingMembershipTests
         var membership = new RingMembership(Shards(s_serving, s_serving, joining), s_two, s_three);
 
         Assert.Null(membership.Mark);
-        Assert.Equal("RI3473", Assert.Single(membership.Refusals("pool")).Code);
+        Assert.Equal("RI3444", Assert.Single(membership.Refusals("pool")).Code);
     }
 
     [Fact]

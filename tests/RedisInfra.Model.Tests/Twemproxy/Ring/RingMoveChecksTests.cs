@@ -12,11 +12,11 @@ public sealed class RingMoveChecksTests
 
     [Fact]
     public void Refusals_AnOldServer_IsNamed() =>
-        Assert.Equal(["RI3440", "RI3440", "RI3440"], Codes(Servers("6.0.16", "6.0.16", "6.0.16"), Load()));
+        Assert.Equal(["RI3216", "RI3216", "RI3216"], Codes(Servers("6.0.16", "6.0.16", "6.0.16"), Load()));
 
     [Fact]
     public void Refusals_AYoungerGiver_IsNamed() =>
-        Assert.Equal(["RI3448"], Codes(Servers("7.0.1", "7.2.4", "7.0.1"), Load()));
+        Assert.Equal(["RI3216"], Codes(Servers("7.0.1", "7.2.4", "7.0.1"), Load()));
 
     [Fact]
     public void Refusals_NoRoomAnotherDatabaseAndStrangers_AllAtOnce()
@@ -26,8 +26,8 @@ public sealed class RingMoveChecksTests
             .SetItem(2, servers[2] with { MaxMemory = 1000, UsedMemory = 950 });
         var load = Load() with { Strays = [1, 0, 0] };
 
-        Assert.Equal(["RI3443", "RI3441", "RI3442"], Codes(servers, load));
-        Assert.Equal(["RI3443"], Codes(servers, load: null));
+        Assert.Equal(["RI3433", "RI3206", "RI3442"], Codes(servers, load));
+        Assert.Equal(["RI3433"], Codes(servers, load: null));
     }
 
     [Fact]

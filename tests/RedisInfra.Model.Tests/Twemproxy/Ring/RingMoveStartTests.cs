@@ -43,8 +43,8 @@ public sealed class RingMoveStartTests
         var refused = Assert.Throws<DiagnosticException>(
             () => RingMoveStart.Of(Ours, Marks("other", "copying", null), isUndo: false, []));
 
-        Assert.StartsWith(
-            "RI3444 servers s0: another move is in progress there (other, copying), but", refused.Message);
+        Assert.StartsWith("RI3444 servers s0: ", refused.Message);
+        Assert.Contains("(other, copying)", refused.Message);
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class RingMoveStartTests
         var refused = Assert.Throws<DiagnosticException>(
             () => RingMoveStart.Of(Ours, Marks(Ours, "copying", "switched"), isUndo: true, []));
 
-        Assert.StartsWith("RI3446 servers s1: the new proxies may already be in use, but", refused.Message);
+        Assert.StartsWith("RI3446 servers s1: ", refused.Message);
     }
 
     [Theory]

@@ -70,11 +70,10 @@ public sealed class RingPlannerTests
 
         Assert.Equal(["cache-0", "cache-1", "cache-2"], change.Members.Select(member => member.Name));
         Assert.Equal((91, 30, 1000 + 4000), (plan.TotalKeys, plan.Keys, plan.Bytes));
-        Assert.Equal(
-            "RI3437 pool \"cache\": keys are where the old ring doesn't place them: 1 at cache-2, but clients of a "
-            + "proxy with that ring can't read them, and they aren't moved. "
-            + $"{DestructiveAdvice.DeleteMisplacedKeys()}.",
-            Assert.Single(plan.Warnings).ToString());
+        var warning = Assert.Single(plan.Warnings);
+        Assert.Equal("RI3437", warning.Code);
+        Assert.Contains("1 at cache-2", warning.What);
+        Assert.Contains(DestructiveAdvice.DeleteMisplacedKeys(), warning.Fix);
     }
 
     [Fact]
@@ -88,11 +87,10 @@ public sealed class RingPlannerTests
 
         var plan = Steps(Pools.Numbered(3), to);
 
-        Assert.Equal(["RI3434", "RI3436"], plan.Warnings.Select(warning => warning.Code));
+        Assert.Equal(["RI3434", "RI3434"], plan.Warnings.Select(warning => warning.Code));
         Assert.All(plan.Warnings, warning => Assert.Equal(Severity.Warning, warning.Severity));
-        Assert.StartsWith(
-            "RI3434 pool \"cache\": hash was fnv1a_64, is crc32, hash_tag was \"\", is \"{}\", but 0 of ",
-            plan.Warnings[0].ToString());
+        Assert.Contains("hash was fnv1a_64, is crc32, hash_tag was \"\", is \"{}\"", plan.Warnings[0].What);
+        Assert.Contains("crc32 with ketama", plan.Warnings[1].What);
     }
 
     [Fact]
@@ -103,11 +101,9 @@ public sealed class RingPlannerTests
 
         var refused = Assert.IsType<RingResult.Refused>(PlanWithoutKeys(from, to));
 
-        Assert.Equal(["RI3428", "RI3439"], refused.Diagnostics.Select(found => found.Code));
-        Assert.Equal(
-            "RI3439 the declared ring of pool \"cache\": the sum of its weights is 1,000,001, but with modula at most "
-            + "1,000,000 are supported. Divide all weights by a common factor.",
-            refused.Diagnostics[1].ToString());
+        Assert.Equal(["RI3428", "RI3210"], refused.Diagnostics.Select(found => found.Code));
+        Assert.Equal("the declared ring of pool \"cache\"", refused.Diagnostics[1].Where);
+        Assert.Contains("1,000,001", refused.Diagnostics[1].What);
     }
 
     [Fact]

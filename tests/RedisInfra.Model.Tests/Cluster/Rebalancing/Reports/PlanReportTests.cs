@@ -20,7 +20,7 @@ public sealed class PlanReportTests
           b-0 -> d-0       1 slot      10 keys   1000 B  7000: b-0 has too many
         functions are copied from a-0 to d-0 first
         cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
-        warning: RI3299 here: <b>`a|b`, but it is odd. Look at it.
+        warning: RI3299 here: <b>`a|b` It is odd. Look at it.
         fingerprint 0123456789abcdef
         """, string.Join('\n', PlanText.Lines(Plan())));
 
@@ -35,7 +35,7 @@ public sealed class PlanReportTests
 
         - functions are copied from a-0 to d-0 first
         - cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
-        - warning: RI3299 here: \<b\>\`a\|b\`, but it is odd. Look at it.
+        - warning: RI3299 here: \<b\>\`a\|b\` It is odd. Look at it.
 
         Fingerprint `0123456789abcdef`
 
@@ -77,11 +77,11 @@ public sealed class PlanReportTests
     [Fact]
     public void Reports_Refused_NameEveryReason()
     {
-        var refused = new RebalanceResult.Refused([Finding("RI3201"), Finding("RI3202")]);
+        var refused = new RebalanceResult.Refused([Finding("RI3201"), Finding("RI3011")]);
 
         Assert.Equal(3, PlanText.Lines(refused).Length);
-        Assert.Equal(["RI3201", "RI3202"], PlanDocument.Of(refused).Refusals.Select(found => found.Code));
-        Assert.Contains("- RI3202 here:", PlanMarkdown.Of(refused));
+        Assert.Equal(["RI3201", "RI3011"], PlanDocument.Of(refused).Refusals.Select(found => found.Code));
+        Assert.Contains("- RI3011 here:", PlanMarkdown.Of(refused));
     }
 
     [Fact]
@@ -129,7 +129,8 @@ public sealed class PlanReportTests
         ]);
     }
 
-    private static Diagnostic Finding(string code) => new(code, "here", Tag, "it is odd", "Look at it");
+    private static Diagnostic Finding(string code) =>
+        new DiagnosticDescriptor(code, Tag, "It is odd.", "Look at it.").At("here");
 
     private static Member Member(string name, int shard) => new(name, shard, 0, "127.0.0.1", 7000 + shard);
 
