@@ -1,7 +1,7 @@
 # A master, replicas and Sentinels without persistence, with internal load balancers for writes, reads and
 # Sentinels. The original had 2 Sentinels and a quorum of 2, and annotations for another controller, which published it.
 # See docs/reference/sentinel.md. The namespace "monitoring" must exist. The data is a cache: it is lost when all pods are
-# gone at once. Without load balancers, as in the lab, up waits 10 minutes for their addresses and then reports RI4506;
+# gone at once. Without load balancers, as in the lab, up waits 10 minutes for their addresses and then fails;
 # everything else works.
 #   cp examples/stacks/Pulumi.sentinel-in-memory.yaml .
 #   ./redisinfra up --stack sentinel-in-memory

@@ -17,7 +17,7 @@ public sealed class LanguageHostTests : IDisposable
     {
         var reply = await RunAsync(Call(null));
 
-        Assert.StartsWith($"RI4510 {_folder}: ", reply.Error);
+        Assert.StartsWith($"{_folder} has no project file", reply.Error);
         Assert.Contains("runtime: { name: dotnet, options: { binary: redisinfra-stacks } }", reply.Error);
     }
 
@@ -26,7 +26,7 @@ public sealed class LanguageHostTests : IDisposable
     [InlineData("bin/missing")]
     [InlineData("not-on-the-path")]
     public async Task Run_BinaryThatIsMissing_NamesIt(string binary) =>
-        Assert.Matches($"^RI4512 .*{binary}: ", (await RunAsync(Call(binary))).Error);
+        Assert.Matches($"{binary} can't be started: ", (await RunAsync(Call(binary))).Error);
 
     [Theory]
     [InlineData("true", "")]

@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
@@ -33,11 +34,11 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     public async Task<TakeoverRecord?> ReadAsync(CancellationToken token)
     {
         var record = await StoredAsync(token);
-        return record is null or { Stage: TakeoverStage.Copying } || record.Source == request.Source ? record
-            : throw new DiagnosticException(new Diagnostic(
-                "RI8013", request.Target.Name, $"takeOver names {request.Source}",
-                $"this deployment has already taken over {record.Source}",
-                "Remove takeOver, or take the other source over into a new deployment"));
+        if (record is null or { Stage: TakeoverStage.Copying } || record.Source == request.Source)
+            return record;
+        throw new DiagnosticException(TakeoverErrors.OtherSource.At(
+            request.Target.Name,
+            $"This deployment has already taken over {record.Source}, and takeOver now names {request.Source}."));
     }
 
     /// <returns>The record afterwards, and what is to tell about a switch that it has finished.</returns>
@@ -58,10 +59,8 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
             return (await UndoAsync(record, old, token), null);
         if (await old.WritableAsync(record.Old, token) is [_, ..] writable)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI8016", request.Target.Name, "the switch was interrupted, and should be finished",
-                $"{Names(writable)} has lost its fence since, so both sides may have new writes",
-                "Decide which side to keep: docs/how-to/take-over.md#if-both-sides-have-writes"));
+            throw new DiagnosticException(TakeoverErrors.BothSidesWritable.At(
+                request.Target.Name, $"The switch was interrupted, and {Names(writable)} has lost its fence since."));
         }
 
         var (access, found) = await TargetAsync(token);
@@ -75,10 +74,10 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         record = record with { Old = await old.LiftAsync(record.Old, token) };
         if (record.Old.Count > 0)
         {
-            await Warn(new(
-                "RI8020", request.Target.Name, $"the fence of {Names(record.Old)} should be lifted",
-                "that wasn't possible, so it may refuse writes",
-                $"Run up again, or send it {Lifting(record.Old)}", Severity.Warning));
+            var stillFenced = TakeoverErrors.FenceNotLifted.At(
+                request.Target.Name, $"The fence of {Names(record.Old)} couldn't be lifted, so writes may be refused.",
+                remedy: $"Run up again, or send {Lifting(record.Old)} to these servers.");
+            await Warn(stillFenced with { Severity = Severity.Warning });
         }
 
         await site.WriteAsync(record, token);
@@ -103,17 +102,17 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         }
         catch (Exception failure)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI8015", request.Target.Name, "all keys are copied, and the old servers take no writes",
-                $"the switch has stopped: {failure.Message.TrimEnd('.')}",
-                "Run up again now, because clients may be unable to write until then"));
+            throw new DiagnosticException(TakeoverErrors.SwitchInterrupted.At(
+                request.Target.Name, $"The switch has stopped: {failure.Describe()}.",
+                cause: "All keys are copied, and the old servers take no writes.",
+                remedy: "Run up again now, because clients may be unable to write until then."));
         }
 
         if (silent.Count > 0)
         {
-            await Warn(new(
-                "RI8019", request.Target.Name, $"the clients of {Names(silent)} should be disconnected",
-                "it doesn't answer", "Make sure that it is stopped", Severity.Warning));
+            await Warn(TakeoverErrors.OldServerMayReturn.At(
+                request.Target.Name, $"{Names(silent)} is unreachable, so its clients couldn't be disconnected.",
+                remedy: "Make sure that this server is stopped."));
         }
 
         return $"Clients now use this deployment. {record.Advice}{SlotsIn(record)}";
@@ -130,14 +129,14 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     public async Task ForgetAsync(CancellationToken token)
     {
         var record = await StoredAsync(token);
-        var removed = $"the takeover of {record?.Source} is removed";
+        var removed = $"The takeover of {record?.Source} is removed";
         // If the target is destroyed, only the source is left to write to. A silent server may come back.
         if (record?.Stage == TakeoverStage.Switching
             && (await TargetAsync(token)).Found is not { Servers: [], Silent: [] })
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI8024", request.Target.Name, removed, "its switch was interrupted, so clients may be unable to write",
-                $"Declare takeOver again, and run up: it finishes the switch. Or go back: {GoingBack}"));
+            throw new DiagnosticException(TakeoverErrors.SwitchInterrupted.At(
+                request.Target.Name, $"{removed}, and its switch was interrupted, so clients may be unable to write.",
+                remedy: $"Declare takeOver again, and run up: it finishes the switch. Or go back: see {GoingBack}."));
         }
 
         if (record is { Stage: not TakeoverStage.Done })
@@ -145,12 +144,12 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
             await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
             // If a fence stays, so does the record. It must not finish a switch to servers that were destroyed.
             var left = await UndoAsync(record with { Stage = TakeoverStage.Copying }, old, token);
-            await Warn(new(
-                "RI8017", request.Target.Name, removed, "it hasn't finished",
-                record.Stage == TakeoverStage.Copying ? "The source has all keys. This deployment may lack some"
-                    : "The source lacks all that clients have written here. It may not serve yet: "
-                        + $"{GoingBack}{SlotsIn(record)}",
-                Severity.Warning));
+            var remedy = record.Stage == TakeoverStage.Copying
+                ? "The source has all keys. This deployment may lack some."
+                : "The source lacks all that clients have written here. It may not serve yet: see "
+                    + $"{GoingBack}.{SlotsIn(record)}";
+            await Warn(TakeoverErrors.RemovedUnfinished.At(
+                request.Target.Name, $"{removed}, although it hasn't finished.", remedy: remedy));
             if (left.Old.Count > 0)
                 throw new DiagnosticException(StillFenced(left));
         }
@@ -159,11 +158,10 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     }
 
     /// <summary>The refusal to drop a record that is the only way to lift a fence.</summary>
-    public Diagnostic StillFenced(TakeoverRecord record) => new(
-        "RI8025", request.Target.Name, $"the takeover of {record.Source} is given up",
-        $"{Names(record.Old)} may still refuse writes, because the fence couldn't be lifted",
-        "Make the old servers reachable, and run the command again. If they are gone for good, see "
-        + "docs/how-to/take-over.md#a-fence-that-cant-be-lifted");
+    public Diagnostic StillFenced(TakeoverRecord record) => TakeoverErrors.FenceNotLifted.At(
+        request.Target.Name,
+        $"The takeover of {record.Source} is given up, and {Names(record.Old)} may still refuse writes, because the "
+        + "fence couldn't be lifted.");
 
     /// <summary>The record. The target's servers have a note, too, so a lost or older record causes no copy.</summary>
     private async Task<TakeoverRecord?> StoredAsync(CancellationToken token)
@@ -225,10 +223,8 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         if (inUse.Count == 0)
             return;
 
-        await Warn(new(
-            "RI8026", request.Target.Name, "all clients should have left the old cluster",
-            $"some still send commands to {Names(inUse)}, and get CLUSTERDOWN",
-            "Restart these clients, with the address of this deployment or of one of its aliases", Severity.Warning));
+        await Warn(TakeoverErrors.ClientsStayBehind.At(
+            request.Target.Name, $"Some clients still send commands to {Names(inUse)}, and get CLUSTERDOWN."));
     }
 
     private async Task HoldAsync(string statefulSet, CancellationToken token)
@@ -239,9 +235,9 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         }
         catch (IOException failure)
         {
-            await Warn(new(
-                "RI8023", request.Target.Name, $"the StatefulSet {statefulSet} should start no more pods",
-                failure.Message.TrimEnd('.'), "Remove it soon, because a new pod has no fence", Severity.Warning));
+            await Warn(TakeoverErrors.OldServerMayReturn.At(
+                request.Target.Name,
+                $"The StatefulSet {statefulSet} couldn't be kept from starting pods: {failure.Describe()}."));
         }
     }
 
@@ -252,12 +248,10 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         if (await old.WritableAsync(StillThere(record, access), token) is not [_, ..] restarted)
             return;
         var unreachable = await old.CloseAsync(StillThere(record, access), token);
-        await Warn(new(
-            "RI8018", request.Target.Name, $"the old server {Names(restarted)} should take no writes",
-            "it had lost its fence, and has it again now. Clients that name its pod may have written there",
-            "Copy these writes to this deployment before you remove the old servers. "
-                + DestructiveAdvice.EmptyServer(Names(restarted), Evidence.None),
-            Severity.Warning));
+        await Warn(TakeoverErrors.FenceRenewed.At(
+            request.Target.Name, $"The old server {Names(restarted)} had lost its fence, and has it again now.",
+            remedy: "Copy these writes to this deployment before you remove the old servers. "
+                + $"{DestructiveAdvice.EmptyServer(Names(restarted), Evidence.None)}."));
         await MoveClusterClientsAsync(StillThere(record, access).Except(unreachable), old, token);
     }
 }

@@ -82,12 +82,12 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             {
                 var mayRetry = failure is ChangedServersException or RedisConnectionException
                     || (failure is RedisErrorException error && s_temporaryErrors.Contains(error.Code));
-                var stopped = new Diagnostic(
-                    "RI8014", request.Target.Name, $"the keys of {request.Source} should be copied",
-                    failure.Message.TrimEnd('.'), "Clients still use the source. Run up again: it starts a new copy");
+                var stopped = TakeoverErrors.CopyStopped.At(
+                    request.Target.Name,
+                    $"The copy of the keys of {request.Source} has stopped: {failure.Describe()}.");
                 if (!mayRetry || attempt == MostCopies)
                     throw new DiagnosticException(stopped);
-                await Warn(stopped with { Fix = "The copy starts again", Severity = Severity.Warning });
+                await Warn(stopped with { Fix = "The copy starts again.", Severity = Severity.Warning });
             }
         }
     }
@@ -238,9 +238,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     {
         var (access, found) = await HealthyAsync(
             _recovery.TargetAsync,
-            problems => new(
-                "RI8014", request.Target.Name, "all its servers should be ready for keys", string.Join("; ", problems),
-                "Clients still use the source. Run up again"),
+            problems => TakeoverErrors.CopyStopped.At(
+                request.Target.Name, $"Not all new servers are ready for keys: {string.Join("; ", problems)}."),
             s_healthy, token);
         var target = new TargetServers(found, time);
         try
@@ -300,15 +299,16 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         }
     }
 
-    private Diagnostic NotEmpty(string why) => new(
-        "RI8011", request.Target.Name, "a takeover needs servers without keys and clients", why,
-        "Take over into a new deployment, or stop the clients of this one. "
-            + DestructiveAdvice.EmptyServer("its masters", Evidence.None));
+    private Diagnostic NotEmpty(string why) => TakeoverErrors.TargetNotEmpty.At(
+        request.Target.Name, $"A takeover needs servers without keys and clients, but {why}.",
+        remedy: "Take over into a new deployment, or stop the clients of this one. "
+            + $"{DestructiveAdvice.EmptyServer("its masters", Evidence.None)}.");
 
-    private Diagnostic NotOnlyCopies(string doubt) => new(
-        "RI8011", request.Target.Name, "a takeover only deletes keys that its own copy has left on the servers", doubt,
-        "The source still has all keys that were copied. "
-        + DestructiveAdvice.EmptyServer("the masters of this deployment", Evidence.None));
+    private Diagnostic NotOnlyCopies(string doubt) => TakeoverErrors.TargetNotEmpty.At(
+        request.Target.Name, $"The keys on the new servers may not all be copies: {doubt}.",
+        cause: "A takeover only deletes keys that its own copy has left there.",
+        remedy: "The source still has all keys that were copied. "
+            + $"{DestructiveAdvice.EmptyServer("the masters of this deployment", Evidence.None)}.");
 
     private sealed record Look(
         TakeoverPlan Plan, ServerAccess Access, Installation Source, SourceSurvey Survey, ClientFindings Clients);

@@ -1,5 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Agent;
 
@@ -8,7 +10,7 @@ internal sealed class JsonLog : IDecisionLog
 {
     private static readonly Stream s_output = Console.OpenStandardOutput();
 
-    public void Write(string decision, string reason)
+    public void Write(string decision, string reason, IReadOnlyList<Diagnostic>? diagnostics = null)
     {
         using var line = new MemoryStream();
         using (var json = new Utf8JsonWriter(line, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping }))
@@ -17,6 +19,12 @@ internal sealed class JsonLog : IDecisionLog
             json.WriteString("time", TimeProvider.System.GetUtcNow().UtcDateTime);
             json.WriteString("decision", JsonNamingPolicy.KebabCaseLower.ConvertName(decision));
             json.WriteString("reason", reason);
+            if (diagnostics is not null)
+            {
+                json.WritePropertyName("diagnostics");
+                json.WriteRawValue(BackupJson.Line(diagnostics));
+            }
+
             json.WriteEndObject();
         }
 

@@ -21,7 +21,8 @@ internal static class BackupCommand
         }
         catch (DiagnosticException failure)
         {
-            JobPod.Log.Write(failure is UnreachableException ? LogLine.Unreachable : LogLine.Fail, failure.Message);
+            var decision = failure is UnreachableException ? LogLine.Unreachable : LogLine.Fail;
+            JobPod.Log.Write(decision, failure.Message, failure.Diagnostics);
             return 1;
         }
     }

@@ -65,9 +65,9 @@ internal static class BackupRun
                 JobPod.Log.Write("wait", last = why);
             if (pauses.Count == 0 || !await wait.TryPauseAsync(CancellationToken.None))
             {
-                throw new DiagnosticException(new Diagnostic(
-                    "RI7001", settings.Deployment, "a backup needs all shards as they are at one moment", why,
-                    "Nothing was stored or deleted. Check the deployment with status, and run the backup again"));
+                throw new DiagnosticException(BackupErrors.NoConsistentSnapshot.At(
+                    settings.Deployment,
+                    $"The shards couldn't be saved as they are at one moment: {why.TrimEnd('.')}."));
             }
         }
     }

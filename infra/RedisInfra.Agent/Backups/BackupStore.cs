@@ -16,7 +16,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     /// <summary>All folders that have the name of a backup.</summary>
     public async Task<IReadOnlyList<StoredBackup>> ListAsync()
     {
-        const string what = "the backups should be listed";
+        const string what = "list the backups";
         var listing = await rclone.CallAsync(
             what, "operations/list",
             new
@@ -60,17 +60,22 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
             throw new DiagnosticException(refusal);
         if (backup?.Manifest?.IsEncrypted == true && !settings.IsEncrypted)
             throw new DiagnosticException(NoKey());
-        return backup is { Manifest: not null } ? backup : throw new DiagnosticException(new Diagnostic(
-            "RI7004", settings.Place, $"{id ?? $"the newest backup of {settings.Deployment}"} should be read",
-            backup?.IsUnreadable == true ? $"the manifest of {backup.Id} can't be read" : "there is no such backup",
-            "Check the target, or take a backup"));
+        if (backup is { Manifest: not null })
+            return backup;
+
+        var wanted = id is null ? $"The newest backup of {settings.Deployment}" : $"Backup {id}";
+        var reason = backup?.IsUnreadable == true
+            ? $"the manifest of {backup.Id} can't be read"
+            : "there is no such backup";
+        throw new DiagnosticException(
+            BackupErrors.NoUsableBackup.At(settings.Place, $"{wanted} can't be used: {reason}."));
     }
 
     /// <summary>Stores the files of a folder, and then the manifest. rclone compares sizes and checksums.</summary>
     public async Task AddAsync(string id, BackupManifest manifest, string folder)
     {
         await rclone.CallAsync(
-            $"backup {id} should be stored", "sync/copy",
+            $"store backup {id}", "sync/copy",
             new { srcFs = folder, dstFs = $"{await RootAsync(manifest.IsEncrypted)}/{id}" });
         await WriteSignedAsync($"{id}/{BackupManifest.FileName}", manifest);
     }
@@ -80,7 +85,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     {
         var (root, name) = (await RootAsync(settings.IsEncrypted), $"check-{Guid.NewGuid():N}");
         await WriteAsync(root, name, settings.Deployment);
-        await rclone.CallAsync($"{name} should be deleted", "operations/deletefile", new { fs = root, remote = name });
+        await rclone.CallAsync($"delete {name}", "operations/deletefile", new { fs = root, remote = name });
     }
 
     /// <summary>Copies a file to the scratch volume.</summary>
@@ -91,7 +96,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     public async Task<string> DownloadAsync(StoredBackup? backup, string file, string name)
     {
         await rclone.CallAsync(
-            $"{PathOf(backup, file)} should be read", "operations/copyfile",
+            $"read {PathOf(backup, file)}", "operations/copyfile",
             new
             {
                 srcFs = await RootAsync(backup?.Manifest!.IsEncrypted == true),
@@ -105,7 +110,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
 
     /// <summary>The bytes that <see cref="DownloadAsync"/> would give; null if there is no such file.</summary>
     public async Task<long?> SizeAsync(StoredBackup? backup, string file) => (long?)(await rclone.CallAsync(
-        $"{PathOf(backup, file)} should be found", "operations/stat",
+        $"find {PathOf(backup, file)}", "operations/stat",
         new
         {
             fs = await RootAsync(backup?.Manifest!.IsEncrypted == true),
@@ -118,7 +123,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
 
     public async Task DeleteAsync(string id)
     {
-        var what = $"backup {id} should be deleted";
+        var what = $"delete backup {id}";
         await rclone.CallAsync(
             what, "operations/deletefile", new { fs = settings.Target, remote = $"{id}/{BackupManifest.FileName}" },
             missing: new JsonObject());
@@ -139,7 +144,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         var folder = BackupCommand.Scratch("json");
         await File.WriteAllTextAsync($"{folder}/file", text);
         await rclone.CallAsync(
-            $"{path} should be stored", "operations/copyfile",
+            $"store {path}", "operations/copyfile",
             new
             {
                 srcFs = folder,
@@ -156,7 +161,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         if (!isEncrypted)
             return settings.Target;
         await rclone.CallAsync(
-            "the key should be set", "config/create",
+            "set the key", "config/create",
             new
             {
                 name = Encrypted,
@@ -174,7 +179,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         return string.IsNullOrEmpty(key) ? throw new DiagnosticException(NoKey()) : key;
     }
 
-    private Diagnostic NoKey() => new(
-        "RI7003", settings.Place, "encrypted backups need a key", "the pod has none, or an empty one",
-        "Declare the Secret with the key");
+    private Diagnostic NoKey() => BackupErrors.WrongKey.At(
+        settings.Place, "Encrypted backups need a key, and the pod has none, or an empty one.",
+        remedy: "Set encryptionSecret to the Secret with the key.");
 }

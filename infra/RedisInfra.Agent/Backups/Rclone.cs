@@ -23,7 +23,7 @@ internal sealed class Rclone(string target) : IDisposable
     };
 
     /// <summary>Calls an operation.</summary>
-    /// <param name="what">What should happen, as a clause.</param>
+    /// <param name="what">What rclone should do, for messages: "list the backups".</param>
     /// <param name="operation">Its path.</param>
     /// <param name="arguments">Its JSON.</param>
     /// <param name="missing">The result if a file or folder doesn't exist; null to fail then.</param>
@@ -48,9 +48,8 @@ internal sealed class Rclone(string target) : IDisposable
             why = $"it doesn't answer: {exception.GetBaseException().Message}";
         }
 
-        throw new UnreachableException(new Diagnostic(
-            "RI7002", target, what, $"rclone has failed: {why}",
-            "Check that the target exists and has room, and its credentials and key"));
+        throw new UnreachableException(
+            BackupErrors.TargetUnusable.At(target, $"Rclone couldn't {what}: {why.TrimEnd('.')}."));
     }
 
     public void Dispose() => _http.Dispose();

@@ -18,9 +18,10 @@ internal sealed record RestoreFiles(
         var backup = settings.Restore.Backup is null ? null : new RestorePlanner(settings).Choose(stored);
         if (backup is null && settings.IsEncrypted)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI7008", settings.Place, "an encryption key is declared", "plain files aren't signed",
-                "If you trust the files, remove restore.encryptionSecret"));
+            throw new DiagnosticException(BackupErrors.NotSigned.At(
+                settings.Place, "An encryption key is declared, and plain files aren't signed.",
+                cause: "Anybody who can write to the target may have created them.",
+                remedy: "If you trust the files, remove restore.encryptionSecret."));
         }
 
         var (found, faults) = (new List<BackupFile>(), new List<Diagnostic>());
@@ -53,7 +54,7 @@ internal sealed record RestoreFiles(
         }
     }
 
-    private static Diagnostic Damaged(StoredBackup? backup, BackupFile file, string why) => new(
-        "RI7017", backup is null ? file.Name : $"{backup.Id}/{file.Name}", "it should be restored", why,
-        backup is null ? "Check its path, and upload it again" : "Choose another backup");
+    private static Diagnostic Damaged(StoredBackup? backup, BackupFile file, string why) => BackupErrors.FileDamaged.At(
+        backup is null ? file.Name : $"{backup.Id}/{file.Name}", $"The file can't be restored: {why}.",
+        remedy: backup is null ? "Check its path, and upload it again." : "Choose another backup.");
 }

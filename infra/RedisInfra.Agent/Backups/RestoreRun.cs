@@ -100,9 +100,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             var keys = target.Masters.Sum(master => master.Reading.Info.KeyCount);
             if (keys > 0 && target.Masters.All(master => master.Reading.Restore != _note))
             {
-                throw new DiagnosticException(new Diagnostic(
-                    "RI7024", settings.Deployment, "a restore needs empty servers",
-                    $"they have {Amounts.Count(keys, "key")}", "Nothing was changed. Restore into a new deployment"));
+                throw new DiagnosticException(
+                    RestorePlanner.ExistingKeys(settings.Deployment, $"they have {Amounts.Count(keys, "key")}"));
             }
 
             var survey = new RestoreSurvey(settings, source, target);
@@ -185,8 +184,11 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         static long Evicted(ServerReading master) => master.Info.Number("evicted_keys");
     }
 
-    private DiagnosticException Unfinished(string why, string fix) => new(new Diagnostic(
-        "RI7025", settings.Deployment, "the restore should finish", why.TrimEnd('.'),
-        $"{(_survey is null ? "This run has written nothing" : "The keys so far stay")}. {fix}, and run up again: it "
-        + "continues"));
+    private DiagnosticException Unfinished(string why, string remedy)
+    {
+        var state = _survey is null ? "This run has written nothing." : "The keys that were written so far stay.";
+        return new(BackupErrors.RestoreStopped.At(
+            settings.Deployment, $"The restore has stopped: {why.TrimEnd('.')}. {state}",
+            remedy: $"{remedy}. Running up again continues."));
+    }
 }

@@ -65,8 +65,6 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
         }
     }
 
-    private DiagnosticException Failure(int index, string why) => new(new Diagnostic(
-        "RI7023", files.All[index].Name, "the temporary server should load it", $"that has failed: {why}",
-        "Set restore.serverImage to an image with the version and the modules that wrote the file, and "
-        + "restore.serverMemory to the memory of its keys"));
+    private DiagnosticException Failure(int index, string why) => new(BackupErrors.FileDoesNotLoad.At(
+        files.All[index].Name, $"The temporary server couldn't load the file: {why.TrimEnd('.')}."));
 }

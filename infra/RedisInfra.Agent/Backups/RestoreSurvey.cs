@@ -89,9 +89,9 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
             _types.Add(type);
             if (!await target.Masters[part.Owner].Writer.ReadsAsync(dumped, token))
             {
-                _faults.Add(new(
-                    "RI7021", settings.Deployment, $"the files have keys of type {type}", "its servers can't read them",
-                    "Restore into servers with the version and the modules of the old ones"));
+                _faults.Add(BackupErrors.KeysDoNotFit.At(
+                    settings.Deployment, $"The files have keys of type {type}, which the servers can't read.",
+                    remedy: "Restore into servers with the version and the modules of the old ones."));
             }
         }
     }
@@ -106,10 +106,8 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
                 continue;
             if ((await target.ExecuteAsync(new ServerNote(name).Read)).Any(loaded => loaded.Items is []))
             {
-                _faults.Add(new(
-                    "RI7022", settings.Place, $"the files have different versions of the library {name}",
-                    "all masters need the same functions",
-                    "Load the version that you want at all masters with FUNCTION LOAD, and run up again"));
+                _faults.Add(BackupErrors.LibraryConflict.At(
+                    settings.Place, $"The files have different versions of the library {name}."));
             }
         }
     }

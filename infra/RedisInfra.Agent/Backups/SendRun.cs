@@ -30,7 +30,7 @@ internal static class SendRun
         }
         catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
-            throw BackupTransfer.Failure(backup.Id, $"that failed: {exception.Message.TrimEnd('.')}");
+            throw BackupTransfer.Failure(backup.Id, exception.Message.TrimEnd('.'));
         }
 
         JobPod.Log.Write(LogLine.Done, $"backup {backup.Id} has {backup.Manifest.Contents()}");

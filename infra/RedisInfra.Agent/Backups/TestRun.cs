@@ -27,9 +27,8 @@ internal static class TestRun
         await store.NoteAsync(backup.Id, new(TimeProvider.System.GetUtcNow(), failures is [], summary));
         if (failures is not [])
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI7005", settings.Place, $"backup {backup.Id} should restore", summary,
-                "Don't rely on it until a test passes. Take a new backup, and test that"));
+            throw new DiagnosticException(BackupErrors.TestRestoreFailed.At(
+                settings.Place, $"The test restore of backup {backup.Id} has failed: {summary}."));
         }
 
         JobPod.Log.Write(LogLine.Done, $"backup {backup.Id} restores {summary}");
@@ -50,7 +49,7 @@ internal static class TestRun
         }
         catch (DiagnosticException failure)
         {
-            return $"{file.Name} can't be read: {failure.Diagnostics[0].Why}";
+            return $"{file.Name} can't be read: {failure.Diagnostics[0].What.TrimEnd('.')}";
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {

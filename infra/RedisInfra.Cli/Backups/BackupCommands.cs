@@ -54,13 +54,20 @@ internal sealed class BackupCommands(IAnsiConsole console)
         return new("backup", "List, take, test and download backups.") { _stack, _json, list, run, verify, download };
     }
 
-    private static BackupRecord Choose(IReadOnlyList<BackupRecord> all, string? name) =>
-        all.Where(record => name is null || record.Name == name).ToList() is [var only] ? only
-        : throw new RefusedException(new Diagnostic(
-            "RI7013", "backup", name is null ? "no deployment is named" : $"\"{name}\" is named",
-            all is [] ? "nothing in this stack has backups"
-                : $"these have backups: {string.Join(", ", all.Select(record => record.Name))}",
-            all is [] ? "Declare backups, and run up" : "Name one of them").ToString());
+    private static BackupRecord Choose(IReadOnlyList<BackupRecord> all, string? name)
+    {
+        if (all.Where(record => name is null || record.Name == name).ToList() is [var only])
+            return only;
+        if (all is [])
+        {
+            throw new DiagnosticException(BackupErrors.InvalidArgument.At(
+                "backup", "No deployment of this stack has backups.", remedy: "Declare backups, and run up."));
+        }
+
+        var text = name is null ? "Several deployments have backups." : $"\"{name}\" has no backups.";
+        var names = string.Join(", ", all.Select(record => record.Name));
+        throw new DiagnosticException(BackupErrors.InvalidArgument.At("backup", text, remedy: $"Name one of {names}."));
+    }
 
     private string[] IdOf(ParseResult parsed) => parsed.GetValue(_backup) is { } id ? [id] : [];
 
@@ -136,8 +143,9 @@ internal sealed class BackupCommands(IAnsiConsole console)
         foreach (var row in rows.Where(row => row.SignatureFault is not null))
         {
             console.WriteLine(row.SignatureFault == SignatureFault.Missing
-                ? $"{row.Id} isn't signed, so it is neither used nor deleted (RI7008)."
-                : $"{row.Id} isn't signed with this key, so it is neither used nor deleted (RI7003).");
+                ? $"{row.Id} isn't signed, so it is neither used nor deleted ({BackupErrors.NotSigned.Code})."
+                : $"{row.Id} isn't signed with this key, so it is neither used nor deleted "
+                    + $"({BackupErrors.WrongKey.Code}).");
         }
     }
 }

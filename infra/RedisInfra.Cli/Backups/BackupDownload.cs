@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using RedisInfra.Cli.Common;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
@@ -28,8 +27,7 @@ internal sealed class BackupDownload(string parent)
     public Action<double>? Progress { get; set; }
 
     /// <exception cref="IOException">The tunnel broke, or the disk is full.</exception>
-    /// <exception cref="DiagnosticException">A file is damaged.</exception>
-    /// <exception cref="RefusedException">The folder exists, or can't be created.</exception>
+    /// <exception cref="DiagnosticException">A file is damaged, or the folder can't be created.</exception>
     public async Task ReceiveAsync(Stream tunnel, CancellationToken token)
     {
         await tunnel.WriteAsync(_token, token);
@@ -96,10 +94,10 @@ internal sealed class BackupDownload(string parent)
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw Refusal($"that failed: {exception.Message.TrimEnd('.')}");
+            throw Refusal(exception.Message.TrimEnd('.'));
         }
 
-        RefusedException Refusal(string why) => new(new Diagnostic(
-            "RI7015", folder, "this folder should be created", why, "Choose another one with --to").ToString());
+        DiagnosticException Refusal(string why) => new(BackupErrors.InvalidArgument.At(
+            folder, $"The folder can't be created: {why}.", remedy: "Choose another folder with --to."));
     }
 }

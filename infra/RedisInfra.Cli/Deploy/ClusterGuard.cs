@@ -11,11 +11,8 @@ namespace RedisInfra.Cli.Deploy;
 /// </summary>
 internal sealed class ClusterGuard(IClusterProbe probe)
 {
-    private const string NoContext = "RI4003";
-    private const string NoAnswer = "RI4005";
-
     /// <summary>The context to use; null when a preview or a destroy continues without a cluster.</summary>
-    /// <exception cref="DiagnosticException">RI4001 to RI4006 from the cluster, and the errors of the
+    /// <exception cref="DiagnosticException">RI4002 to RI4006 from the cluster, and the errors of the
     /// lab.</exception>
     public async Task<KubeContext?> EnsureAsync(ClusterRequest request, CancellationToken cancellationToken)
     {
@@ -31,7 +28,8 @@ internal sealed class ClusterGuard(IClusterProbe probe)
                 return null;
             }
 
-            if (request.Operation != "preview" || refused.Diagnostics.Any(d => d.Code != NoAnswer))
+            var isUnreachable = refused.Diagnostics.All(finding => finding.Is(KubernetesErrors.ApiServerUnreachable));
+            if (request.Operation != "preview" || !isUnreachable)
             {
                 if (request.IsExplicit || probe.IsWithoutLab)
                     throw;
@@ -51,7 +49,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
 
     /// <summary>A kubeconfig without a current context names no cluster.</summary>
     private bool IsConfigured(DiagnosticException refused) =>
-        probe.HasKubeconfig && refused.Diagnostics.All(d => d.Code != NoContext);
+        probe.HasKubeconfig && !refused.Diagnostics.Any(finding => finding.Is(KubernetesErrors.NoContext));
 
     private Diagnostic NotTheLab() => LabErrors.AnotherClusterIsConfigured.At(
         "lab",

@@ -9,15 +9,18 @@ namespace RedisInfra.Cli.Engine;
 internal sealed record PulumiResult(bool Succeeded, string Output, string Errors)
 {
     /// <summary>Why it didn't begin, if that is for a reason that has a code of its own.</summary>
-    public Diagnostic? Refusal =>
-        Succeeded ? null
-        : LockHolder.In(Errors) is [var holder, ..] ? new(
-            "RI5002", "the stack", "it should be changed", $"{holder} has locked it",
-            "Wait until that run has ended. If it no longer exists, run `redisinfra cancel`")
-        : Errors.Contains("incorrect passphrase", StringComparison.Ordinal) ? new(
-            "RI5005", "the stack", "its secrets are encrypted with a passphrase", "the given one is another",
-            $"Set {Passphrase.Variable}, or {Passphrase.FileVariable} to a file that has the right one")
-        : null;
+    public Diagnostic? Refusal
+    {
+        get
+        {
+            if (Succeeded)
+                return null;
+            if (LockHolder.In(Errors) is [var holder, ..])
+                return StateErrors.StackLocked.At("the stack", $"The stack is locked by {holder}.");
+            var hasWrongPassphrase = Errors.Contains("incorrect passphrase", StringComparison.Ordinal);
+            return hasWrongPassphrase ? StateErrors.WrongPassphrase.At("the stack") : null;
+        }
+    }
 
     /// <summary>The output of a command that must succeed.</summary>
     /// <exception cref="DiagnosticException">RI5002, RI5005 or RI6023: it failed.</exception>

@@ -93,7 +93,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
             throw new DiagnosticException(TakeoverPlanner.Unhealthy(request, problems) with
             {
                 Fix = "Name the servers or their Sentinels, not a proxy. Give a password in REDISINFRA_PASSWORD, "
-                    + "and --tls if they use TLS",
+                    + "and --tls if they use TLS.",
             });
         }
 

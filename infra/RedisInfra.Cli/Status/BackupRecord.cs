@@ -28,7 +28,7 @@ internal sealed record BackupRecord(string CronJob, PodPlace Pods)
             BackupJob.ApiVersion, "CronJob", null, isTest ? BackupLayout.TestOf(CronJob) : CronJob, cancellationToken)
         ?? throw new DiagnosticException(Unreadable("it doesn't exist"));
 
-    public Diagnostic Unreadable(string why) => new(
-        "RI7012", Name, "the CronJob of its backups should be read", $"that failed: {why.TrimEnd('.')}",
-        "Run up --refresh, and make sure that you have the rights that docs/how-to/production.md lists");
+    public Diagnostic Unreadable(string why) => BackupErrors.ScheduleFailing.At(
+        Name, $"The CronJob of the backups couldn't be read: {why.TrimEnd('.')}.",
+        remedy: "Run up --refresh, and make sure that you have the RBAC permissions in docs/how-to/production.md.");
 }

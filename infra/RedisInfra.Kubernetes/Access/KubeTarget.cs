@@ -17,7 +17,7 @@ public sealed record KubeTarget(string? Kubeconfig = null, string? Context = nul
 
     /// <summary>Resolves the target. Reads only the kubeconfig and doesn't connect to the cluster.</summary>
     /// <exception cref="Model.Diagnostics.DiagnosticException">
-    /// RI4002 to RI4004: no kubeconfig, or no such context.
+    /// RI4002 or RI4003: no kubeconfig, or no such context.
     /// </exception>
     public async Task<KubeContext> ResolveAsync(CancellationToken cancellationToken) =>
         (await KubeconfigEntry.FindAsync(this, cancellationToken)).Context;

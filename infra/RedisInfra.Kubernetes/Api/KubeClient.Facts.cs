@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Kubernetes;
 
@@ -55,19 +56,19 @@ public sealed partial class KubeClient
     /// The requests in <paramref name="questions"/> that aren't allowed, as findings (RI4007); empty when all are.
     /// </summary>
     /// <exception cref="KubeException">The server refused to answer.</exception>
-    public async Task<IReadOnlyList<Model.Diagnostics.Diagnostic>> CheckRightsAsync(
+    public async Task<IReadOnlyList<Diagnostic>> CheckRightsAsync(
         IReadOnlyList<AccessQuestion> questions, CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(questions.Select(q => CanIAsync(q, cancellationToken)));
         return [.. questions.Zip(answers)
-            .Where(x => !x.Second.IsAllowed).SelectMany(x => Missing(x.First).Diagnostics)];
+            .Where(x => !x.Second.IsAllowed).Select(x => Missing(x.First))];
     }
 
-    private Model.Diagnostics.DiagnosticException Missing(AccessQuestion question)
+    private Diagnostic Missing(AccessQuestion question)
     {
         var subresource = question.Subresource is null ? "" : "/" + question.Subresource;
-        return KubeErrors.Forbidden(
-            $"the user of context \"{Context.Name}\"", $"{question.Verb} {question.Resource}{subresource} is needed",
-            $"namespace \"{question.Namespace ?? Context.Namespace}\"");
+        return KubernetesErrors.MissingPermission.At(
+            $"namespace \"{question.Namespace ?? Context.Namespace}\"",
+            $"The user of context \"{Context.Name}\" may not {question.Verb} {question.Resource}{subresource}.");
     }
 }

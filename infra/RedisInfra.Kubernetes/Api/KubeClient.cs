@@ -47,7 +47,7 @@ public sealed partial class KubeClient : IAsyncDisposable
 
     /// <summary>Logs in to the cluster of <paramref name="target"/> and checks that it answers.</summary>
     /// <exception cref="Model.Diagnostics.UnreachableException">
-    /// RI4001 to RI4006: no login plugin, kubeconfig or context, no answer within 30 s, or not accepted. RI4010 and
+    /// RI4002 to RI4006: no login plugin, kubeconfig or context, no answer within 30 s, or not accepted. RI4010 and
     /// RI4011: it isn't known to have the identity of the target.
     /// </exception>
     public static async Task<KubeClient> ConnectAsync(

@@ -22,8 +22,6 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The time after which Kubernetes deletes a Job of a process that was killed.</summary>
     private const int KeptSeconds = 600;
 
-    private const string Hasnt = "it hasn't: ";
-
     /// <summary>The annotation of a kept Job with a digest of its spec.</summary>
     private const string SpecDigest = "redisinfra.io/spec";
 
@@ -59,11 +57,6 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     /// <summary>Whether a Job in the cluster has succeeded.</summary>
     public static bool HasSucceeded(JsonObject job) => job.IsTrue("Complete") || job.IsTrue("SuccessCriteriaMet");
-
-    /// <summary>The code with which the agent has ended a Job that failed; null if it didn't get that far.</summary>
-    public static string? CodeOfAgent(Diagnostic failure) =>
-        failure.Why.StartsWith($"{Hasnt}RI", StringComparison.Ordinal) ? failure.Why[Hasnt.Length..].Split(' ')[0]
-            : null;
 
     /// <summary>The same Job with other settings.</summary>
     public BackupJob With(BackupSettings settings) =>
@@ -125,12 +118,14 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
             await waiting;
             return last is { IsLast: true } && broken is null ? last.Reason
                 : IsKept ? $"Job {Name} has succeeded, but its log is gone"
-                : throw Failure(job, broken ?? "its log can't be read", last);
+                : throw Failure(job, [broken ?? "its log can't be read"], last);
         }
         catch (ReadinessException exception)
         {
-            var why = last is { Decision: LogLine.Fail or LogLine.Unreachable } ? last.Reason : exception.Message;
-            throw Failure(job, broken is null ? why : $"{broken.TrimEnd('.')}. {why}", last);
+            // The findings of the agent say more than Kubernetes does about a pod that has failed.
+            var hasFindings = last is { Diagnostics.Count: > 0 };
+            string?[] reasons = [broken, hasFindings ? null : exception.Message];
+            throw Failure(job, reasons.OfType<string>(), last);
         }
         finally
         {
@@ -161,14 +156,21 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     private static JsonObject? VariableIn(JsonNode spec) =>
         AgentIn(spec)["env"].Items().FirstOrDefault(variable => variable["name"].Text() == BackupLayout.Settings);
 
-    /// <summary>Only the agent can refuse. A Job that couldn't run has found out nothing about the backups.</summary>
-    internal static DiagnosticException Failure(JsonObject job, string why, LogLine? lastLine)
+    /// <summary>
+    /// The findings of the agent, followed by the failure of its Job. Only the agent can refuse: a Job that couldn't
+    /// run has found out nothing about the backups.
+    /// </summary>
+    internal static DiagnosticException Failure(JsonObject job, IEnumerable<string> reasons, LogLine? lastLine)
     {
-        var failure = new Diagnostic(
-            "RI7006", $"Job {job.Namespace()}/{job.Name()}", "it should succeed", Hasnt + why.TrimEnd('.'),
-            "Run the command again when that is solved");
+        var details = string.Join("; ", reasons.Select(reason => reason.TrimEnd('.')));
+        var text = details == "" ? "The Job has failed." : $"The Job has failed: {details}.";
+        List<Diagnostic> findings =
+        [
+            .. lastLine?.Diagnostics ?? [],
+            BackupErrors.JobFailed.At($"Job {job.Namespace()}/{job.Name()}", text),
+        ];
         var isRefused = lastLine is { Decision: LogLine.Fail };
-        return isRefused ? new DiagnosticException(failure) : new UnreachableException(failure);
+        return isRefused ? new DiagnosticException(findings) : new UnreachableException(findings);
     }
 
     private static async Task<string?> PodAsync(KubeClient client, JsonObject job, CancellationToken token) =>

@@ -14,8 +14,8 @@ public static class BackupTransfer
     public const int TokenBytes = 32;
 
     /// <summary>The failure of either side.</summary>
-    public static DiagnosticException Failure(string id, string why) => new(new Diagnostic(
-        "RI7014", id, "it should be downloaded", why, "Download it again; if that fails too, choose another backup"));
+    public static DiagnosticException Failure(string id, string why) => new(BackupErrors.FileDamaged.At(
+        id, $"The download has failed: {why}.", remedy: "Download again. If that fails too, choose another backup."));
 
     /// <summary>What the Job knows of the token. Everybody who can read its pod sees this.</summary>
     public static string Digest(byte[] token) => Convert.ToHexStringLower(SHA256.HashData(token));

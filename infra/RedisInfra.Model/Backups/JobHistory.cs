@@ -15,18 +15,21 @@ public sealed record JobHistory(
     /// <summary>What is wrong; null if nothing is. One backup that fails is only a warning.</summary>
     public Diagnostic? Judge(DateTimeOffset now, bool isTest)
     {
-        var fix = $"Run redisinfra backup {(isTest ? "verify" : "run")}: it tries now, and says why it fails";
-        if (now - (LastSuccess ?? Created) is var age && age > OverdueAfter)
+        var remedy = $"Run redisinfra backup {(isTest ? "verify" : "run")}: it tries now, and says why it fails.";
+        var age = now - (LastSuccess ?? Created);
+        if (age > OverdueAfter)
         {
-            return new(
-                "RI7010", Name, $"it should succeed every {Amounts.About(OverdueAfter / 2)}",
-                $"it hasn't for {Amounts.About(age)}", fix);
+            return BackupErrors.ScheduleFailing.At(
+                Name,
+                $"No Job has succeeded for {Amounts.About(age)}, although one runs every "
+                + $"{Amounts.About(OverdueAfter / 2)}.",
+                remedy: remedy);
         }
 
-        return LastFailure > (LastSuccess ?? DateTimeOffset.MinValue)
-            ? new(
-                "RI7011", Name, $"it ran {Amounts.About(now - LastFailure.Value)} ago", "it has failed", fix,
-                isTest ? Severity.Error : Severity.Warning)
-            : null;
+        if (LastFailure is not { } failedAt || failedAt <= LastSuccess)
+            return null;
+        var failure = BackupErrors.ScheduleFailing.At(
+            Name, $"The last Job failed {Amounts.About(now - failedAt)} ago.", remedy: remedy);
+        return failure with { Severity = isTest ? Severity.Error : Severity.Warning };
     }
 }

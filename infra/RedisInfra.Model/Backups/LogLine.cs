@@ -1,3 +1,5 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Model.Backups;
 
 /// <summary>A line of the agent's log in a Job.</summary>
@@ -13,6 +15,9 @@ public sealed record LogLine(string Decision, string Reason)
 
     /// <summary>The decision of a Job that waits for a tunnel: see <see cref="BackupTransfer"/>.</summary>
     public const string Listen = "listen";
+
+    /// <summary>The findings with which the agent has failed. <see cref="Reason"/> has them as text.</summary>
+    public IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
 
     /// <summary>Whether the Job ends with it.</summary>
     public bool IsLast => Decision is Done or Fail or Unreachable;

@@ -28,7 +28,7 @@ public sealed class RestorePlanner(BackupSettings settings)
         var newest = whole.Where(one => one.Manifest is not null).DistinctBy(one => one.Manifest!.Deployment).ToList();
         var backup = whole.Find(one => isLatest || one.Id == Request.Backup);
         var usable = whole.Where(known => known.Manifest is not null).Select(known => known.Id).ToList();
-        var newestIds = usable.Count == 0 ? "" : $". The newest usable backups are {Amounts.List(usable)}";
+        var newestIds = usable.Count == 0 ? "" : $" The newest usable backups are {Amounts.List(usable)}.";
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
             throw new DiagnosticException(refusal with { Fix = refusal.Fix + newestIds });
         var why = backup switch
@@ -42,9 +42,11 @@ public sealed class RestorePlanner(BackupSettings settings)
             { IsUnreadable: true } => $"the test result of {backup.Id} is damaged or forged",
             _ => null,
         };
-        return why is null ? backup! : throw new DiagnosticException(new Diagnostic(
-            "RI7016", settings.Place, $"backup {Request.Backup} should be restored", why,
-            usable.Count == 0 ? "Check the bucket and the folder" : $"Set the id of a backup{newestIds}"));
+        if (why is null)
+            return backup!;
+        throw new DiagnosticException(BackupErrors.NoUsableBackup.At(
+            settings.Place, $"Backup {Request.Backup} can't be restored: {why}.",
+            remedy: usable.Count == 0 ? "Check the bucket and the folder." : $"Set the id of a backup.{newestIds}"));
     }
 
     /// <summary>Plans the restore of a backup from its manifest.</summary>
@@ -100,26 +102,30 @@ public sealed class RestorePlanner(BackupSettings settings)
     /// <param name="expiresFields">Whether the deployment's servers know HPEXPIREAT.</param>
     public IEnumerable<Diagnostic> Check(IReadOnlyList<BackupFile> files, bool expiresFields)
     {
-        if (files.SelectMany(file => file.Databases).DefaultIfEmpty().Max() is var last && last >= Request.Databases)
+        var last = files.SelectMany(file => file.Databases).DefaultIfEmpty().Max();
+        if (last >= Request.Databases)
         {
-            yield return new(
-                "RI7018", settings.Deployment, $"the files have keys in database {last}",
-                $"it has only {Amounts.Count(Request.Databases, "database")}",
-                $"Restore into a standalone or a Sentinel set with at least {last + 1} databases");
+            yield return BackupErrors.KeysDoNotFit.At(
+                settings.Deployment,
+                $"The files have keys in database {last}, and the deployment has only "
+                + $"{Amounts.Count(Request.Databases, "database")}.",
+                remedy: $"Restore into a standalone or a Sentinel set with at least {last + 1} databases.");
         }
 
         if (files.Sum(file => file.ExpiringHashes) > 0 && !expiresFields)
         {
-            yield return new(
-                "RI7019", settings.Deployment, "the files have hashes with fields that expire",
-                $"{settings.Image} can't expire fields", "Restore into Redis 7.4, Valkey 9, or a newer version");
+            yield return BackupErrors.KeysDoNotFit.At(
+                settings.Deployment, $"The files have hash fields that expire, which {settings.Image} doesn't support.",
+                remedy: "Restore into Redis 7.4, Valkey 9, or a newer version.");
         }
     }
 
     /// <summary>Why the declared servers can't hold what the manifest says; null if they can.</summary>
-    public Diagnostic? CheckRoom(IReadOnlyList<BackupFile> files) =>
-        files.Sum(file => file.DataMemory) is var needed && Room > 0 && needed > Room
-            ? TooLittleMemory(settings.Deployment, needed, Room) : null;
+    public Diagnostic? CheckRoom(IReadOnlyList<BackupFile> files)
+    {
+        var needed = files.Sum(file => file.DataMemory);
+        return Room > 0 && needed > Room ? TooLittleMemory(settings.Deployment, needed, Room) : null;
+    }
 
     /// <summary>Why a master can't get its keys; null if it can. A server that evicts would drop them silently.
     /// </summary>
@@ -138,15 +144,18 @@ public sealed class RestorePlanner(BackupSettings settings)
     /// <summary>The finding for a master at which a restore has begun, and hasn't finished.</summary>
     /// <param name="where">The master.</param>
     /// <param name="restore">Its note of the restore.</param>
-    public static Diagnostic Unfinished(string where, string restore) => new(
-        "RI7033", where, $"it should have all keys of {restore}", "that restore hasn't finished, so no backup is taken",
-        "Run up with the same restore: it continues. To cancel it, and to back up the keys that are there, send "
-        + "FUNCTION DELETE redisinfra_restore to each master");
+    public static Diagnostic Unfinished(string where, string restore) => BackupErrors.RestoreUnfinished.At(
+        where, $"The restore of {restore} hasn't finished, so keys may be missing, and no backup is taken.",
+        remedy: "Running up with the same restore continues it. To cancel it, and to back up the keys that are there, "
+            + "send FUNCTION DELETE redisinfra_restore to each master.");
 
-    /// <summary>What to do about servers that have keys before a restore. A kept PVC may have brought them.</summary>
-    public static string AdviceForExistingKeys =>
-        "No key was written. To go on with the keys that the servers have, remove restore. To get the keys of the "
-        + $"backup, restore it into a new deployment. {DestructiveAdvice.EmptyServer("these servers", Evidence.None)}";
+    /// <summary>The refusal of servers that have keys before a restore. A kept PVC may have brought them.</summary>
+    /// <param name="where">The restore or its deployment.</param>
+    /// <param name="keys">Who has how many keys, as a clause.</param>
+    public static Diagnostic ExistingKeys(string where, string keys) => BackupErrors.ServersHaveKeys.At(
+        where, $"The servers aren't empty: {keys}.",
+        remedy: $"{BackupErrors.ServersHaveKeys.Remedy} "
+            + $"{DestructiveAdvice.EmptyServer("these servers", Evidence.None)}.");
 
     /// <summary>The warning for a restore that is removed before its Job has succeeded; null if it wrote nothing.
     /// </summary>
@@ -157,25 +166,28 @@ public sealed class RestorePlanner(BackupSettings settings)
     public static Diagnostic? Removed(
         string where, RestorePlan plan, IReadOnlyList<string> partlyRestored, bool haveAllAnswered)
     {
-        var what = $"the restore of {plan.Summary} is removed";
+        var removed = $"The restore of {plan.Summary} is removed";
         if (partlyRestored.Count > 0)
         {
-            return new(
-                "RI7032", where, what, $"{Amounts.List(partlyRestored)} may have only some of its keys",
+            return Warning(
+                $"{removed}, and {Amounts.List(partlyRestored)} may have only some of its keys.",
                 "To get all keys, restore the backup into a new deployment. No backup is taken of these servers until "
-                + "you send FUNCTION DELETE redisinfra_restore to each master, which keeps their keys",
-                Severity.Warning);
+                + "you send FUNCTION DELETE redisinfra_restore to each master, which keeps their keys.");
         }
 
-        return haveAllAnswered ? null : new(
-            "RI7032", where, what, "it isn't known whether it wrote any keys, because not all servers answer",
-            "When the servers run, use redisinfra status: it reports each master that has only a part of a restore",
-            Severity.Warning);
+        if (haveAllAnswered)
+            return null;
+        return Warning(
+            $"{removed}, and it isn't known whether it wrote any keys, because not all servers answer.",
+            "When the servers run, use redisinfra status: it reports each master that has only a part of a restore.");
+
+        Diagnostic Warning(string text, string remedy) =>
+            BackupErrors.RestoreUnfinished.At(where, text, remedy: remedy) with { Severity = Severity.Warning };
     }
 
-    private static Diagnostic TooLittleMemory(string where, long needed, long room) => new(
-        "RI7020", where, $"its keys need {Amounts.Bytes(needed)} of memory",
-        $"maxmemory leaves room for {Amounts.Bytes(room)}", "Give the servers more memory, or declare more shards");
+    private static Diagnostic TooLittleMemory(string where, long needed, long room) => BackupErrors.KeysDoNotFit.At(
+        where, $"The keys need {Amounts.Bytes(needed)} of memory, and maxmemory leaves room for {Amounts.Bytes(room)}.",
+        remedy: "Give the servers more memory, or declare more shards.");
 
     private static TimeSpan Time(long keys, long bytes) =>
         TimeSpan.FromSeconds(Math.Ceiling(10 + (keys / KeysPerSecond) + (bytes / BytesPerSecond)));

@@ -48,16 +48,11 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     /// <param name="place">Its folder in messages.</param>
     public Diagnostic? SignatureRefusal(string place) => SignatureFault switch
     {
-        SignatureFault.Missing => new(
-            "RI7008", place, "an encryption key is declared",
-            $"backup {Id} isn't signed, so anybody who can write to the target may have made it",
-            "Name a signed backup, or take a new one. For backups from before the key, see "
-            + "docs/how-to/backups.md#turn-encryption-on-later"),
-        SignatureFault.Wrong => new(
-            "RI7003", place, $"backup {Id} is signed",
-            "its signature doesn't match: the key is another one, or somebody has changed the manifest",
-            "Use the key of these backups, or another folder for a new key. If the key is right, name another backup, "
-            + "and find out who can write to the target"),
+        SignatureFault.Missing => BackupErrors.NotSigned.At(
+            place, $"Backup {Id} isn't signed, although an encryption key is declared."),
+        SignatureFault.Wrong => BackupErrors.WrongKey.At(
+            place, $"The signature of backup {Id} doesn't match.",
+            cause: "It was signed with another key, or somebody has changed its manifest."),
         _ => null,
     };
 

@@ -36,7 +36,7 @@ public sealed record Consent(string Allowed, string Change)
 
     /// <summary>Whether the user accepts that restarts lose the keys which no volume and no replica has.</summary>
     public bool AllowsEmptyRestart =>
-        Words(Allowed).Intersect([Always, CodeFor(DataRules.EmptyRestartCode)]).Any();
+        Words(Allowed).Intersect([Always, CodeFor(DataErrors.RestartLosesKeys.Code)]).Any();
 
     /// <summary>The refusal of a risk; null if it is allowed.</summary>
     public Diagnostic? Refusal(Risk risk)
@@ -53,7 +53,7 @@ public sealed record Consent(string Allowed, string Change)
             _ => Offer(DestructiveAdvice.AllowRisk(risk.Loss, code)),
         };
 
-        Diagnostic Offer(string advice) => finding with { Fix = $"{finding.Fix}. {advice}" };
+        Diagnostic Offer(string advice) => finding with { Fix = $"{finding.Fix} {advice}." };
     }
 
     private string CodeFor(string findingCode) => Prefix + Hash([Change, findingCode]);

@@ -11,9 +11,6 @@ namespace RedisInfra.Model.Changes;
 /// </summary>
 public static class DataRules
 {
-    /// <summary>The code of the finding that servers with keys would start empty.</summary>
-    internal const string EmptyRestartCode = "RI4801";
-
     /// <summary>The reasons to refuse the restart of these servers.</summary>
     /// <param name="subject">The deployment in messages.</param>
     /// <param name="declared">Their new configuration.</param>
@@ -107,22 +104,22 @@ public static class DataRules
             return null;
         var amount = pods.All(pod => pod.Server is Redis { IsLoading: false })
             ? Keys([.. pods.Select(pod => (Redis)pod.Server)]) : "all data";
-        var what = $"{Names(pods)} must restart";
+        var text = $"{Names(pods)} must restart, and {amount} would be lost.";
         if (declared.HasReplicas)
+            return new(RiskKind.Outage, DataErrors.RestartBeforeReplicas.At(subject, text));
+
+        var cause = "The server fails to save its keys, or is unreachable.";
+        var remedy = "Make sure that the server is reachable, and that its volume has room.";
+        var isEphemeral = pods.Any(pod => pod.IsEphemeral);
+        if (isEphemeral || !declared.IsOnVolume)
         {
-            return new(RiskKind.Outage, new(
-                "RI4802", subject, what, $"{amount} would be lost: the new replicas only copy them afterwards",
-                "Add the replicas in an up of their own first"));
+            cause = isEphemeral
+                ? "Neither a volume nor a replica has these keys."
+                : "Without persistence, no restart keeps keys.";
+            remedy = "Roll back the change, or add replicas first.";
         }
 
-        var (why, fix) = pods.Any(pod => pod.IsEphemeral)
-            ? ("neither a volume nor a replica has them", "Roll back the change, or add replicas first")
-            : !declared.IsOnVolume
-            ? ("without persistence, no restart keeps them", "Roll back the change, or add replicas first")
-            : ("the server fails to save them, or doesn't answer",
-                "Make sure that it answers, and that its volume has room");
-        return new(RiskKind.Loss, new(
-            EmptyRestartCode, subject, what, $"{amount} would be lost, because {why}", fix))
+        return new(RiskKind.Loss, DataErrors.RestartLosesKeys.At(subject, text, cause, remedy))
         {
             Loss = $"{amount} on {Names(pods)}",
         };
@@ -139,12 +136,12 @@ public static class DataRules
         var room = MemoryBudget.Loadable(declared.Limit);
         if (servers.Find(one => declared.Limit < one.Server.Limit && one.Bytes > room) is { } largest)
         {
-            return new(RiskKind.Outage, new(
-                "RI4803", subject, Uses(largest),
-                $"a server with {Amounts.Bytes(declared.Limit)} of memory can only load {Amounts.Bytes(room)}: it "
-                + "would be killed at every start",
-                "Keep the memory, or store less data first. A cache can evict keys: lower maxMemoryPercent in an up "
-                + "of its own"));
+            return new(RiskKind.Outage, DataErrors.TooLittleMemory.At(
+                subject, Uses(largest),
+                cause: $"A server with {Amounts.Bytes(declared.Limit)} of memory can only load {Amounts.Bytes(room)}, "
+                    + "so it would be killed at every start.",
+                remedy: "Keep the memory, or store less data first. A cache can evict keys: lower maxMemoryPercent in "
+                    + "an up of its own."));
         }
 
         // A server that is full already may restart with the same room.
@@ -154,15 +151,19 @@ public static class DataRules
                 || declared.MaxMemory - backlog < one.Holds.MaxMemory - one.Holds.Backlog)).ToList();
         if (full.Count == 0)
             return null;
-        var why = $"the new maxmemory is {Amounts.Bytes(declared.MaxMemory)}"
+        var limit = $"The new maxmemory is {Amounts.Bytes(declared.MaxMemory)}"
             + (backlog == 0 ? "" : $", with {Amounts.Bytes(backlog)} for the replication backlog");
-        const string Fix = "Declare more memory or a higher maxMemoryPercent, or store less data first";
-        if (full.Any(one => Evictable(one) < Excess(one)))
-            return new(RiskKind.Outage, new("RI4804", subject, Uses(full[0]), $"{why}: it would refuse writes", Fix));
+        const string Remedy = "Declare more memory or a higher maxMemoryPercent, or store less data first.";
+        if (full.Any(server => Evictable(server) < Excess(server)))
+        {
+            return new(RiskKind.Outage, DataErrors.TooLittleMemory.At(
+                subject, Uses(full[0]), $"{limit}, so it would refuse writes.", Remedy));
+        }
+
         var counted = full.Any(one => one.Data.IsMaster) ? full.Where(one => one.Data.IsMaster) : full;
         var evicted = $"about {Amounts.Count(counted.Sum(Excess), "key")}";
-        return new(RiskKind.Loss, new(
-            "RI4805", subject, Uses(full[0]), $"{why}: {declared.Policy} would evict {evicted}", Fix))
+        return new(RiskKind.Loss, DataErrors.KeysEvicted.At(
+            subject, Uses(full[0]), $"{limit}, so {declared.Policy} would evict {evicted}.", Remedy))
         {
             Loss = evicted,
         };
@@ -175,55 +176,64 @@ public static class DataRules
             : one.Holds.Keys;
 
         static string Uses(Answer one) => one.Bytes > one.Holds.Bytes
-            ? $"each remaining shard would hold about {Amounts.Bytes(one.Bytes)}"
-            : $"{one.Server.Pod.Name} holds {Amounts.Count(one.Holds.Keys, "key")} in {Amounts.Bytes(one.Bytes)}";
+            ? $"Each remaining shard would hold about {Amounts.Bytes(one.Bytes)}."
+            : $"{one.Server.Pod.Name} holds {Amounts.Count(one.Holds.Keys, "key")} in {Amounts.Bytes(one.Bytes)}.";
     }
 
     /// <summary>Other changes leave the files as they are, so they may repair a server that doesn't answer.</summary>
     private static Risk? Unmeasured(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
     {
         string[] names = [.. Unasked(loading.Where(one => declared.MaxMemory < one.MaxMemory)).Select(one => one.Name)];
-        return names.Length == 0 || !declared.Evicts ? null : new(RiskKind.Loss, new(
-            "RI4806", subject, $"maxmemory is lowered to {Amounts.Bytes(declared.MaxMemory)}",
-            $"the data of {Amounts.List(names)} can't be measured, so {declared.Policy} may evict keys",
-            "Keep the memory until all servers answer"))
+        return names.Length == 0 || !declared.Evicts ? null : new(RiskKind.Loss, DataErrors.UnmeasuredEviction.At(
+            subject, $"The new maxmemory is only {Amounts.Bytes(declared.MaxMemory)}.",
+            cause: $"The data of {Amounts.List(names)} can't be measured, so {declared.Policy} may evict keys."))
         {
             Loss = $"all keys on {Amounts.List(names)} that don't fit",
         };
     }
 
     /// <summary>A replica that can't read its files copies the data again, so only masters count.</summary>
-    private static Risk? Format(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) =>
-        declared.Version is { } version && Answered(loading).FirstOrDefault(
-            one => one is { Data.IsMaster: true, Holds.Version: { } writer } && !version.CanRead(writer)) is { } found
-            ? new(RiskKind.Outage, new(
-                "RI4807", subject,
-                $"{found.Server.Pod.Name} runs {found.Holds.Version}, with {Amounts.Count(found.Holds.Keys, "key")}",
-                $"the new image has {version}, which can neither read its files nor be its replica (RDB format "
-                + $"{found.Holds.Version!.Format})",
-                $"Keep {found.Holds.Version}, or use a newer version of it. For {version}, declare another "
-                + "deployment, stop the writers, and restore a backup of this one into it, with restore.serverImage "
-                + "set to the current image"))
-            : null;
+    private static Risk? Format(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
+    {
+        if (declared.Version is not { } next)
+            return null;
+        var master = Answered(loading).FirstOrDefault(
+            answer => answer is { Data.IsMaster: true, Holds.Version: { } writer } && !next.CanRead(writer));
+        if (master is null)
+            return null;
 
-    private static Risk? Databases(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) =>
-        Answered(loading).MaxBy(one => one.Holds.LastDatabase) is { } found
-        && found.Holds.LastDatabase >= declared.Databases
-            ? new(RiskKind.Outage, new(
-                "RI4808", subject, $"{found.Server.Pod.Name} has keys in database {found.Holds.LastDatabase}",
-                $"it would only have {Amounts.Count(declared.Databases, "database")}, and wouldn't start",
-                $"Set databases to at least {found.Holds.LastDatabase + 1}"))
-            : null;
+        var current = master.Holds.Version!;
+        return new(RiskKind.Outage, DataErrors.UnreadableFormat.At(
+            subject, $"{master.Server.Pod.Name} runs {current}, with {Amounts.Count(master.Holds.Keys, "key")}.",
+            cause: $"The new image has {next}, which can neither read its files nor be its replica (RDB format "
+                + $"{current.Format}).",
+            remedy: $"Keep {current}, or use a newer version of it. For {next}, declare another deployment, stop the "
+                + "writers, and restore a backup of this one into it, with restore.serverImage set to the current "
+                + "image."));
+    }
+
+    private static Risk? Databases(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
+    {
+        var found = Answered(loading).MaxBy(answer => answer.Holds.LastDatabase);
+        if (found is null || found.Holds.LastDatabase < declared.Databases)
+            return null;
+        return new(RiskKind.Outage, DataErrors.TooFewDatabases.At(
+            subject, $"{found.Server.Pod.Name} has keys in database {found.Holds.LastDatabase}.",
+            cause: $"The server would only have {Amounts.Count(declared.Databases, "database")}, and wouldn't start.",
+            remedy: $"Set databases to at least {found.Holds.LastDatabase + 1}."));
+    }
 
     /// <summary>Whether files need a module can't be seen from outside: some write into them without any key.</summary>
-    private static Risk? Modules(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) =>
-        declared.Modules is { } kept
-        && Answered(loading).SelectMany(one => one.Holds.Modules).Except(kept).Order().ToList() is [_, ..] missing
-            ? new(RiskKind.Doubt, new(
-                "RI4809", subject, $"the servers have the modules {string.Join(", ", missing)}",
-                "the new ones don't, and a server doesn't start if its files have data of a missing module",
-                "Keep the modules, or use an image that has them"))
-            : null;
+    private static Risk? Modules(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
+    {
+        if (declared.Modules is not { } kept)
+            return null;
+        var missing = Answered(loading).SelectMany(answer => answer.Holds.Modules).Except(kept).Order().ToList();
+        if (missing.Count == 0)
+            return null;
+        return new(RiskKind.Doubt, DataErrors.ModuleMissing.At(
+            subject, $"The servers have the modules {string.Join(", ", missing)}, which the new servers would lack."));
+    }
 
     /// <summary>Kubernetes evicts a pod whose folder is too large, and all copies are of about the same size.</summary>
     private static Risk? Folder(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) => (
@@ -232,11 +242,10 @@ public static class DataRules
         where declared.Folder < server.Folder || (declared.Persists && redis is { IsSaved: false })
         let needed = MemoryBudget.Files(redis?.Holdings.Bytes ?? server.Limit, declared.Persists)
         where needed > declared.Folder
-        select new Risk(RiskKind.Doubt, new(
-            "RI4815", subject, $"the files of {server.Pod.Name} can take up to {Amounts.Bytes(needed)}",
-            $"sizeLimit is {Amounts.Bytes(declared.Folder!.Value)}: above it, Kubernetes evicts all pods, and all "
-            + "keys are lost",
-            "Declare a larger sizeLimit"))
+        select new Risk(RiskKind.Doubt, DataErrors.SizeLimitTooLow.At(
+            subject,
+            $"The files of {server.Pod.Name} can take up to {Amounts.Bytes(needed)}, and sizeLimit is "
+            + $"{Amounts.Bytes(declared.Folder!.Value)}."))
         {
             Loss = "all keys",
         }).FirstOrDefault();
@@ -249,11 +258,9 @@ public static class DataRules
         let room = declared.HasReplicas ? MemoryBudget.Loadable(declared.Limit) : declared.MaxMemory
         where (declared.MaxMemory < one.Holds.MaxMemory && one.Holds.PeakBytes > room)
             || (one.Holds.Version is { } writer && declared.Version?.CanRead(writer) is false)
-        select new Risk(RiskKind.Doubt, new(
-            "RI4817", subject,
-            $"{one.Server.Pod.Name} would load an old snapshot of up to {Amounts.Bytes(one.Holds.PeakBytes)}",
-            "that may not fit its new memory or version",
-            DestructiveAdvice.DeleteSnapshot(one.Server.Pod.Name)))).FirstOrDefault();
+        select new Risk(RiskKind.Doubt, DataErrors.OldSnapshot.At(
+            subject, $"{one.Server.Pod.Name} would load an old snapshot of up to {Amounts.Bytes(one.Holds.PeakBytes)}.",
+            remedy: $"{DestructiveAdvice.DeleteSnapshot(one.Server.Pod.Name)}."))).FirstOrDefault();
 
     private static string Keys(Redis[] servers)
     {

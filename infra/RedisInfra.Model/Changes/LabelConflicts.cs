@@ -25,12 +25,11 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
         var lookalikes = foreign.Where(HasLabelsOfOurPods).ToList();
         if (lookalikes.Count > 0)
         {
-            yield return new(
-                "RI4720", subject, "it finds its pods by their labels",
-                $"RedisInfra didn't create {Names(lookalikes)}, whose pods have the same labels. Clients would reach "
-                + "both installations",
-                "Nothing was changed. Give a new deployment another name or namespace. If the deployment already runs, "
-                + "give the other installation another name");
+            yield return KubernetesErrors.LabelConflict.At(
+                subject, $"RedisInfra didn't create {Names(lookalikes)}, whose pods have the deployment's labels.",
+                cause: "Clients would reach both installations.",
+                remedy: "Nothing was changed. Give a new deployment another name or namespace. If the deployment "
+                    + "already runs, give the other installation another name.");
         }
 
         // What already selects a running deployment is no reason to refuse a change of that deployment.
@@ -39,11 +38,11 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
             .Where(item => WouldSelectOurPods(item) && !deployed.Any(labels => Selects(item, labels))).ToList();
         if (selecting.Count > 0)
         {
-            yield return new(
-                "RI4721", subject, $"the selector of {Names(selecting)} would match its pods",
-                "they belong to different installations. Clients of the other installation could reach empty servers",
-                "Nothing was changed. Give the deployment another name, or other pod.labels. If a Service is meant to "
-                + $"lead to this deployment, add {ManagedBy}={Manager} to its selector");
+            yield return KubernetesErrors.LabelConflict.At(
+                subject, $"The selector of {Names(selecting)} would match the deployment's pods.",
+                cause: "Clients of the other installation could reach empty servers.",
+                remedy: "Nothing was changed. Give the deployment another name, or other pod.labels. If a Service is "
+                    + $"meant to lead to this deployment, add {ManagedBy}={Manager} to its selector.");
         }
     }
 

@@ -25,6 +25,7 @@ public sealed record Diagnostic(
     /// <summary>Whether the finding was created by <paramref name="descriptor"/>.</summary>
     public bool Is(DiagnosticDescriptor descriptor) => Code == descriptor.Code;
 
+    [System.Text.Json.Serialization.JsonInclude]
     internal bool IsPlain { get; init; }
 
     private string Sentences => new[] { Why, Fix }.Where(part => part.Length > 0).Aggregate(What, Append);

@@ -13,10 +13,11 @@ public class DiagnosticException : Exception
     /// <summary>The findings, in the order of their places.</summary>
     public IReadOnlyList<Diagnostic> Diagnostics { get; }
 
-    /// <summary>An exception of the same kind, whose findings have other advice.</summary>
-    public DiagnosticException WithFix(string fix)
+    /// <summary>An exception of the same kind, in which the findings of one descriptor have another remedy.</summary>
+    public DiagnosticException WithRemedy(DiagnosticDescriptor descriptor, string remedy)
     {
-        var findings = Diagnostics.Select(finding => finding with { Fix = fix }).ToList();
+        var findings = Diagnostics.Select(finding => finding.Is(descriptor) ? finding with { Fix = remedy } : finding)
+            .ToList();
         return this is UnreachableException ? new UnreachableException(findings) : new DiagnosticException(findings);
     }
 }

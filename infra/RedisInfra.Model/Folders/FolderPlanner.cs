@@ -97,11 +97,11 @@ public static class FolderPlanner
         return [.. survey.Members.Intersect(formerMembers).Except(found.Select(folder => folder.Member))];
     }
 
-    private static Diagnostic MissingShards(string subject, string members, string code) => new(
-        "RI4836", subject, "the other members would continue with the data on their volumes",
-        $"the data folders of {members} are missing or empty, and no replica has their keys",
-        "No server was started. Check that these volumes or folders are in their place. "
-        + DestructiveAdvice.AllowLoss($"the keys that {members} had", code));
+    private static Diagnostic MissingShards(string subject, string members, string code) =>
+        StorageErrors.FolderMissing.At(
+            subject, $"The data folders of {members} are missing or empty, and no replica has their keys.",
+            remedy: "No server was started. Check that these volumes or folders are in their place. "
+                + $"{DestructiveAdvice.AllowLoss($"the keys that {members} had", code)}.");
 
     /// <summary>Folders with the same origin and the same kind of misfit get one message and one decision.</summary>
     private static List<MisfitGroup> GroupMisfits(
@@ -145,30 +145,27 @@ public static class FolderPlanner
         return new(kind, $"the old files of {group.Members} are adopted, although {group.Misfit.Reason}");
     }
 
-    private static Diagnostic InUse(string subject, MisfitGroup group) => new(
-        "RI4834", subject, group.Subject, $"{group.Misfit.Reason}, and a server is using the folder right now",
-        "No server was started on it. Give this deployment another name, or other storage");
+    private static Diagnostic InUse(string subject, MisfitGroup group) => StorageErrors.FolderInUse.At(
+        subject, group.Text, cause: "A server is using the folder right now.");
 
     private static Diagnostic Undecided(string subject, MisfitGroup group, DeclaredServers declared)
     {
-        var (code, remedy) = group.Misfit.Kind switch
+        var remedy = group.Misfit.Kind switch
         {
-            MisfitKind.OtherOwner when group.Folders[0].Record!.Owner == group.Owner => (
-                "RI4830", "If the folders or volumes of members were swapped, move each back to its own member"),
-            MisfitKind.OtherOwner => (
-                "RI4830", "If that deployment still exists, give this one another name, or other storage"),
-            MisfitKind.OtherInstallation => (
-                "RI4831", "The old data doesn't belong together with the data of the other members"),
-            MisfitKind.NoRecord => (
-                "RI4832", "If another server may still use the files, give this deployment other storage"),
-            _ => ("RI4833", "Declare the image, the memory and the databases that the data was written with"),
+            MisfitKind.OtherOwner when group.Folders[0].Record!.Owner == group.Owner =>
+                "If the folders or volumes of members were swapped, move each back to its own member.",
+            MisfitKind.OtherOwner => "If that deployment still exists, give this one another name, or other storage.",
+            MisfitKind.OtherInstallation => "The old data doesn't belong together with the data of the other members.",
+            MisfitKind.NoRecord => "If another server may still use the files, give this deployment other storage.",
+            _ => "Declare the image, the memory and the databases that the data was written with.",
         };
+        var needsMore = group.Misfit.Kind is MisfitKind.AboveMaxMemory or MisfitKind.Unloadable;
+        var error = needsMore ? StorageErrors.FolderNeedsMore : StorageErrors.ForeignFolder;
         // Replicas would count the same keys again.
         var data = group.Keys is { } keys && !declared.HasReplicas ? Amounts.Count(keys, "key") : "data";
         var choice = DestructiveAdvice.AdoptOrDiscard(
             $"their {data}", group.CodeFor(FolderAction.Adopt), group.CodeFor(FolderAction.Discard));
-        var fix = $"No server was started on it. {remedy}. {choice}";
-        return new(code, subject, group.Subject, group.Misfit.Reason, fix);
+        return error.At(subject, group.Text, remedy: $"No server was started on that folder. {remedy} {choice}.");
     }
 
     /// <param name="Owner">The deployment that would use the folders.</param>
@@ -187,9 +184,11 @@ public static class FolderPlanner
             ? Folders.Sum(folder => folder.Record!.Needs!.Keys)
             : null;
 
-        public string Subject => Folders.Count == 1
-            ? $"{Members} would start on the existing folder {Folders[0].Path}"
-            : $"{Members} would start on existing folders, such as {Folders[0].Path} of {Folders[0].Member}";
+        public string Text => $"{Members} would start on {Paths}: {Misfit.Reason}.";
+
+        private string Paths => Folders.Count == 1
+            ? $"the existing folder {Folders[0].Path}"
+            : $"existing folders, such as {Folders[0].Path} of {Folders[0].Member}";
 
         /// <summary>The code is only valid for these folders as they are now, and for this deployment.</summary>
         public string CodeFor(FolderAction action)

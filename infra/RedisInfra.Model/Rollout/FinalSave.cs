@@ -22,13 +22,10 @@ public static class FinalSave
     }
 
     /// <summary>The warning for a pod for which <see cref="MayBeTooSlow"/> is true.</summary>
-    public static Diagnostic Warning(PodData pod) => new(
-        "RI4672", pod.Name,
-        $"saving a snapshot may take {Estimate((ServerData.Redis)pod.Server).TotalSeconds:0} s",
-        $"the server is killed {pod.GracePeriod.TotalSeconds:0} s after it is told to stop, which leaves little margin",
-        "This restart loses nothing, because up waits for an AOF or a replica first. A node drain doesn't wait: raise "
-        + "pod.gracePeriod, or switch on persistence.appendOnly",
-        Severity.Warning);
+    public static Diagnostic Warning(PodData pod) => RolloutErrors.SlowFinalSave.At(
+        pod.Name,
+        $"Saving a snapshot may take {Estimate((ServerData.Redis)pod.Server).TotalSeconds:0} s, and the server is "
+        + $"killed {pod.GracePeriod.TotalSeconds:0} s after it is told to stop, which leaves little margin.");
 
     private static TimeSpan Estimate(ServerData.Redis server) => TimeSpan.FromSeconds(
         Math.Max(server.LastSaveDuration.TotalSeconds, server.Holdings.Bytes / BytesPerSecond));

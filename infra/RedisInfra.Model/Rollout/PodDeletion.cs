@@ -9,6 +9,8 @@ namespace RedisInfra.Model.Rollout;
 /// </summary>
 public static class PodDeletion
 {
+    private const string NotDeleted = "The pod has to restart for a change, but it wasn't deleted.";
+
     /// <summary>Whether the pod may be deleted. More other pods never turn a yes into a no.</summary>
     /// <param name="declared">What its workload declares. With <see cref="Durability.None"/>, every restart loses data,
     /// which needs consent. Even then, a server that runs but isn't ready keeps what it has.</param>
@@ -30,27 +32,30 @@ public static class PodDeletion
         };
 
     /// <summary>The reason why a pod stays for which <see cref="IsAllowed"/> is false.</summary>
-    public static Diagnostic Refusal(PodData pod) => new(
-        "RI4671", pod.Name, "it has to restart to take up a change",
-        pod.Server is Silent silent
-            ? $"it may have the last copy of some data, and its server doesn't say ({silent.Reason.TrimEnd('.')})"
-            : $"its data is only in {(pod.IsEphemeral ? "the pod" : "its memory")}, and no ready pod has a copy",
-        "It wasn't deleted. Run up again when its server answers and a master or replica has the same data: it "
-        + "continues. If this change also adds replicas, add them in an up of their own first. If a sidecar keeps "
-        + "the other pods from being ready, mend what it needs first. "
-        + DestructiveAdvice.DeletePod(pod.Name, Evidence.None));
+    public static Diagnostic Refusal(PodData pod)
+    {
+        var cause = pod.Server is Silent silent
+            ? $"It may have the last copy of some data, and its server doesn't say ({silent.Reason.TrimEnd('.')})."
+            : $"Its data is only in {(pod.IsEphemeral ? "the pod" : "its memory")}, and no ready pod has a copy.";
+        return RolloutErrors.LastCopy.At(
+            pod.Name, NotDeleted, cause,
+            remedy: "Run up again when its server answers and a master or replica has the same data: it continues. If "
+                + "this change also adds replicas, add them in an up of their own first. If a sidecar keeps the other "
+                + "pods from being ready, repair what it needs first. "
+                + $"{DestructiveAdvice.DeletePod(pod.Name, Evidence.None)}.");
+    }
 
     /// <summary>The reason why a pod stays whose server was empty when the change was checked.</summary>
-    public static Diagnostic ConsentRefusal(PodData pod) => new(
-        "RI4671", pod.Name, "the pod has to restart",
-        "it may have received keys since the data check, and neither a volume nor a replica would keep them",
-        "The pod wasn't deleted. Run up again: it says which keys would be lost, and asks for your consent");
+    public static Diagnostic ConsentRefusal(PodData pod) => RolloutErrors.LastCopy.At(
+        pod.Name, NotDeleted,
+        cause: "It may have received keys since the data check, and neither a volume nor a replica would keep them.",
+        remedy: "Run up again: it says which keys would be lost, and asks for your consent.");
 
     /// <summary>The reason why a pod stays that Kubernetes doesn't evict.</summary>
-    public static Diagnostic BudgetRefusal(PodData pod) => new(
-        "RI4671", pod.Name, "it has to restart to take up a change",
-        "its data needs a copy in another pod, and their PodDisruptionBudget allows no eviction now",
-        "It wasn't deleted. Run up again when all pods are ready and no node is being drained: it continues");
+    public static Diagnostic BudgetRefusal(PodData pod) => RolloutErrors.LastCopy.At(
+        pod.Name, NotDeleted,
+        cause: "Its data needs a copy in another pod, and their PodDisruptionBudget allows no eviction now.",
+        remedy: "Run up again when all pods are ready and no node is being drained: it continues.");
 
     private static bool IsDisposable(PodData pod) => pod.Server is Stopped || (pod.IsReady && pod.IsLossAllowed);
 

@@ -27,9 +27,9 @@ public sealed record VolumeFault(VolumeFaultKind Kind, string Claim, string? Vol
     public Diagnostic Refusal(string pod)
     {
         var keepVolume = Volume is null ? "" : $"Keep the volume with kubectl patch pv {Volume} -p '{RetainPatch}'. ";
-        return new(
-            "RI4625", pod, "the pod has to restart", $"{Description}, so the new pod wouldn't get its files back",
-            $"Leave the pod running, and don't drain its node. {keepVolume}Save the data and repair the PVC as "
-            + "docs/how-to/deleted-pvc.md describes, then run up again");
+        return StorageErrors.VolumeDeleted.At(
+            pod, $"The pod has to restart, and {Description}.",
+            remedy: $"Leave the pod running, and don't drain its node. {keepVolume}Save the data and repair the PVC as "
+                + "docs/how-to/deleted-pvc.md describes, then run up again.");
     }
 }

@@ -26,7 +26,7 @@ public sealed record ClientRules(
         if (!knowsPassword)
             changes.Add("they must use another password, unless password and sentinelPassword are the old ones");
         if (isTls && Request.Target.HasOwnAuthority)
-            changes.Add("they must trust a new certificate authority, unless you set tls.secret or tls.issuer");
+            changes.Add("they must trust a new CA, unless you set tls.secret or tls.issuer");
         var left = Directory.ServicesOf(Source)
             .Except(Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name));
         var sets = Directory.StatefulSetsOf(Source).ToList();
@@ -35,9 +35,8 @@ public sealed record ClientRules(
                 .. from alias in existing
                    let why = alias.Plan.Refusal ?? LeadsElsewhere(alias.Namespace, alias.Service!)
                    where why is not null
-                   select new Diagnostic(
-                       "RI8010", Request.Target.Name, $"the Service {alias} should be switched", why,
-                       "Remove it from aliases, or see docs/how-to/take-over.md#services"),
+                   select TakeoverErrors.ServiceNotSwitchable.At(
+                       Request.Target.Name, $"The Service {alias} can't be switched: {why}."),
             ],
             changes,
             [

@@ -60,17 +60,18 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
     }
 
     /// <summary>The refusal of a source that has <see cref="Installation.Problems"/>.</summary>
-    public static Diagnostic Unhealthy(TakeoverRequest request, IEnumerable<string> problems) => new(
-        "RI8001", request.Target.Name, $"all keys of {request.Source} should be found", string.Join("; ", problems),
-        "Repair it, or correct takeOver. Name the servers or their Sentinels, not a proxy");
+    public static Diagnostic Unhealthy(TakeoverRequest request, IEnumerable<string> problems) =>
+        TakeoverErrors.SourceUnusable.At(
+            request.Target.Name, $"Not all keys of {request.Source} can be found: {string.Join("; ", problems)}.",
+            remedy: "Repair the source, or correct takeOver. Name the servers or their Sentinels, not a proxy.");
 
     /// <summary>The refusal of a pause that would be too long.</summary>
-    public static Diagnostic TooBusy(TakeoverRequest request, TimeSpan round, IEnumerable<(string, long)> keys) => new(
-        "RI8008", request.Target.Name,
-        $"the last changes must be copied in {Amounts.Time(request.CopyTime)}, half of maxPause",
-        $"that would take {Amounts.Time(round)}. Changed keys and streams with busy groups are copied whole, and the "
-        + $"largest are: {Sizes(keys)}",
-        "Raise takeOver.maxPause, trim these keys, or run up closer to the servers");
+    public static Diagnostic TooBusy(TakeoverRequest request, TimeSpan round, IEnumerable<(string, long)> keys) =>
+        TakeoverErrors.SourceTooBusy.At(
+            request.Target.Name,
+            $"Copying the last changes would take {Amounts.Time(round)}, and may only take "
+            + $"{Amounts.Time(request.CopyTime)}, half of maxPause.",
+            cause: $"Changed keys and streams with busy groups are copied whole, and the largest are: {Sizes(keys)}.");
 
     private static string Sizes(IEnumerable<(string Name, long Bytes)> keys) => string.Join(
         ", ",
@@ -130,23 +131,24 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
             Version.TryParse(master.Info.Text("redis_version"), out var version) && version < new Version(6, 2))
             is { } old)
         {
-            yield return Refuse(
-                "RI8002", $"{old.Place} has {old.Program}", "a takeover needs Redis 6.2 or newer",
-                "Update it first, or restore its RDB file");
+            yield return TakeoverErrors.SourceUnusable.At(
+                Target.Name, $"{old.Place} has {old.Program}, and a takeover needs Redis 6.2 or newer.",
+                remedy: "Update the source first, or restore its RDB file: see docs/how-to/restore.md.");
         }
         else if (survey.Blocked.Except(survey.BlockedForSwitch).ToList() is [_, ..] blocked)
         {
-            yield return Refuse(
-                "RI8003", $"the source blocks {string.Join(", ", blocked)}", "its keys can't be read without that",
-                "Name a user that may run it, or restore an RDB file of the source");
+            yield return TakeoverErrors.SourceUnusable.At(
+                Target.Name, $"The source blocks {string.Join(", ", blocked)}, so its keys can't be read.",
+                remedy: "Name a user that may run these commands, or restore an RDB file of the source.");
         }
 
         if (survey.Fences.Any(fence => fence != own))
         {
-            yield return Refuse(
-                "RI8012", $"the source has min-replicas-to-write {WriteFence.Closed}",
-                "that is the fence of another takeover, whose target may have newer keys",
-                "Take over that target instead. If no takeover has switched the clients, set it back, usually to 0");
+            yield return TakeoverErrors.AlreadyFenced.At(
+                Target.Name,
+                $"The source has min-replicas-to-write {WriteFence.Closed}, which is the fence of another takeover.",
+                remedy: "Take over that target instead. If no takeover has switched the clients, revert the setting, "
+                    + "usually to 0.");
         }
     }
 
@@ -154,32 +156,35 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
     {
         if (Target.Memory > 0 && source.Bytes > Target.Memory * MostFull)
         {
-            yield return Refuse(
-                "RI8005", $"the keys take {Amounts.Bytes(source.Bytes)}",
-                $"they may only fill {MostFull * 100:0} % of its {Amounts.Bytes(Target.Memory)} of maxmemory",
-                "Give the servers more memory, or declare more shards");
+            yield return BackupErrors.KeysDoNotFit.At(
+                Target.Name,
+                $"The keys take {Amounts.Bytes(source.Bytes)}, and may only fill {MostFull * 100:0} % of the "
+                + $"deployment's {Amounts.Bytes(Target.Memory)} of maxmemory.",
+                remedy: "Give the servers more memory, or declare more shards.");
         }
 
         if (source.Databases.Where(number => number >= Target.Databases).ToList() is [_, ..] databases)
         {
-            yield return Refuse(
-                "RI8006", $"the source has keys in database {string.Join(", ", databases)}",
-                $"this deployment has {Amounts.Count(Target.Databases, "database")}",
-                "Use a single server or a Sentinel set with enough databases");
+            yield return BackupErrors.KeysDoNotFit.At(
+                Target.Name,
+                $"The source has keys in database {string.Join(", ", databases)}, and this deployment has "
+                + $"{Amounts.Count(Target.Databases, "database")}.",
+                remedy: "Use a single server or a Sentinel set with enough databases.");
         }
 
         if (!Target.ExpiresFields && source.Masters.Any(master => master.Info.ExpiringHashCount > 0))
         {
-            yield return Refuse(
-                "RI8007", "the source has hash fields that expire", "the declared version can't do that",
-                "Use Redis 7.4, Valkey 9, or a newer version");
+            yield return BackupErrors.KeysDoNotFit.At(
+                Target.Name, "The source has hash fields that expire, which the declared version doesn't support.",
+                remedy: "Use Redis 7.4, Valkey 9, or a newer version.");
         }
 
         if (!Target.HasModules && survey.ModuleTypes is [_, ..] types)
         {
-            yield return Refuse(
-                "RI8007", $"the source has keys of the type {string.Join(", ", types)}",
-                "this deployment loads no module", "Declare the modules of the source");
+            yield return BackupErrors.KeysDoNotFit.At(
+                Target.Name,
+                $"The source has keys of the type {string.Join(", ", types)}, and this deployment loads no module.",
+                remedy: "Declare the modules of the source.");
         }
     }
 
@@ -187,22 +192,16 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
     {
         if (!IsLive && !request.WritersStopped)
         {
-            yield return Refuse(
-                "RI8004", $"the source blocks {string.Join(", ", survey.BlockedForSwitch)}",
-                "without that, writes during the switch would be lost",
-                "Stop all writers, and set takeOver.writersStopped");
+            yield return TakeoverErrors.SourceCannotPause.At(
+                Target.Name, $"The source blocks {string.Join(", ", survey.BlockedForSwitch)}.");
         }
 
         if (IsLive && LastRound > request.CopyTime)
             yield return TooBusy(request, LastRound, survey.Busy);
         if (changes.Length > 0 && !request.AllowClientChanges)
         {
-            yield return Refuse(
-                "RI8009", "clients should go on unchanged", string.Join("; ", changes),
-                "Correct the declaration, or prepare the clients and set takeOver.allowClientChanges");
+            yield return TakeoverErrors.ClientsMustChange.At(
+                Target.Name, $"Clients would have to change: {string.Join("; ", changes)}.");
         }
     }
-
-    private Diagnostic Refuse(string code, string what, string why, string fix) =>
-        new(code, Target.Name, what, why, fix);
 }

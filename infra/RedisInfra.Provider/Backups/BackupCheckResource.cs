@@ -46,7 +46,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         {
             if (await objects.MissingAsync(inputs.Job, inputs.Needs, token) is [_, ..] missing)
                 throw new DiagnosticException(missing);
-            await RunAsync(inputs.Job, BackupLayout.CheckCommand, $"{Untouched}. Run up again");
+            await RunAsync(
+                inputs.Job, BackupLayout.CheckCommand, $"{Untouched}. Correct the cause, and run up again.");
         }
 
         if (change.Old?.Settings.Place is { } old && old != inputs.Settings.Place)
@@ -56,11 +57,11 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             var result = await RunAsync(
                 job, BackupLayout.RunCommand,
                 $"{Untouched}. A backup is needed because {why}. Run up again, or set backups.beforeChanges to false "
-                + "to go on without one");
+                + "to go on without one.");
             await log.InfoAsync(change.Urn, result);
         }
 
-        async Task<string> RunAsync(BackupJob job, string command, string fix)
+        async Task<string> RunAsync(BackupJob job, string command, string remedy)
         {
             try
             {
@@ -68,7 +69,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             }
             catch (DiagnosticException failure)
             {
-                throw failure.WithFix(fix);
+                throw failure.WithRemedy(BackupErrors.JobFailed, remedy);
             }
         }
     }

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Diagnostics;
@@ -16,13 +17,19 @@ internal static class JobNeeds
         foreach (var need in needs.Select(text => text.Split('/')))
         {
             var place = new ObjectText("v1", need[0], job.Namespace, need[1], "");
-            var why = await objects.GetAsync(place, token) is not { } found ? "it doesn't exist"
-                : need is [_, _, var key] && found.SecretTexts().All(entry => entry.Key != key || entry.Value == "")
-                    ? $"it has no entry \"{key}\"" : null;
-            if (why is not null)
-                missing.Add(new("RI7007", place.Words, $"{job.Name} needs it", why, "Create it, or correct its name"));
+            var found = await objects.GetAsync(place, token);
+            if (found is null)
+                missing.Add(Missing(place, $"{job.Name} needs this object, which doesn't exist."));
+            else if (need is [_, _, var key] && !HasEntry(found, key))
+                missing.Add(Missing(place, $"{job.Name} needs the entry \"{key}\", which is missing or empty."));
         }
 
         return [.. missing.Distinct()];
     }
+
+    private static bool HasEntry(JsonObject secret, string key) =>
+        secret.SecretTexts().Any(entry => entry.Key == key && entry.Value != "");
+
+    private static Diagnostic Missing(ObjectText place, string text) =>
+        KubernetesErrors.SettingDoesNotFit.At(place.Words, text, remedy: "Create it, or correct its name.");
 }

@@ -115,7 +115,8 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
         }
         catch (DiagnosticException failure)
         {
-            throw failure.WithFix("No key was written");
+            throw failure.WithRemedy(
+                BackupErrors.JobFailed, "No key was written. Correct the cause, and run up again.");
         }
     }
 
@@ -131,9 +132,7 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
         if (full.Count > 0)
         {
             var from = old is { HasBegun: true, IsFinished: false } ? $", perhaps from {old.Request}" : "";
-            throw new DiagnosticException(new Diagnostic(
-                "RI7030", change.Inputs.Id, "a restore needs servers without keys", Amounts.List(full) + from,
-                RestorePlanner.AdviceForExistingKeys));
+            throw new DiagnosticException(RestorePlanner.ExistingKeys(change.Inputs.Id, Amounts.List(full) + from));
         }
 
         await log.UncheckedAsync(change.Urn, Unchecked.Of("the keys", unreachable));
@@ -176,7 +175,8 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
     }
 
     private Task UncheckedAsync(Urn urn, string why) => log.UncheckedAsync(
-        urn, new Unchecked("the restore", why) { Fix = "up checks it again before it creates or restarts a server" });
+        urn,
+        new Unchecked("the restore", why) { Remedy = "It is checked again before up creates or restarts a server." });
 
     private sealed record ServerAnswers(
         List<(string Pod, ServerReport Report)> Reports, List<(string Pod, string Why)> Unreachable);

@@ -1,4 +1,3 @@
-using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
@@ -13,7 +12,6 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
     : Resource<Components.Restore, RestoreInputs>
 {
     private const long Mebibyte = 1 << 20;
-    private const string ServersHaveKeys = "RI7024";
 
     protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
         inputs.WatchAsync(environment, cancellationToken);
@@ -25,9 +23,9 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
         if (await inputs.RecordAsync(objects, token) is not { } record || record.Request != inputs.Request)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI7031", inputs.RecordPlace.Words, $"it should have the plan for {inputs.Request}", "it hasn't",
-                "Run up again, for the whole deployment"));
+            throw new DiagnosticException(BackupErrors.RestoreStopped.At(
+                inputs.RecordPlace.Words, $"The record of the restore has no plan for {inputs.Request}.",
+                remedy: "Run up again for the whole deployment, without --target."));
         }
 
         if (!record.IsFinished)
@@ -55,15 +53,17 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
                 job with { IsKept = true }, BackupLayout.RestoreCommand,
                 text => log.Progress(change.Urn, text), token);
         }
-        catch (DiagnosticException failure) when (BackupJob.CodeOfAgent(failure.Diagnostics[0]) == ServersHaveKeys)
+        catch (DiagnosticException failure)
+            when (failure.Diagnostics.Any(finding => finding.Is(BackupErrors.ServersHaveKeys)))
         {
             // The Job has refused before its first write, so there is nothing that the next update could continue.
             await inputs.WriteAsync(objects, record with { HasBegun = false }, token);
-            throw failure.WithFix(RestorePlanner.AdviceForExistingKeys);
+            throw;
         }
         catch (DiagnosticException failure)
         {
-            throw failure.WithFix("The Job stays until the next up, which continues the restore");
+            throw failure.WithRemedy(
+                BackupErrors.JobFailed, "The Job stays until the next up, which continues the restore.");
         }
     }
 }

@@ -22,9 +22,9 @@ internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAge
         // Nothing switches this off again by itself, and the next start converts the file if it has to.
         var reply = await pods.CallAsync(agent, new AgentCall.RewriteAof(IsFirst: !hasFile), cancellationToken);
         if (reply.Outcome != AgentOutcome.Done)
-            throw Failed($"it answers {reply.Message.TrimEnd('.')}");
+            throw Failed($"the server answers {reply.Message.TrimEnd('.')}");
         if ((await IdleAsync()).Text("aof_last_bgrewrite_status") != "ok")
-            throw Failed("the rewrite has failed");
+            throw Failed("the server reports an error");
 
         async Task<InfoText> IdleAsync()
         {
@@ -37,11 +37,10 @@ internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAge
             }
             while (await wait.TryPauseAsync(cancellationToken));
 
-            throw Failed($"that hasn't ended after {s_limit.TotalMinutes} min");
+            throw Failed($"the rewrite hasn't ended after {s_limit.TotalMinutes} min");
         }
     }
 
-    private DiagnosticException Failed(string why) => new(new Diagnostic(
-        "RI4814", agent.Pod, "it must write a new append-only file before it restarts", why,
-        "No pod was restarted. Make room on its volume, and run up again"));
+    private DiagnosticException Failed(string why) => new(DataErrors.AofRewriteFailed.At(
+        agent.Pod, $"The server must write a new AOF before it restarts, and that has failed: {why}."));
 }

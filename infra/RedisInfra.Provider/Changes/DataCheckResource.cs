@@ -149,7 +149,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
             await log.WarnAsync(
                 urn, risk.Kind == RiskKind.Loss ? EffectKind.DataLoss : EffectKind.Unknown,
-                $"{risk.Finding.What}, but {risk.Finding.Why} ({risk.Finding.Code})");
+                $"{risk.Finding.What} {risk.Finding.Why}".TrimEnd() + $" ({risk.Finding.Code})");
         }
 
         var slowPod = restart.Servers.Where(server => server is { Restarts: true, Pod.IsEphemeral: false })

@@ -157,9 +157,13 @@ internal sealed class FolderReview(
         var agent = PodAgent.Of(inputs.Pod.AsPod(Namespace, pod.Name()));
         var (reply, failure) = await new TestPod(environment, objects, pods).CallAsync(
             pod, token => pods.CallAsync(agent, new AgentCall.DescribeFolders(), token), report, cancellationToken);
-        return reply?.Folders ?? throw new DiagnosticException(new Diagnostic(
-            "RI4835", inputs.Subject, $"{member} would start on an existing volume",
-            $"the pod that checks whose data the volume has failed: {(failure ?? reply!.Message).TrimEnd('.')}",
-            "No server was started on it. Correct the cause, and run up again"));
+        if (reply?.Folders is { } folders)
+            return folders;
+
+        var reason = (failure ?? reply!.Message).TrimEnd('.');
+        throw new DiagnosticException(DataErrors.TestPodFailed.At(
+            inputs.Subject,
+            $"{member} would start on an existing volume, and the pod that reads that volume has failed: {reason}.",
+            remedy: "No server was started on that volume. Correct the cause, and run up again."));
     }
 }

@@ -13,16 +13,18 @@ namespace RedisInfra.Provider.Changes;
 /// <summary>Decides whether Kubernetes has room for the pods that replace the running ones. Pure.</summary>
 internal static class PodRules
 {
-    private const string What = "its pods must be replaced";
     private static readonly string[] s_resources = ["memory", "cpu"];
 
     /// <summary>
     /// The refusal of a dry run. A quota that is only exceeded doesn't count: the dry run asks for one pod more.
     /// </summary>
-    public static Risk? Refused(string subject, KubeException refusal) =>
-        refusal.Message.Contains("exceeded quota", StringComparison.Ordinal) ? null : new(RiskKind.Doubt, new(
-            "RI4810", subject, What, $"Kubernetes would refuse the new ones: {refusal.Message.TrimEnd('.')}",
-            "Correct the settings of the pods, or roll back the change"));
+    public static Risk? Refused(string subject, KubeException refusal)
+    {
+        if (refusal.Message.Contains("exceeded quota", StringComparison.Ordinal))
+            return null;
+        var text = $"Kubernetes would refuse the new pods: {refusal.Message.TrimEnd('.')}.";
+        return new(RiskKind.Doubt, DataErrors.PodsRejected.At(subject, text));
+    }
 
     /// <summary>The first quota that has no room for the new pods when the old ones are gone.</summary>
     public static Risk? Quota(
@@ -35,23 +37,24 @@ internal static class PodRules
             + pods.Sum(pod => Use(declared, declared.Spec, name) - (Covers(quota, pod["spec"]!)
                 ? Use(declared, pod["spec"], name) : 0))
         where Use(declared, declared.Spec, name) > 0 && needed > StorageSize.Amount((string?)limit.Value)
-        select new Risk(RiskKind.Doubt, new(
-            "RI4811", subject, What,
-            $"the namespace would then need {Words(name, needed)} of {name}, and ResourceQuota {quota.Name()} allows "
-            + $"{limit.Value}",
-            "Have the quota raised, or declare less"))).FirstOrDefault();
+        select new Risk(RiskKind.Doubt, DataErrors.QuotaExceeded.At(
+            subject,
+            $"With the new pods, the namespace would need {Words(name, needed)} of {name}, and ResourceQuota "
+            + $"{quota.Name()} allows {limit.Value}."))).FirstOrDefault();
 
     /// <summary>Kubernetes gives the files on other volumes to the pod's group, but not those on NFS.</summary>
     public static Risk? OtherUser(string subject, DeclaredPod declared, IEnumerable<JsonObject> pods)
     {
         var user = UserOf(declared.Spec);
         // The user of a pod that isn't ready may be the mistake that this change takes back.
-        return pods.Where(PodDiagnosis.IsReady).Select(pod => UserOf(pod["spec"])).FirstOrDefault(now => now != user)
-            is not { } owner ? null : new(RiskKind.Doubt, new(
-                "RI4816", subject, $"its files on NFS belong to user {owner}",
-                $"the new pods run as {(user == "" ? "another user" : $"user {user}")}, "
-                + "and don't start unless they can write these files",
-                "Keep the user, or give both users access on the NFS server first"));
+        var owner = pods.Where(PodDiagnosis.IsReady).Select(pod => UserOf(pod["spec"]))
+            .FirstOrDefault(current => current != user);
+        if (owner is null)
+            return null;
+
+        var newUser = user == "" ? "another user" : $"user {user}";
+        return new(RiskKind.Doubt, DataErrors.OtherFileOwner.At(
+            subject, $"The files on NFS belong to user {owner}, and the new pods would run as {newUser}."));
 
         static string UserOf(JsonNode? spec) => $"{spec?["securityContext"]?["runAsUser"]}";
     }
@@ -77,10 +80,12 @@ internal static class PodRules
         var usable = nodes.Where(node => PlaceRules.Takes(PreflightReader.Node(node), needs)).ToList();
         if (usable.Any(node => s_resources.All(name => Size(node, name) >= Needed(name))))
             return null;
-        var why = usable.Count == 0 ? "no node takes them: none has their labels without a taint that keeps them away"
-            : $"each would need {Both(Needed)}, and the largest node has "
-                + Both(name => usable.Max(node => Size(node, name)));
-        return new(RiskKind.Doubt, new("RI4812", subject, What, why, "Add such a node first, or roll back the change"));
+        var text = usable.Count == 0
+            ? "No node accepts the new pods: none has their labels without a taint that keeps them away."
+            : $"Each new pod would need {Both(Needed)}, and the largest node has {Both(Largest)}.";
+        return new(RiskKind.Doubt, DataErrors.NoSuitableNode.At(subject, text));
+
+        decimal Largest(string name) => usable.Max(node => Size(node, name));
 
         decimal Needed(string name) => declared.Total(declared.Spec, "requests", name);
 

@@ -3,6 +3,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Agents;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
@@ -106,11 +107,11 @@ internal sealed class RestartReview(
             inputs.Pod.AsTestPod(Namespace, NameFor("trial")), inputs.Pod.IsRedis, report, cancellationToken);
         if (failure is not null)
         {
-            Risk failed = new(RiskKind.Doubt, new(
-                "RI4813", inputs.Subject, "a test pod with the new image, agent and settings was started",
-                $"that failed: {failure.TrimEnd('.')}",
-                "Correct the cause, or roll back the change. If it also changes passwords, the servers have the new "
-                + "ones already, and the binding Secrets get them when up succeeds"));
+            Risk failed = new(RiskKind.Doubt, DataErrors.TestPodFailed.At(
+                inputs.Subject,
+                $"A test pod with the new image, agent and settings has failed: {failure.TrimEnd('.')}.",
+                remedy: "Correct the cause, or roll back the change. If the change also has new passwords, the servers "
+                    + "have them already, and the binding Secrets get them when up succeeds."));
             return restart with { Risks = [failed] };
         }
 

@@ -86,16 +86,13 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
                 var found = await objects.GetAsync(place, cancellationToken);
                 if (found is not null && !DeploymentLabels.IsOf(found, settings))
                 {
-                    throw new DiagnosticException(new Diagnostic(
-                        "RI4707", place.Words, "it exists already", "it doesn't have the labels of this deployment",
-                        "Give the deployment another name or namespace"));
+                    throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+                        place.Words, "The Secret already exists, and doesn't have the labels of this deployment."));
                 }
 
                 await use(objects, new(found?.SecretTexts() ?? []));
             },
-            why => new Diagnostic(
-                "RI4706", place.Words, $"it should be {verb}", $"that failed: {why}",
-                "Check that you have the right to do this, then run the command again"));
+            why => KubernetesErrors.RequestFailed.At(place.Words, $"The Secret couldn't be {verb}: {why}."));
     }
 
     private static ObjectText PlaceOf(KubernetesSettings settings) => settings.Own("Secret", Role);

@@ -40,12 +40,15 @@ internal abstract class ContentSecretResource<TDeclaration, TInputs>(ProviderEnv
             why => log.WarnAsync(urn, NotDeleted(inputs, why, Severity.Warning)),
             cancellationToken);
 
-    private static string NotDeleted(TInputs inputs, string why, Severity severity) => new Diagnostic(
-        "RI4631", inputs.Where, "unused Secrets should be deleted",
-        $"that failed: {why.TrimEnd('.')}", "Nothing has to be done: they do no harm", severity).ToString();
+    private static string NotDeleted(TInputs inputs, string why, Severity severity)
+    {
+        var finding = KubernetesErrors.ObjectsLeftBehind.At(
+            inputs.Where, $"Unused Secrets couldn't be deleted: {why.TrimEnd('.')}.",
+            remedy: "They do no harm, so nothing has to be done.");
+        return $"{finding with { Severity = severity }}";
+    }
 
     private static Task ExplainAsync(TInputs inputs, string verb, Func<Task> act) =>
-        act.ExplainedAsync(why => new Diagnostic(
-            "RI4630", inputs.Where, $"{inputs.Secret.Place.Words} should be {verb}", $"that failed: {why}",
-            "Check that its namespace exists and that you have the RBAC permission for this, then run up again"));
+        act.ExplainedAsync(why => KubernetesErrors.RequestFailed.At(
+            inputs.Where, $"{inputs.Secret.Place.Words} couldn't be {verb}: {why}."));
 }

@@ -22,11 +22,9 @@ internal sealed class SameClusterResource(ProviderEnvironment environment)
         var found = await objects.GetAsync(mark, cancellationToken);
         if ((string?)found?["metadata"]?["uid"] is { } uid && uid == inputs.MarkUid)
             return;
-        throw new DiagnosticException(new Diagnostic(
-            "RI4012", inputs.Subject, $"the Kubernetes provider has created {mark.Words}",
-            "the cluster of the redisinfra provider doesn't have that object, so they may use different clusters",
-            "Set Access to the kubeconfig and the context of the Kubernetes provider. If they are the same already, "
-            + "the ConfigMap was deleted: run up with --refresh"));
+        throw new DiagnosticException(KubernetesErrors.ProvidersDisagree.At(
+            inputs.Subject,
+            $"The Kubernetes provider has created {mark.Words}, and the redisinfra provider doesn't find it."));
     }
 
     /// <summary>The last check is deleted before all other resources, so its refusal keeps all of them.</summary>
@@ -39,9 +37,9 @@ internal sealed class SameClusterResource(ProviderEnvironment environment)
         var found = await objects.GetAsync(mark, cancellationToken);
         if (found?["metadata"]?["annotations"]?[ProtectedAnnotation.Key] is null)
             return;
-        throw new DiagnosticException(new Diagnostic(
-            "RI4013", inputs.Subject, "this run would delete the deployment", "the deployment is protected",
-            "If you do want to delete it, remove protect and run up first. If up can't get that far, run kubectl "
-            + $"annotate configmap -n {mark.Namespace} {mark.Name} {ProtectedAnnotation.Key}-"));
+        throw new DiagnosticException(KubernetesErrors.Protected.At(
+            inputs.Subject,
+            remedy: "If you do want to delete it, remove protect and run up first. If up can't get that far, run "
+                + $"kubectl annotate configmap -n {mark.Namespace} {mark.Name} {ProtectedAnnotation.Key}- instead."));
     }
 }

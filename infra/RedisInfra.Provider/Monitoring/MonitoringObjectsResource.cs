@@ -103,10 +103,8 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
                 return await ServedAsync(objects, inputs, token);
             },
             why => exists ? log.UncheckedAsync(urn, new Unchecked("the kinds that the cluster serves", why))
-                : log.InfoAsync(urn, new Diagnostic(
-                    "RI4612", inputs.Where, "the cluster should be asked which kinds it serves",
-                    $"that failed: {why}", "Nothing has to be done: it is asked again when the objects are created",
-                    Severity.Info).ToString()),
+                : log.InfoAsync(urn, KubernetesErrors.NotCheckedYet.At(
+                    inputs.Where, $"RedisInfra couldn't check which kinds the cluster serves: {why}.").ToString()),
             cancellationToken);
 
     private static async Task<ImmutableArray<string>> ServedAsync(
@@ -127,14 +125,12 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         var missing = inputs.Kinds.Select(kind => kind.ServedAs).Except(served).ToList();
         if (missing.Count == 0)
             return null;
-        var what = $"the cluster has no {string.Join(" and no ", missing)}";
-        return inputs.IsRequired
-            ? new Diagnostic(
-                "RI4611", inputs.Where, what, "monitoring.required is set",
-                "Install the Prometheus operator with its CustomResourceDefinitions, or leave required out")
-            : new Diagnostic(
-                "RI4610", inputs.Where, what, "the rest is created without them",
-                "Install the Prometheus operator and run up again if you want them", Severity.Warning);
+        var text = $"The cluster has no {string.Join(" and no ", missing)}.";
+        if (!inputs.IsRequired)
+            return KubernetesErrors.NoPrometheusOperator.At(inputs.Where, text);
+        return KubernetesErrors.MissingFeature.At(
+            inputs.Where, text, cause: "The setting monitoring.required asks for these kinds.",
+            remedy: "Install the Prometheus operator with its CustomResourceDefinitions, or remove that setting.");
     }
 
     private async Task<ImmutableArray<string>> MakeAsync(
@@ -170,10 +166,9 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         var owner = ObjectText.OwnerOf(found);
         if (owner == urn.ToString())
             return;
-        throw new DiagnosticException(new Diagnostic(
-            "RI4613", inputs.Where, $"{value.Words} exists already",
-            owner is null ? "something else created it" : $"it belongs to {owner}",
-            "Give the component another name or namespace, or ask the owner of that object to remove it"));
+        throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+            inputs.Where, $"{value.Words} already exists, and belongs to {owner ?? "something else"}.",
+            remedy: "Give the component another name or namespace, or ask the owner of that object to remove it."));
     }
 
     private static async Task RemoveAsync(
@@ -185,9 +180,8 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private static Task ActAsync(MonitoringInputs inputs, ObjectText value, string verb, Func<Task> act) =>
-        act.ExplainedAsync(why => new Diagnostic(
-            "RI4614", inputs.Where, $"{value.Words} should be {verb}", $"that failed: {why}",
-            "Check that its namespace exists and that you have the right to do this, then run up again"));
+        act.ExplainedAsync(why => KubernetesErrors.RequestFailed.At(
+            inputs.Where, $"{value.Words} couldn't be {verb}: {why}."));
 
     private ImmutableArray<ObjectText> MadeIn(PropertyBag outputs) => [.. Read(InputsIn(outputs))?.Made ?? []];
 }

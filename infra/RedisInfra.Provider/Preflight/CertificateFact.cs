@@ -25,11 +25,11 @@ internal sealed record CertificateFact(string Secret, ImmutableDictionary<string
     public (string Why, string Fix)? ProblemFor(IEnumerable<string> hosts, DateTimeOffset now)
     {
         if (Files is null)
-            return ("there is no such Secret", "Create it in the namespace of the deployment");
+            return ("there is no such Secret", "Create the Secret in the namespace of the deployment.");
         string[] missing =
             [.. new[] { Certificate, Key, Authority }.Where(name => Files.GetValueOrDefault(name, "") == "")];
         if (missing.Length > 0)
-            return ($"the Secret has no {string.Join(", ", missing)}", "Add the missing keys, as PEM");
+            return ($"the Secret has no {string.Join(", ", missing)}", "Add the missing keys, as PEM.");
         try
         {
             using var certificate = X509Certificate2.CreateFromPem(Files[Certificate], Files[Key]);
@@ -37,7 +37,7 @@ internal sealed record CertificateFact(string Secret, ImmutableDictionary<string
         }
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)
         {
-            return ("its files aren't a certificate with its private key and authority", "Replace them by valid PEM");
+            return ("its files aren't a certificate with its private key and CA", "Replace them by valid PEM.");
         }
     }
 
@@ -45,13 +45,13 @@ internal sealed record CertificateFact(string Secret, ImmutableDictionary<string
         X509Certificate2 certificate, IEnumerable<string> hosts, DateTimeOffset now)
     {
         if (certificate.NotAfter <= now)
-            return ($"the certificate expired on {certificate.NotAfter.ToUniversalTime():yyyy-MM-dd}", "Renew it");
+            return ($"the certificate expired on {certificate.NotAfter.ToUniversalTime():yyyy-MM-dd}", "Renew it.");
         string[] others = [.. hosts.Where(host => !certificate.MatchesHostname(host))];
         if (others.Length > 0)
         {
             return (
                 $"the certificate isn't valid for {string.Join(", ", others)}",
-                "Add these names to it; a wildcard is enough for the pods");
+                "Add these names to it; a wildcard is enough for the pods.");
         }
 
         using var chain = new X509Chain();
@@ -63,6 +63,6 @@ internal sealed record CertificateFact(string Secret, ImmutableDictionary<string
         chain.ChainPolicy.ExtraStore.ImportFromPem(Files[Certificate]);
         return chain.Build(certificate)
             ? null
-            : ($"the certificate isn't signed by {Authority}", $"Put its authority's certificate into {Authority}");
+            : ($"the certificate isn't signed by {Authority}", $"Put the certificate of its CA into {Authority}.");
     }
 }

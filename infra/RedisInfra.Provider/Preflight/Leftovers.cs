@@ -33,7 +33,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
                 await using var objects = await environment.OpenObjects(settings, token);
                 if (await UserAsync(objects, inputs, token) is { } user)
                 {
-                    await WarnAsync("objects", $"they may be in use: {user} still exists");
+                    await WarnAsync("Objects", $"they may be in use: {user} still exists");
                     return;
                 }
 
@@ -42,7 +42,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
                     settings with { Namespace = inputs.MonitoringNamespace ?? settings.Namespace }, token);
                 await DeleteKindsAsync(monitoring, s_monitoring, token);
             },
-            why => WarnAsync("objects", $"that failed: {why}"), cancellationToken);
+            why => WarnAsync("Objects", why), cancellationToken);
 
         async Task DeleteKindsAsync(IKubernetesObjects objects, (string, string)[] kinds, CancellationToken token)
         {
@@ -54,14 +54,14 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
                 }
                 catch (KubeException exception)
                 {
-                    await WarnAsync($"{kind}s", $"that failed: {exception.Message}");
+                    await WarnAsync($"{kind}s", exception.Message);
                 }
             }
         }
 
-        Task WarnAsync(string what, string why) => log.WarnAsync(urn, new Diagnostic(
-            "RI4702", inputs.Subject, $"{what} with the labels {selector} should be deleted", why.TrimEnd('.'),
-            DestructiveAdvice.DeleteLeftovers(settings.Namespace), Severity.Warning).ToString());
+        Task WarnAsync(string what, string why) => log.WarnAsync(urn, KubernetesErrors.ObjectsLeftBehind.At(
+            inputs.Subject, $"{what} with the labels {selector} weren't deleted: {why.TrimEnd('.')}.",
+            remedy: $"{DestructiveAdvice.DeleteLeftovers(settings.Namespace)}.").ToString());
     }
 
     /// <summary>

@@ -36,10 +36,10 @@ internal static class LostState
         }
         catch (KubeException exception)
         {
-            throw new UnreachableException(new Diagnostic(
-                "RI4705", needs.Subject, "it must not exist yet",
-                $"that couldn't be checked: {exception.Message.TrimEnd('.')}",
-                "Correct the cause, and run up again. Nothing was changed"));
+            throw new UnreachableException(KubernetesErrors.RequestFailed.At(
+                needs.Subject,
+                $"RedisInfra couldn't check whether the deployment already exists: {exception.Message.TrimEnd('.')}.",
+                remedy: "Nothing was changed. Correct the cause, and run up again."));
         }
     }
 
@@ -63,22 +63,24 @@ internal static class LostState
             return null;
         if (!IsAdopted(settings))
         {
-            return new Diagnostic(
-                "RI4703", needs.Subject, "it isn't in the state of this stack",
-                $"it exists in the cluster: {string.Join(", ", found.Keys.Select(place => place.Words))}",
-                "Use the stack and the backend that deployed it, or choose another name. For another topology, follow "
-                + "docs/how-to/change-topology.md. If its state is lost, follow "
-                + $"docs/how-to/lost-state.md: run up once with what was deployed last, and with {Variable}={id} and "
-                + "PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed");
+            return StateErrors.NotInState.At(
+                needs.Subject,
+                "The deployment isn't in the state of this stack, but its objects exist in the cluster: "
+                + $"{string.Join(", ", found.Keys.Select(place => place.Words))}.",
+                remedy: "Nothing was changed. Use the stack and the backend that deployed it, or choose another name. "
+                    + "For another topology, follow docs/how-to/change-topology.md. If its state is lost, follow "
+                    + $"docs/how-to/lost-state.md: run up once with what was deployed last, and with {Variable}={id} "
+                    + "and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true.");
         }
 
         // The mark is created before anything is generated.
         if (!hasCopies && found.Keys.Any(place => place != mark))
         {
-            return new Diagnostic(
-                "RI4704", needs.Subject, "it should be taken over with its passwords", $"{copies.Words} doesn't exist",
-                "Restore that Secret or the state from a backup, or see docs/how-to/lost-state.md. "
-                + "Nothing was changed");
+            return StateErrors.CannotAdopt.At(
+                needs.Subject,
+                $"The deployment can't be adopted, because {copies.Words} with its passwords is missing.",
+                remedy: "Nothing was changed. Restore that Secret or the state from a backup, or see "
+                    + "docs/how-to/lost-state.md#where-the-passwords-come-from.");
         }
 
         var sets = needs.Sizes.IsEmpty ? [] : await objects.ListAsync(
@@ -88,9 +90,9 @@ internal static class LostState
             .. OtherArguments(needs, found.GetValueOrDefault(mark)),
             .. OtherSizes(needs, sets, isComplete: found.ContainsKey(service)),
         ];
-        return differences.Length == 0 ? null : new Diagnostic(
-            "RI4708", needs.Subject, "it can only be taken over as it is deployed", string.Join("; ", differences),
-            "Declare what is deployed, take it over, and change it in a later up. Nothing was changed");
+        return differences.Length == 0 ? null : StateErrors.CannotAdopt.At(
+            needs.Subject, $"The deployment can only be adopted as it is deployed: {string.Join("; ", differences)}.",
+            remedy: "Nothing was changed. Declare what is deployed, adopt it, and change it in a later up.");
     }
 
     private static IEnumerable<string> OtherArguments(PreflightInputs needs, JsonObject? mark) =>

@@ -1,34 +1,39 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Provider.Preflight;
 
 /// <summary>Checks that the nodes have enough places for Spread = Required.</summary>
 internal static class PlaceRules
 {
-    public static void Check(PlacesNeed needs, PreflightFacts facts, Action<string, string, string, string> add)
+    /// <summary>Null if there are enough places, or if the nodes aren't known.</summary>
+    public static Diagnostic? Check(string subject, PlacesNeed needs, PreflightFacts facts)
     {
         if (!facts.Nodes.TryGet(out var nodes))
-            return;
+            return null;
         var usable = nodes.Where(node => Takes(node, needs)).ToList();
         var places = PlacesOf(usable, needs.Key);
         var closed = needs.IsEven ? ClosedPlaces(nodes, places, needs) : [];
         // A place that takes no pods stays at 0, and then no other may have more than 1.
-        var enough = !needs.IsEven ? needs.Count : closed.Count == 0 ? 1 : needs.Count;
-        if (places.Count >= enough)
-            return;
+        var canShareAPlace = needs.IsEven && closed.Count == 0;
+        if (places.Count >= (canShareAPlace ? 1 : needs.Count))
+            return null;
+
         var unlabelled = usable.Count(node => !node.Labels.ContainsKey(needs.Key));
-        var others = new List<string>();
+        List<string> causes = [$"The nodes that accept them have {PreflightRules.Listed(places, "value", "values")}."];
         if (nodes.Count > usable.Count)
-            others.Add($"{nodes.Count - usable.Count} of {nodes.Count} nodes don't take these pods");
+            causes.Add($"{nodes.Count - usable.Count} of {nodes.Count} nodes don't accept these pods.");
         if (unlabelled > 0)
-            others.Add($"{unlabelled} without that label");
-        var rest = others.Count == 0 ? "" : $" ({string.Join(", ", others)})";
-        var counted = closed.Count == 0 ? ""
-            : $"; the scheduler also counts {string.Join(", ", closed)}, which stays empty, so no other may have two";
-        add("RI4602",
-            needs.IsEven ? $"Spread = Required spreads {needs.Count} {needs.Pods} evenly over {needs.Key}"
-                : $"Spread = Required keeps {needs.Count} {needs.Pods} apart by {needs.Key}",
-            $"the nodes that take them have {PreflightRules.Listed(places, "value", "values")}{rest}{counted}",
-            needs.IsEven ? "Add nodes, let the pods tolerate the taints of existing ones, or set Spread to "
-                + "Preferred" : "Add nodes, set Spread to Preferred, or declare fewer replicas");
+            causes.Add($"That label is missing on {Amounts.Count(unlabelled, "node")}.");
+        if (closed.Count > 0)
+        {
+            causes.Add(
+                $"The scheduler also counts {string.Join(", ", closed)}, which stays empty, so no other may have two.");
+        }
+
+        var text = needs.IsEven
+            ? $"Spread = Required spreads {needs.Count} {needs.Pods} evenly over {needs.Key}."
+            : $"Spread = Required keeps {needs.Count} {needs.Pods} apart by {needs.Key}.";
+        return KubernetesErrors.TooFewNodes.At(subject, text, cause: string.Join(' ', causes));
     }
 
     /// <summary>

@@ -10,8 +10,6 @@ namespace RedisInfra.Provider.Preflight;
 /// </summary>
 internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
 {
-    private const string NotChecked = "RI4606";
-
     /// <summary>The findings about everything in <paramref name="inputs"/> that is new since <paramref name="old"/>.
     /// </summary>
     public async Task<IReadOnlyList<Diagnostic>> RunAsync(
@@ -54,9 +52,9 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         }
         else if (LostState.IsAdopted(declared))
         {
-            await log.UncheckedAsync(urn, new Unchecked("what the takeover changes", "the old state is lost")
+            await log.UncheckedAsync(urn, new Unchecked("what the adoption changes", "the old state is lost")
             {
-                Fix = "Make sure that the declaration is the one that was deployed last",
+                Remedy = "Make sure that the declaration is the one that was deployed last.",
             });
         }
 
@@ -98,10 +96,11 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
                 : SkippedAsync(urn, subject, "the cluster", why),
             cancellationToken) ?? new PreflightFacts();
 
-    private Task SkippedAsync(Urn urn, string subject, string what, string why) => log.InfoAsync(urn, new Diagnostic(
-        NotChecked, subject, $"{what} should be checked before anything is created",
-        $"that wasn't possible: {why.TrimEnd('.')}", "Nothing has to be done: problems show when objects are created",
-        Severity.Info).ToString());
+    private Task SkippedAsync(Urn urn, string subject, string what, string why)
+    {
+        var text = $"RedisInfra couldn't check {what} in advance: {why.TrimEnd('.')}.";
+        return log.InfoAsync(urn, KubernetesErrors.NotCheckedYet.At(subject, text).ToString());
+    }
 
     private static PreflightInputs Read(PropertyBag bag) =>
         PreflightInputs.Read(new InputReader(ObjectSchema.Of<Components.Preflight>(), bag, []));

@@ -87,7 +87,7 @@ internal sealed record PreflightFacts
             if (Namespace.Missing is { } ns)
                 yield return ("the namespace", ns);
             if (Rights.Missing is { } rights)
-                yield return ("rights", rights);
+                yield return ("the RBAC permissions", rights);
             if (Nodes.Missing is { } nodes)
                 yield return ("the number of nodes", nodes);
             if (StorageClasses.Missing is { } classes)

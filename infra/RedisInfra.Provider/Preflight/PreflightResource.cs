@@ -106,10 +106,9 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         }
         catch (KubeException exception)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4615", subject, $"namespace \"{settings.Namespace}\" should be created",
-                $"that failed: {exception.Message.TrimEnd('.')}",
-                "Ask somebody who has the right to create it, and leave createNamespace out"));
+            throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
+                subject, $"Namespace \"{settings.Namespace}\" couldn't be created: {exception.Message.TrimEnd('.')}.",
+                remedy: "Ask somebody with that RBAC permission to create it, and remove createNamespace."));
         }
     }
 }

@@ -11,64 +11,41 @@ internal static class PreflightRules
     private const int FirstWithSidecars = 29;
     private const int ListedNames = 8;
     private const string Namespaces = "namespaces";
+    private const string Active = "Active";
 
     public static ImmutableArray<Diagnostic> Evaluate(
-        string subject, string @namespace, PreflightInputs needs, PreflightFacts facts)
-    {
-        var found = ImmutableArray.CreateBuilder<Diagnostic>();
-        void Add(string code, string what, string why, string fix) => found.Add(new(code, subject, what, why, fix));
-
-        var isThere = CheckNamespace(@namespace, needs, facts, Add);
-        // A namespace that doesn't exist has no rights of its own, and one that exists doesn't have to be created.
-        CheckRights(@namespace, facts, right => isThere != (right.Resource == Namespaces), Add);
-        foreach (var image in needs.Images.GroupBy(image => image.Name, image => image.Argument))
-        {
-            if (ImageName.Problem(image.Key) is not { } problem)
-                continue;
-            Add("RI4605", $"{string.Join(", ", image)} = \"{image.Key}\"", problem,
-                "Write it as repository:tag");
-        }
-        if (needs.ClusterDomain is { } domain && facts.ClusterDomain.TryGet(out var real) && real.Length > 0
-            && domain.TrimEnd('.') != real)
-        {
-            Add("RI4609", $"ClusterDomain = \"{domain}\"",
-                $"the names of pods end with {real} in the cluster of context \"{facts.Context}\"",
-                $"Set it to {real}: otherwise servers can't be found by their names");
-        }
-        if (facts.BudgetVersions.TryGet(out var versions) && !versions.Contains(BudgetVersion))
-        {
-            Add("RI4616", $"it creates a PodDisruptionBudget in {BudgetVersion}",
-                $"the cluster of context \"{facts.Context}\" doesn't have this version",
-                "Use Kubernetes 1.21 or newer");
-        }
-        if (facts.Version.TryGet(out var version) && version.Split('.') is ["v1", var minor, ..]
-            && int.TryParse(minor, out var number) && number < FirstWithSidecars)
-        {
-            Add("RI4618", "its pods have an agent, which is a native sidecar",
-                $"the cluster of context \"{facts.Context}\" has Kubernetes {version}",
-                $"Use Kubernetes 1.{FirstWithSidecars} or newer");
-        }
-        foreach (var places in needs.Places)
-            PlaceRules.Check(places, facts, Add);
-        foreach (var claim in needs.Claims.GroupBy(claim => claim.StorageClass, claim => claim.Argument))
-            CheckStorageClass(claim.Key, string.Join(", ", claim), facts, Add);
-        CheckNodePorts(@namespace, needs, facts, Add);
-        CheckCertificates(needs, facts, Add);
-        return found.ToImmutable();
-    }
+        string subject, string @namespace, PreflightInputs needs, PreflightFacts facts) =>
+    [
+        .. CheckNamespace(subject, @namespace, needs, facts),
+        .. CheckRights(subject, @namespace, facts),
+        .. CheckImages(subject, needs),
+        .. CheckClusterDomain(subject, needs, facts),
+        .. CheckVersion(subject, facts),
+        .. needs.Places.Select(places => PlaceRules.Check(subject, places, facts)).OfType<Diagnostic>(),
+        .. CheckStorageClasses(subject, needs, facts),
+        .. CheckNodePorts(subject, @namespace, needs, facts),
+        .. CheckCertificates(subject, needs, facts),
+    ];
 
     /// <summary>Findings about changes that would leave data behind.</summary>
-    public static IEnumerable<Diagnostic> Changed(string subject, PreflightInputs old, PreflightInputs needs) =>
-        from argument in needs.Immutable.Keys.Order(StringComparer.Ordinal)
-        let stands = old.Immutable.GetValueOrDefault(argument)
-        let declared = needs.Immutable[argument]
-        where stands is not null && stands != declared
-        select new Diagnostic(
-            "RI4607", subject, $"{argument} would change from {stands} to {declared}",
-            argument == "MasterName" ? "Sentinels with different names for the master can't agree on a failover"
-                : "the data would stay behind, and all pods would start without it",
-            $"Leave it at {stands}, or declare another deployment with takeOver: docs/how-to/change-topology.md. "
-            + DestructiveAdvice.DestroyDeployment());
+    public static IEnumerable<Diagnostic> Changed(string subject, PreflightInputs old, PreflightInputs needs)
+    {
+        foreach (var argument in needs.Immutable.Keys.Order(StringComparer.Ordinal))
+        {
+            var deployed = old.Immutable.GetValueOrDefault(argument);
+            var declared = needs.Immutable[argument];
+            if (deployed is null || deployed == declared)
+                continue;
+
+            var cause = argument == "MasterName"
+                ? "Sentinels with different names for the master can't agree on a failover."
+                : "The data would stay behind, and all pods would start without it.";
+            yield return StorageErrors.ImmutableSetting.At(
+                subject, $"{argument} would change from {deployed} to {declared}.", cause,
+                remedy: $"Leave it at {deployed}, or declare another deployment with takeOver: see "
+                    + $"docs/how-to/change-topology.md. {DestructiveAdvice.DestroyDeployment()}.");
+        }
+    }
 
     /// <summary>Whether the cluster has the storage classes that are needed; null when that isn't known.</summary>
     public static bool? HasStorageClasses(PreflightInputs needs, PreflightFacts facts)
@@ -90,33 +67,35 @@ internal static class PreflightRules
         return facts.VolumeClasses.TryGet(out var volumes) && volumes.Contains(name ?? "");
     }
 
-    private static bool CheckNamespace(
-        string @namespace, PreflightInputs needs, PreflightFacts facts,
-        Action<string, string, string, string> add)
+    private static IEnumerable<Diagnostic> CheckNamespace(
+        string subject, string @namespace, PreflightInputs needs, PreflightFacts facts)
     {
-        if (!facts.Namespace.TryGet(out var phase) || phase == "Active")
-            return true;
+        if (!facts.Namespace.TryGet(out var phase) || phase == Active)
+            yield break;
+
         if (phase == "Terminating")
         {
-            add("RI4601", $"Namespace = \"{@namespace}\"",
-                "it is being deleted, so nothing can be created in it", "Wait until it is gone and create it again");
-            return false;
+            yield return KubernetesErrors.SettingDoesNotFit.At(
+                subject, $"Namespace \"{@namespace}\" is being deleted, so nothing can be created in it.",
+                remedy: "Wait until the namespace is gone, and create it again.");
         }
-        if (needs.IsNamespaceDeclared || needs.CreatesNamespace)
-            return false;
-        add("RI4601", $"Namespace = \"{@namespace}\"",
-            $"the cluster of context \"{facts.Context}\" has no such namespace",
-            "Set createNamespace: true (in a program, CreateNamespace = true), or name one that exists");
-        return false;
+        else if (!needs.IsNamespaceDeclared && !needs.CreatesNamespace)
+        {
+            yield return KubernetesErrors.SettingDoesNotFit.At(
+                subject, $"Namespace \"{@namespace}\" doesn't exist in the cluster of context \"{facts.Context}\".",
+                remedy: "Set createNamespace: true (in a program, CreateNamespace = true), or name one that exists.");
+        }
     }
 
-    private static void CheckRights(
-        string @namespace, PreflightFacts facts, Func<MissingRight, bool> isNeeded,
-        Action<string, string, string, string> add)
+    private static IEnumerable<Diagnostic> CheckRights(string subject, string @namespace, PreflightFacts facts)
     {
         if (!facts.Rights.TryGet(out var missing))
-            return;
-        foreach (var scope in missing.Where(isNeeded).GroupBy(right => right.IsClusterWide).OrderBy(group => group.Key))
+            yield break;
+
+        // A namespace that doesn't exist has no permissions of its own, and one that exists needn't be created.
+        var hasNamespace = !facts.Namespace.TryGet(out var phase) || phase == Active;
+        var relevant = missing.Where(right => hasNamespace != (right.Resource == Namespaces));
+        foreach (var scope in relevant.GroupBy(right => right.IsClusterWide).OrderBy(group => group.Key))
         {
             // "create, patch configmaps; list pods"
             var needed = scope.GroupBy(right => right.Resource, StringComparer.Ordinal)
@@ -125,39 +104,89 @@ internal static class PreflightRules
                     StringComparer.Ordinal)
                 .Select(group => $"{group.Key} {string.Join(", ", group)}");
             var place = scope.Key ? "in the whole cluster" : $"in namespace \"{@namespace}\"";
-            add("RI4007", $"it needs to {string.Join("; ", needed)} {place}",
-                $"the user of context \"{facts.Context}\" doesn't have these rights",
-                $"Ask the cluster's administrator for a {(scope.Key ? "ClusterRole" : "Role")} with these rights");
+            var role = scope.Key ? "ClusterRole" : "Role";
+            yield return KubernetesErrors.MissingPermission.At(
+                subject, $"The user of context \"{facts.Context}\" may not {string.Join("; ", needed)} {place}.",
+                remedy: $"Ask the cluster's administrator for a {role} with these permissions.");
         }
     }
 
-    private static void CheckStorageClass(
-        string? name, string argument, PreflightFacts facts, Action<string, string, string, string> add)
+    private static IEnumerable<Diagnostic> CheckImages(string subject, PreflightInputs needs)
     {
-        if (HasStorageClass(name, facts) is not false)
-            return;
-        var names = facts.StorageClasses.Value!.Select(item => item.Name).Order(StringComparer.Ordinal).ToList();
-        var known = $"the cluster has {Listed(names, "storage class", "storage classes")}";
-        if (name is not null)
+        foreach (var image in needs.Images.GroupBy(image => image.Name, image => image.Argument))
         {
-            add("RI4603", $"{argument} = \"{name}\"", known,
-                "Name one that exists, or create it");
-        }
-        else
-        {
-            add("RI4603", $"the default storage class is needed ({argument} isn't set)",
-                $"{known}{(names.Count == 0 ? "" : ", and none of them is the default")}",
-                "Set it, or mark a class as default "
-                + "(annotation storageclass.kubernetes.io/is-default-class=true)");
+            if (ImageName.Problem(image.Key) is not { } problem)
+                continue;
+            yield return KubernetesErrors.SettingDoesNotFit.At(
+                subject, $"{string.Join(", ", image)} = \"{image.Key}\" isn't a valid image: {problem}.",
+                remedy: "Write it as repository:tag.");
         }
     }
 
-    private static void CheckNodePorts(
-        string @namespace, PreflightInputs needs, PreflightFacts facts,
-        Action<string, string, string, string> add)
+    private static IEnumerable<Diagnostic> CheckClusterDomain(
+        string subject, PreflightInputs needs, PreflightFacts facts)
+    {
+        if (needs.ClusterDomain is not { } declared || !facts.ClusterDomain.TryGet(out var real))
+            yield break;
+        if (real.Length == 0 || declared.TrimEnd('.') == real)
+            yield break;
+
+        yield return KubernetesErrors.SettingDoesNotFit.At(
+            subject, $"ClusterDomain = \"{declared}\" isn't the domain of the cluster of context \"{facts.Context}\".",
+            cause: "Servers couldn't be found by their names.", remedy: $"Set it to {real}.");
+    }
+
+    private static IEnumerable<Diagnostic> CheckVersion(string subject, PreflightFacts facts)
+    {
+        var cluster = $"The cluster of context \"{facts.Context}\"";
+        if (facts.BudgetVersions.TryGet(out var versions) && !versions.Contains(BudgetVersion))
+        {
+            yield return KubernetesErrors.MissingFeature.At(
+                subject, $"{cluster} has no PodDisruptionBudgets in {BudgetVersion}.",
+                remedy: $"Use Kubernetes 1.{FirstWithSidecars} or newer.");
+        }
+
+        if (facts.Version.TryGet(out var version) && version.Split('.') is ["v1", var minor, ..]
+            && int.TryParse(minor, out var number) && number < FirstWithSidecars)
+        {
+            yield return KubernetesErrors.MissingFeature.At(
+                subject, $"{cluster} has Kubernetes {version}, which is too old.",
+                cause: "The pods have an agent, which is a native sidecar.",
+                remedy: $"Use Kubernetes 1.{FirstWithSidecars} or newer.");
+        }
+    }
+
+    private static IEnumerable<Diagnostic> CheckStorageClasses(
+        string subject, PreflightInputs needs, PreflightFacts facts)
+    {
+        foreach (var claims in needs.Claims.GroupBy(claim => claim.StorageClass, claim => claim.Argument))
+        {
+            if (HasStorageClass(claims.Key, facts) is not false)
+                continue;
+
+            var argument = string.Join(", ", claims);
+            var names = facts.StorageClasses.Value!.Select(item => item.Name).Order(StringComparer.Ordinal).ToList();
+            var known = $"The cluster has {Listed(names, "storage class", "storage classes")}.";
+            if (claims.Key is null)
+            {
+                yield return KubernetesErrors.SettingDoesNotFit.At(
+                    subject, $"{argument} isn't set, and there is no default storage class.", cause: known,
+                    remedy: "Set it, or give a class the annotation storageclass.kubernetes.io/is-default-class=true.");
+            }
+            else
+            {
+                yield return KubernetesErrors.SettingDoesNotFit.At(
+                    subject, $"{argument} = \"{claims.Key}\" doesn't exist.", cause: known,
+                    remedy: "Name a class that exists, or create it.");
+            }
+        }
+    }
+
+    private static IEnumerable<Diagnostic> CheckNodePorts(
+        string subject, string @namespace, PreflightInputs needs, PreflightFacts facts)
     {
         if (!facts.NodePorts.TryGet(out var taken))
-            return;
+            yield break;
         foreach (var (argument, port, service) in needs.NodePorts)
         {
             // Our own Service may have the port already.
@@ -165,21 +194,23 @@ internal static class PreflightRules
                 && !(item.Namespace == @namespace && item.Service == service));
             if (holder is null)
                 continue;
-            add("RI4604", $"{argument} = {port}",
-                $"Service {holder.Service} in namespace {holder.Namespace} has it",
-                "Choose another port from 30000 to 32767, or leave it out: then Kubernetes chooses one");
+            yield return KubernetesErrors.SettingDoesNotFit.At(
+                subject, $"{argument} = {port} is taken by Service {holder.Service} in namespace {holder.Namespace}.",
+                remedy: "Choose another port from 30000 to 32767, or leave it out to let Kubernetes choose.");
         }
     }
 
-    private static void CheckCertificates(
-        PreflightInputs needs, PreflightFacts facts, Action<string, string, string, string> add)
+    private static IEnumerable<Diagnostic> CheckCertificates(
+        string subject, PreflightInputs needs, PreflightFacts facts)
     {
         if (!facts.Certificates.TryGet(out var secrets))
-            return;
+            yield break;
         foreach (var (argument, name, hosts) in needs.Certificates)
         {
-            if (secrets.First(secret => secret.Secret == name).ProblemFor(hosts, facts.Now) is var (why, fix))
-                add("RI4617", $"{argument} = \"{name}\"", why, fix);
+            if (secrets.First(secret => secret.Secret == name).ProblemFor(hosts, facts.Now) is not { } problem)
+                continue;
+            yield return KubernetesErrors.SettingDoesNotFit.At(
+                subject, $"{argument} = \"{name}\" can't be used: {problem.Why}.", remedy: problem.Fix);
         }
     }
 

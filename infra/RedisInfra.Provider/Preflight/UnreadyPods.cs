@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Pulumi;
+using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
@@ -85,11 +86,10 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            await log.WarnAsync(urn, new Diagnostic(
-                "RI4608", string.Join(", ", left), "pods that can't start should be replaced",
-                $"that failed: {exception.Message.TrimEnd('.')}",
-                "If the update waits for one of them, correct the cause and run up again",
-                Severity.Warning).ToString());
+            var failure = KubernetesErrors.RequestFailed.At(
+                string.Join(", ", left), $"Pods that can't start couldn't be replaced: {exception.Describe()}.",
+                remedy: "If the update waits for one of them, correct the cause and run up again.");
+            await log.WarnAsync(urn, $"{failure with { Severity = Severity.Warning }}");
         }
 
         TimeSpan Waited(string pod)

@@ -55,10 +55,8 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         // Growing volumes deletes a StatefulSet, and only Pulumi can create it again.
         if (await pods.MissingSetsAsync(either.Token) is [_, ..] missing)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4673", $"StatefulSet {Amounts.List(missing, RolloutWork.MaxPodsInPlan)}", "it is in Pulumi's state",
-                "it doesn't exist in Kubernetes, so nothing would replace a pod that fails",
-                "Run up with --refresh, which creates the StatefulSet again. Running pods and their PVCs are kept"));
+            throw new DiagnosticException(RolloutErrors.StatefulSetMissing.At(
+                $"StatefulSet {Amounts.List(missing, RolloutWork.MaxPodsInPlan)}"));
         }
 
         await new RolloutWork(environment, log, pods, change).RunAsync(either.Token);

@@ -112,10 +112,9 @@ internal sealed class RolloutWork(
     }
 
     private DiagnosticException Stopped(string broken, IEnumerable<RolloutPod> left) => new(
-        new Diagnostic(
-            "RI4670", $"restart of \"{change.Inputs.Deployment}\"", "it only goes on while all pods are ready",
-            $"{broken} doesn't become ready: the warning says why",
-            $"{State(left)} Correct the cause, or set the change back, and run up again: it continues"));
+        RolloutErrors.PodNotReady.At(
+            $"restart of \"{change.Inputs.Deployment}\"",
+            $"The restart has stopped, because {broken} doesn't become ready. {State(left)}"));
 
     private string State(IEnumerable<RolloutPod> left) =>
         $"Restarted: {Names(_done)}. Not restarted: {Names(left.Select(pod => pod.Name).Except(_deleted.Keys))}.";

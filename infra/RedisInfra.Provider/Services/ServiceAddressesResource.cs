@@ -49,11 +49,13 @@ internal sealed class ServiceAddressesResource(ProviderEnvironment environment, 
             log.Progress(change.Urn, $"{service}: no address from the load balancer yet");
             if (!await wait.TryPauseAsync(cancellationToken))
             {
-                throw new DiagnosticException(new Diagnostic(
-                    "RI4650", change.Inputs.Where(service),
-                    $"it has no address from a load balancer after {limit.TotalMinutes:0.#} min",
-                    "clients outside of the Kubernetes cluster need a DNS name or an IPv4 address of each member",
-                    "Check the controller of your load balancers, or use node ports. Running up again continues"));
+                throw new DiagnosticException(KubernetesErrors.ControllerTimedOut.At(
+                    change.Inputs.Where(service),
+                    $"The Service has no address from a load balancer after {limit.TotalMinutes:0.#} min.",
+                    cause: "Clients outside of the Kubernetes cluster need a DNS name or an IPv4 address of each "
+                        + "member.",
+                    remedy: "Check the controller of your load balancers, or use node ports. Running up again "
+                        + "continues."));
             }
         }
     }
@@ -68,9 +70,8 @@ internal sealed class ServiceAddressesResource(ProviderEnvironment environment, 
         }
         catch (KubeException exception)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4651", inputs.Where(service), "its address should be read",
-                $"that failed: {exception.Message.TrimEnd('.')}", "Correct it, and run up again: it continues"));
+            throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
+                inputs.Where(service), $"The Service couldn't be read: {exception.Message.TrimEnd('.')}."));
         }
     }
 

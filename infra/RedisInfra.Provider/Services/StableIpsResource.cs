@@ -48,9 +48,13 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             }),
             why => WarnLeftAsync(urn, inputs, why), cancellationToken);
 
-    private Task WarnLeftAsync(Urn urn, StableIpsInputs inputs, string why) => log.WarnAsync(urn, new Diagnostic(
-        "RI4655", inputs.Where, $"the Services and the Secret with the label {inputs.Selector} aren't deleted",
-        why.TrimEnd('.'), DestructiveAdvice.DeleteLeftovers(inputs.Kubernetes.Namespace), Severity.Warning).ToString());
+    private Task WarnLeftAsync(Urn urn, StableIpsInputs inputs, string why)
+    {
+        var warning = KubernetesErrors.ObjectsLeftBehind.At(
+            inputs.Where, $"The Services and the Secret with the label {inputs.Selector} weren't deleted: {why}.",
+            remedy: $"{DestructiveAdvice.DeleteLeftovers(inputs.Kubernetes.Namespace)}.");
+        return log.WarnAsync(urn, warning.ToString());
+    }
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
     private async Task<string> ApplyAsync(
@@ -67,9 +71,8 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         catch (KubeException exception) when (exception.Causes.Any(cause => cause.Field == "spec.clusterIPs"))
         {
             await objects.ApplyAsync(inputs.ServiceOf(pod, ip: null), cancellationToken);
-            await log.WarnAsync(change.Urn, new Diagnostic(
-                "RI4654", inputs.Where, $"{pod} gets another IP", $"its Service was deleted, and {ip} isn't available",
-                "Restart applications that still use the old one", Severity.Warning).ToString());
+            var text = $"{pod} gets another IP, because its Service was deleted and {ip} isn't available.";
+            await log.WarnAsync(change.Urn, KubernetesErrors.MemberIpChanged.At(inputs.Where, text).ToString());
         }
 
         return IpOf(await objects.GetAsync(place, cancellationToken))
@@ -89,9 +92,11 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         IKubernetesObjects objects, StableIpsInputs inputs, ObjectText place, CancellationToken cancellationToken)
     {
         var found = await objects.GetAsync(place, cancellationToken);
-        return found is null || inputs.Owns(found) ? found : throw new DiagnosticException(new Diagnostic(
-            "RI4653", inputs.Where, $"{place.Words} exists already", $"it doesn't have the label {inputs.Selector}",
-            "Give the component another name or namespace. If the object belongs to it, add the label"));
+        if (found is null || inputs.Owns(found))
+            return found;
+        throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+            inputs.Where, $"{place.Words} already exists, and doesn't have the label {inputs.Selector}.",
+            remedy: "Give the component another name or namespace. If the object belongs to it, add the label."));
     }
 
     private static string? IpOf(JsonObject? service) => (string?)service?["spec"]?["clusterIP"];
@@ -99,7 +104,6 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     private static Task ActAsync(StableIpsInputs inputs, string verb, Func<Task> act) =>
         act.ExplainedAsync(why => Failed(inputs, verb, why));
 
-    private static Diagnostic Failed(StableIpsInputs inputs, string verb, string why) => new(
-        "RI4652", inputs.Where, $"a Service for each member should be {verb}", $"that failed: {why}",
-        "Correct it, and run the command again: it continues");
+    private static Diagnostic Failed(StableIpsInputs inputs, string verb, string why) =>
+        KubernetesErrors.RequestFailed.At(inputs.Where, $"The Services of the members couldn't be {verb}: {why}.");
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Resp;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
 
@@ -35,7 +36,7 @@ internal static class KubernetesFailures
         }
         catch (UnreachableException exception)
         {
-            await unreachable(exception.Message);
+            await unreachable(exception.Describe());
             return;
         }
 

@@ -47,7 +47,7 @@ internal sealed record ProviderEnvironment(
         catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
             await unasked(deadline.IsCancellationRequested
-                ? $"it gave no answer within {timeout.TotalSeconds} s" : exception.Message.TrimEnd('.'));
+                ? $"it gave no answer within {timeout.TotalSeconds} s" : exception.Describe());
             return default;
         }
     }

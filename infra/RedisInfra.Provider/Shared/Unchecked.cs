@@ -6,14 +6,12 @@ namespace RedisInfra.Provider.Shared;
 /// <summary>
 /// A part of an existing deployment that couldn't be looked at. That never counts as fine: its effect is "unknown".
 /// </summary>
-/// <param name="What">The part, as the subject of a sentence.</param>
+/// <param name="What">The part, as the object of "check".</param>
 /// <param name="Why">The reason.</param>
 internal sealed record Unchecked(string What, string Why)
 {
-    /// <summary>What the user can do.</summary>
-    public string Fix { get; init; } =
-        "Make sure that the Kubernetes cluster answers, that the pods run, and that you have the rights that "
-        + "docs/how-to/production.md lists. Then run the command again";
+    /// <summary>What the user can do, as complete sentences; null for the usual remedy.</summary>
+    public string? Remedy { get; init; }
 
     /// <summary>One for all these servers, or none without any. If their reasons differ, it has the first.</summary>
     /// <param name="what">What should be checked at each.</param>
@@ -28,8 +26,11 @@ internal sealed record Unchecked(string What, string Why)
     }
 
     /// <summary>The finding at a resource.</summary>
-    public Diagnostic At(Urn urn) => new(
-        "RI4690", urn.ToString().Split("::")[^1], $"{What} should be checked",
-        $"that wasn't possible: {Why.Trim().ReplaceLineEndings(" ").TrimEnd('.')}",
-        Fix, Severity.Warning);
+    public Diagnostic At(Urn urn)
+    {
+        var resourceName = urn.ToString().Split("::")[^1];
+        var reason = Why.Trim().ReplaceLineEndings(" ").TrimEnd('.');
+        return KubernetesErrors.Unchecked.At(
+            resourceName, $"RedisInfra couldn't check {What}: {reason}.", remedy: Remedy);
+    }
 }

@@ -47,22 +47,22 @@ internal sealed record ExpansionPlan(
                 continue;
             if (StorageSize.Bytes(claim.Size) < StorageSize.Bytes(was.Size))
             {
-                yield return new Diagnostic(
-                    "RI4620", inputs.Where, $"the size of \"{claim.Name}\" changes from {was.Size} to {claim.Size}",
-                    "volumes can't shrink",
-                    $"Leave it at {was.Size}, or declare another deployment with the smaller size and takeOver: "
-                    + "docs/how-to/change-topology.md");
+                yield return StorageErrors.ImmutableSetting.At(
+                    inputs.Where, $"The size of \"{claim.Name}\" changes from {was.Size} to {claim.Size}.",
+                    cause: "Volumes can't shrink.",
+                    remedy: $"Leave it at {was.Size}, or declare another deployment with the smaller size and "
+                        + "takeOver: see docs/how-to/change-topology.md.");
             }
 
             if (claim.StorageClass != was.StorageClass && OtherClass(inputs, claim, facts) is { } other)
             {
-                yield return new Diagnostic(
-                    "RI4621", inputs.Where,
-                    $"the storage class of \"{claim.Name}\" changes from {Words(was.StorageClass)} to "
-                    + Words(claim.StorageClass),
-                    $"{other.Name} is of class \"{other.StorageClass}\", and a claim keeps its class",
-                    $"Declare \"{other.StorageClass}\", or another deployment with the other class and takeOver: "
-                    + "docs/how-to/change-topology.md");
+                yield return StorageErrors.ImmutableSetting.At(
+                    inputs.Where,
+                    $"The storage class of \"{claim.Name}\" changes from {Words(was.StorageClass)} to "
+                    + $"{Words(claim.StorageClass)}.",
+                    cause: $"{other.Name} is of class \"{other.StorageClass}\", and a PVC keeps its class.",
+                    remedy: $"Declare \"{other.StorageClass}\", or another deployment with the other class and "
+                        + "takeOver: see docs/how-to/change-topology.md.");
             }
         }
     }
@@ -77,11 +77,16 @@ internal sealed record ExpansionPlan(
 
     private static Diagnostic Fixed(
         VolumeExpansionInputs inputs, string storageClass,
-        ImmutableArray<(VolumeClaim Claim, string Size)> grows) => new(
-        "RI4622", inputs.Where, $"{Names(grows.Select(pair => pair.Claim))} should grow to {grows[0].Size}",
-        storageClass.Length == 0 ? "volumes without a storage class can't grow"
-            : $"storage class \"{storageClass}\" doesn't have allowVolumeExpansion: true",
-        $"Leave the size at {grows[0].Claim.Asked}, or set allowVolumeExpansion if the class's driver supports it");
+        ImmutableArray<(VolumeClaim Claim, string Size)> grows)
+    {
+        var cause = storageClass.Length == 0
+            ? "Volumes without a storage class can't grow."
+            : $"Storage class \"{storageClass}\" doesn't have allowVolumeExpansion: true.";
+        return StorageErrors.ImmutableSetting.At(
+            inputs.Where, $"{Names(grows.Select(pair => pair.Claim))} can't grow to {grows[0].Size}.", cause,
+            remedy: $"Leave the size at {grows[0].Claim.Asked}, or set allowVolumeExpansion if the driver of the class "
+                + "supports it.");
+    }
 
     private static string Words(string? storageClass) =>
         storageClass is null ? "the default one" : $"\"{storageClass}\"";

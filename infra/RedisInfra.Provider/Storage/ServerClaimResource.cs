@@ -49,9 +49,8 @@ internal sealed class ServerClaimResource(ProviderEnvironment environment, Engin
             }
             else if (!inputs.Owns(found))
             {
-                throw new DiagnosticException(new Diagnostic(
-                    "RI4701", inputs.Where, "it exists already", "it doesn't have the labels of this deployment",
-                    "Give the deployment another name or namespace"));
+                throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+                    inputs.Where, "The PVC already exists, and doesn't have the labels of this deployment."));
             }
             else if (found["metadata"]?["deletionTimestamp"] is not null)
             {
@@ -117,7 +116,6 @@ internal sealed class ServerClaimResource(ProviderEnvironment environment, Engin
     private static Task ActAsync(ServerClaimInputs inputs, string verb, Func<Task> act) =>
         act.ExplainedAsync(why => Failed(inputs, verb, why));
 
-    private static Diagnostic Failed(ServerClaimInputs inputs, string verb, string why) => new(
-        "RI4700", inputs.Where, $"it should be {verb}", $"that failed: {why}",
-        "Correct the cause, and run the command again: it continues");
+    private static Diagnostic Failed(ServerClaimInputs inputs, string verb, string why) =>
+        KubernetesErrors.RequestFailed.At(inputs.Where, $"The PVC couldn't be {verb}: {why}.");
 }

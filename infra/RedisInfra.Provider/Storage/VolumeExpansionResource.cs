@@ -33,7 +33,7 @@ internal sealed class VolumeExpansionResource(
     {
         var refusals = await environment.AskAsync(
             Timeouts.Preview, token => RefusalsAsync(urn, inputs, old, token),
-            why => old is not null && inputs.Differs(old) ? log.UncheckedAsync(urn, new Unchecked("its claims", why))
+            why => old is not null && inputs.Differs(old) ? log.UncheckedAsync(urn, new Unchecked("its PVCs", why))
                 : _growth.UnaskedAsync(urn, inputs, why),
             cancellationToken);
         refusals ??= [.. ExpansionPlan.Of(inputs, old, new VolumeFacts()).Refusals.Select(one => one.ToString())];

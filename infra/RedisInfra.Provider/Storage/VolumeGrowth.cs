@@ -57,9 +57,13 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     /// <summary>Reports that the claims couldn't be read.</summary>
-    public Task UnaskedAsync(Urn urn, VolumeExpansionInputs inputs, string why) => log.InfoAsync(urn, new Diagnostic(
-        "RI4624", inputs.Where, "the existing claims should be checked", $"that failed: {why.TrimEnd('.')}",
-        "Nothing has to be done, unless you want to change a size", Severity.Info).ToString());
+    public Task UnaskedAsync(Urn urn, VolumeExpansionInputs inputs, string why)
+    {
+        var finding = KubernetesErrors.NotCheckedYet.At(
+            inputs.Where, $"RedisInfra couldn't check the existing PVCs: {why.TrimEnd('.')}.",
+            remedy: "Nothing has to be done, unless you want to change a size.");
+        return log.InfoAsync(urn, finding.ToString());
+    }
 
     public async Task RunAsync(
         Change<VolumeExpansionInputs> change, IVolumeClaims claims, ExpansionPlan plan,
@@ -69,7 +73,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         foreach (var (claim, size) in plan.Grows)
         {
             await ActAsync(
-                inputs, $"{claim.Name} should grow to {size}",
+                inputs, $"PVC {claim.Name} couldn't grow to {size}",
                 () => claims.GrowAsync(claim.Name, size, cancellationToken));
         }
 
@@ -79,7 +83,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         if (plan.LetsGo)
         {
             await ActAsync(
-                inputs, $"StatefulSet {inputs.Id} should be replaced while its pods keep running",
+                inputs, $"StatefulSet {inputs.Id} couldn't be replaced while its pods keep running",
                 () => claims.LetGoAsync(inputs.Workload, cancellationToken));
         }
     }
@@ -108,11 +112,9 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
             log.Progress(urn, $"waits for {left.Count} of {sizes.Count} volumes to grow");
             if (!await wait.TryPauseAsync(cancellationToken))
             {
-                throw new DiagnosticException(new Diagnostic(
-                    "RI4623", inputs.Where,
-                    $"{ExpansionPlan.Names(left)} should have grown within {timeout.TotalSeconds} s",
-                    $"they haven't: {Says(left)}",
-                    "See kubectl describe pvc, correct the cause, and run up again: it continues from there"));
+                throw new DiagnosticException(KubernetesErrors.ControllerTimedOut.At(
+                    inputs.Where, $"The volumes haven't grown within {timeout.TotalSeconds} s: {Says(left)}.",
+                    remedy: "Find the cause with kubectl describe pvc, and correct it. Running up again continues."));
             }
         }
     }
@@ -128,9 +130,8 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         }
         catch (KubeException exception) when (!exception.IsNotFound)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4623", inputs.Where, what, $"the API server refused: {exception.Message.TrimEnd('.')}",
-                "Correct the cause and run up again: it continues from there"));
+            throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
+                inputs.Where, $"{what}: {exception.Message.TrimEnd('.')}."));
         }
         catch (KubeException)
         {

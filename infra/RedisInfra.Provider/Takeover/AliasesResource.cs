@@ -54,8 +54,10 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
     private static IEnumerable<Diagnostic> Foreign(AliasInputs inputs, IEnumerable<Alias> aliases) =>
         from alias in aliases
         where alias.IsForeign && !inputs.Routes.IsRehearsal
-        select new Diagnostic(
-            "RI8021", inputs.Id, $"aliases has {alias}", "that Service belongs to others, so it is left as it is",
-            "Only the switch of a takeover changes it. Without one, remove the alias",
-            Severity.Warning);
+        select TakeoverErrors.ServiceNotSwitchable.At(
+            inputs.Id, $"The Service of the alias {alias} belongs to others, so it is left as it is.",
+            remedy: "Only the switch of a takeover changes such a Service. Without a takeover, remove the alias.") with
+        {
+            Severity = Severity.Warning,
+        };
 }

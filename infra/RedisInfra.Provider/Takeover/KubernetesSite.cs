@@ -103,9 +103,8 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             }
             catch (KubeException refusal)
             {
-                refusals.Add(new(
-                    "RI8010", Request.Target.Name, $"the Service {alias} should be switched",
-                    refusal.Message.TrimEnd('.'), "See docs/how-to/take-over.md#services"));
+                refusals.Add(TakeoverErrors.ServiceNotSwitchable.At(
+                    Request.Target.Name, $"The Service {alias} can't be switched: {refusal.Message.TrimEnd('.')}."));
             }
         }
 

@@ -65,5 +65,5 @@ internal sealed class TakeoverCheckResource(ProviderEnvironment environment, Eng
     }
 
     private Task UncheckedAsync(Urn urn, string why) => log.UncheckedAsync(
-        urn, new Unchecked("the takeover", why) { Fix = "up checks it again before it creates a server" });
+        urn, new Unchecked("the takeover", why) { Remedy = "It is checked again before up creates a server." });
 }

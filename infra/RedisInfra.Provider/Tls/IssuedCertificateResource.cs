@@ -90,10 +90,10 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
             if (!await wait.TryPauseAsync(cancellationToken))
             {
                 var output = Output(await objects.GetAsync(inputs.Certificate, cancellationToken));
-                throw new DiagnosticException(new Diagnostic(
-                    "RI4661", inputs.Where, $"there is no usable certificate after {limit.TotalMinutes:0.#} min: {why}",
-                    output is null ? "cert-manager doesn't report a reason" : $"cert-manager reports: {output}",
-                    "Correct the issuer, and run up again: it continues"));
+                throw new DiagnosticException(KubernetesErrors.ControllerTimedOut.At(
+                    inputs.Where, $"There is no usable certificate after {limit.TotalMinutes:0.#} min: {why}.",
+                    cause: output is null ? "cert-manager reports no reason." : $"cert-manager reports: {output}.",
+                    remedy: "Correct the issuer. Running up again continues."));
             }
         }
     }
@@ -108,9 +108,9 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         IKubernetesObjects objects, IssuedCertificateInputs inputs, CancellationToken cancellationToken) =>
         objects.IsServedAsync(inputs.Certificate.ApiVersion, inputs.Certificate.Kind, cancellationToken);
 
-    private static Diagnostic NotServed(IssuedCertificateInputs inputs) => new(
-        "RI4660", inputs.Where, $"the cluster has no {inputs.Certificate.ServedAs}", "tls.issuer needs cert-manager",
-        "Install cert-manager, or remove tls.issuer: the deployment then has an authority of its own");
+    private static Diagnostic NotServed(IssuedCertificateInputs inputs) => KubernetesErrors.MissingFeature.At(
+        inputs.Where, $"The cluster has no {inputs.Certificate.ServedAs}, which tls.issuer needs.",
+        remedy: "Install cert-manager, or remove tls.issuer: the deployment then has a CA of its own.");
 
     private static async Task ActAsync(IssuedCertificateInputs inputs, string verb, Func<Task> act)
     {
@@ -120,9 +120,8 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         }
         catch (KubeException exception)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4662", inputs.Where, $"it should be {verb}", $"that failed: {exception.Message.TrimEnd('.')}",
-                "Check that you have the right to do this, then run up again: it continues"));
+            throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
+                inputs.Where, $"The certificate couldn't be {verb}: {exception.Message.TrimEnd('.')}."));
         }
     }
 }

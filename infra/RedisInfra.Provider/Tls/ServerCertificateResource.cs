@@ -19,7 +19,6 @@ internal sealed class ServerCertificateResource(ProviderEnvironment environment,
     : Resource<Components.ServerCertificate, ServerCertificateInputs>
 {
     private const int PartLeft = 3;
-    private const string Replace = "set tls.revision to a new text, run up, and give applications the new authority";
 
     /// <summary>An authority is valid for this time, and for at least three certificates.</summary>
     private const int AuthorityDays = 30 * 365, CertificatesOfAuthority = 3;
@@ -98,19 +97,18 @@ internal sealed class ServerCertificateResource(ProviderEnvironment environment,
 
     private IEnumerable<Diagnostic> Ending(ServerCertificateInputs inputs, PropertyBag outputs)
     {
-        var (end, now) = (Lifetime(outputs, "caCertificate").End, environment.Time.GetUtcNow());
-        var (where, day) = ($"certificate of \"{inputs.Name}\"", FormattableString.Invariant($"{end:yyyy-MM-dd}"));
+        var end = Lifetime(outputs, "caCertificate").End;
+        var now = environment.Time.GetUtcNow();
+        var where = $"certificate of \"{inputs.Name}\"";
+        var day = FormattableString.Invariant($"{end:yyyy-MM-dd}");
         if (end <= now)
         {
-            yield return new Diagnostic(
-                "RI4647", where, "it should be renewed", $"its authority ended on {day}", $"To replace it, {Replace}");
+            var expired = SecurityErrors.CaExpires.At(where, $"The CA expired on {day}.");
+            yield return expired with { Severity = Severity.Error };
         }
         else if (end < now.AddDays(Math.Max(NoticeDays, inputs.ValidityDays)))
         {
-            yield return new Diagnostic(
-                "RI4646", where, $"it should be valid for {inputs.ValidityDays} days, and be renewed",
-                $"its authority ends on {day}, and no certificate is valid after that", $"Before that day, {Replace}",
-                Severity.Warning);
+            yield return SecurityErrors.CaExpires.At(where, $"The CA expires on {day}, and must be replaced before.");
         }
     }
 

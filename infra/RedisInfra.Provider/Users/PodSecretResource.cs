@@ -70,10 +70,9 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
                 : null;
             if (change.Old is null && now?.IsOfSameDeployment(inputs.Content) is false)
             {
-                throw new DiagnosticException(new Diagnostic(
-                    "RI4643", inputs.Where, "it should be created",
-                    "it exists already, with passwords of other servers",
-                    "Run up with the state that created it, or choose another name or namespace"));
+                throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+                    inputs.Where, "The Secret already exists, with the passwords of other servers.",
+                    remedy: "Run up with the state that created it, or choose another name or namespace."));
             }
 
             if (now is not null)
@@ -107,13 +106,17 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
     {
         if (await credentials.CheckAsync(now, cancellationToken) is not { } answer)
             return;
-        throw new DiagnosticException(answer.IsRefused
-            ? new Diagnostic(
-                "RI4642", inputs.Where, $"Redis refuses {answer.Why}",
-                "servers wouldn't start with it", "Correct it. Nothing was changed")
-            : new Diagnostic(
-                "RI4648", inputs.Where, "a running server must check new rules and settings",
-                $"none did ({answer.Pod}: {answer.Why})", "Find out why, and run up again. Nothing was changed"));
+        if (answer.IsRefused)
+        {
+            throw new DiagnosticException(SecurityErrors.ChangeRejected.At(
+                inputs.Where, $"Redis refuses {answer.Why.TrimEnd('.')}.",
+                cause: "Servers wouldn't start with that.",
+                remedy: "Nothing was changed. Correct it, and run up again."));
+        }
+
+        throw new DiagnosticException(SecurityErrors.ChangeNotConfirmed.At(
+            inputs.Where, $"No running server could check the new rules and settings ({answer.Pod}: {answer.Why}).",
+            remedy: "Nothing was changed. Find out why, and run up again."));
     }
 
     /// <summary>
@@ -127,10 +130,10 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
         var mayRefuse = isKept && step == 1 && steps > 1;
         if (!mayRefuse && failed.FirstOrDefault(answer => answer.IsRefused) is { } refusal)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4642", change.Inputs.Where,
-                $"{refusal.Pod} refuses new users, certificates or settings: {refusal.Why}", "it keeps the old ones",
-                "Correct them, or set the change back, and run up again"));
+            throw new DiagnosticException(SecurityErrors.ChangeRejected.At(
+                change.Inputs.Where,
+                $"{refusal.Pod} refuses the new users, certificates or settings, and keeps the old ones: "
+                + $"{refusal.Why.TrimEnd('.')}."));
         }
 
         var silent = failed.Where(answer => !answer.IsRefused).ToList();
@@ -143,11 +146,11 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
         var who = Amounts.List(silent.Select(answer => answer.Pod));
         var left = step < steps ? "Servers still accept the old passwords"
             : $"{who} may still use the old passwords, rules and settings";
-        throw new DiagnosticException(new Diagnostic(
-            "RI4641", change.Inputs.Where, "every running pod must confirm users, certificates and settings",
-            $"{who} didn't ({silent[0].Why})",
-            $"Step {step} of {steps} is written, and the other pods use it. {left}. Find out why, and run up again: it "
-            + $"continues{(isKept ? "" : ". If up must repair the pod, set this change back first")}"));
+        throw new DiagnosticException(SecurityErrors.ChangeNotConfirmed.At(
+            change.Inputs.Where,
+            $"{who} didn't confirm the users, certificates and settings ({silent[0].Why}). Step {step} of {steps} is "
+            + $"written, and the other pods use it. {left}.",
+            remedy: isKept ? "Find out why. Running up again continues." : null));
     }
 
     private static async Task ActAsync(PodSecretInputs inputs, string verb, Func<Task> act)
@@ -158,9 +161,8 @@ internal sealed class PodSecretResource(ProviderEnvironment environment, EngineL
         }
         catch (Exception exception) when (exception is KubeException or IOException)
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4640", inputs.Where, $"it should be {verb}", $"that failed: {exception.Message.TrimEnd('.')}",
-                "Check that its namespace exists and that you have the right to do this, then run up again"));
+            throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
+                inputs.Where, $"The Secret couldn't be {verb}: {exception.Message.TrimEnd('.')}."));
         }
     }
 }

@@ -35,9 +35,8 @@ public sealed class ConnectTests
     [LabFact]
     public async Task ConnectAsync_WhatCanGoWrong_IsSaidWithItsCode()
     {
-        Assert.Equal(
-            "RI4003 context \"lbb\": it is needed, but the kubeconfig has no such context (it has lab). "
-            + "Did you mean \"lab\"? If not, name one that exists.",
+        Assert.Matches(
+            "^RI4003 context \"lbb\": .*Did you mean \"lab\"",
             await RefusedAsync(new KubeTarget(Lab.Kubeconfig, "lbb")));
 
         var server = (await new KubeTarget(Lab.Kubeconfig, Lab.Context).ResolveAsync(default)).Server;

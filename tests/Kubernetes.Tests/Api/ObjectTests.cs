@@ -105,10 +105,7 @@ public sealed class ObjectTests(LabNamespace ns) : IClassFixture<LabNamespace>, 
     {
         var refused = await Assert.ThrowsAsync<RedisInfra.Model.Diagnostics.DiagnosticException>(
             () => _client.ResolveAsync("policy/v2", "PodDisruptionBudget", default));
-        Assert.Equal(
-            "RI4008 policy/v2/PodDisruptionBudget: an object of this kind is needed, but the cluster serves it "
-            + "only as policy/v1. Install what serves it, use a newer cluster, or write a version that is served.",
-            refused.Message);
+        Assert.Matches("^RI4008 policy/v2/PodDisruptionBudget: .* policy/v1", refused.Message);
     }
 
     [LabFact]

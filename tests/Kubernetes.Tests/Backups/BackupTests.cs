@@ -18,7 +18,7 @@ public sealed class BackupTests : BackupLab
             """, shards, replicas: 0);
 
         Write("misspelled", "4");
-        (await Project.RunAsync("preview")).Succeeded().Says("RI7007", "s3-login", "backup-key");
+        (await Project.RunAsync("preview")).Succeeded().Says("RI4601", "s3-login", "backup-key");
         await CreateSecretsAsync();
         (await Project.UpAsync()).Failed("RI7002 s3://misspelled/orders");
         Assert.Equal("", await Project.KubectlAsync("get", "statefulset,cronjob,job", "-o", "name"));
@@ -46,7 +46,7 @@ public sealed class BackupTests : BackupLab
         (await Project.RunAsync("backup", "download", "--to", $"{copies}/damaged")).Failed("RI7002", "shard-0.rdb");
         Assert.Empty(Directory.GetFileSystemEntries($"{copies}/damaged"));
         (await Project.RunAsync("backup", "verify")).Failed("RI7005", "shard-0.rdb can't be read");
-        (await Project.RunAsync("status")).Failed("RI7011 orders-backup-test");
+        (await Project.RunAsync("status")).Failed("RI7010 orders-backup-test");
         (await Project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Equal(2, Directory.GetFiles(bucket, "manifest.json", SearchOption.AllDirectories).Length);
     }

@@ -24,9 +24,9 @@ public sealed class RestoreTests : BackupLab
               restore: { from: {{bucket}}, encryptionSecret: backup-key, backup: {{backup}}{{more}} } }
             """);
         Write("20200101T000000Z-abcdef");
-        (await Project.RunAsync("preview")).Succeeded().Says("the restore should be checked", "backup-key");
+        (await Project.RunAsync("preview")).Succeeded().Says("RI4690 ", "check the restore", "backup-key");
         await CreateSecretsAsync();
-        (await Project.RunAsync("up", "--yes")).Failed("RI7016");
+        (await Project.RunAsync("up", "--yes")).Failed("RI7004");
         Write("latest");
         await using (var run = Project.Start("up", "--yes"))
         {

@@ -42,8 +42,8 @@ public sealed class DataCheckTests : ProjectFixture
         });
 
         (await Project.UpAsync()).Failed(
-            "RI4804 ", $"\"{deployment}\"", "keys in 3", "it would refuse writes", "RI4807 ",
-            "the new image has Redis 7.0", "RI4810 ", "no PriorityClass with name no-such-class");
+            "RI4803 ", $"\"{deployment}\"", "keys in 3", "it would refuse writes", "RI4807 ",
+            "new image has Redis 7.0", "RI4810 ", "no PriorityClass with name no-such-class");
     }
 
     private async Task PreviewRefusesWhatKubernetesWouldNotFitAsync()

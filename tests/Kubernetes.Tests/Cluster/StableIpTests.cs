@@ -10,7 +10,7 @@ public sealed class StableIpTests
     {
         await using var project = await CliProject.CreateAsync();
         await project.KubectlAsync("create", "service", "clusterip", Service, "--tcp=80");
-        (await project.UpAsync()).Failed("RI4653", Service);
+        (await project.UpAsync()).Failed("RI4613", Service);
 
         await project.KubectlAsync("delete", "service", Service);
         (await project.UpAsync()).Succeeded();

@@ -19,7 +19,7 @@ public sealed class DriftTests
             await project.RedisAsync(master, $"CLUSTER SETSLOT 0 NODE {id}");
         await project.RedisAsync("orders-2-1", $"CLUSTER REPLICATE {id}");
         await project.KubectlAsync("delete", "service", "orders");
-        string[] found = [$"RI4644 {Pod}: the user intruder", "the setting timeout", "RI4645"];
+        string[] found = [$"RI4644 {Pod}: The user intruder", "setting timeout", "RI4645"];
 
         (await project.RunAsync("preview", "--expect-no-changes")).Failed(found);
         (await project.RunAsync("refresh", "--yes")).Succeeded().Says(found);

@@ -42,7 +42,7 @@ public sealed class RefusalTests : ProjectFixture
     {
         Project.Write("image: nowhere.invalid/redis:7");
         await using var run = Project.Start("up", "--yes", "--skip-preview");
-        (await run.EndAsync(s_pullLimit)).Failed("RI4506", "image \"nowhere.invalid/redis:7\" can't be pulled");
+        (await run.EndAsync(s_pullLimit)).Failed("image \"nowhere.invalid/redis:7\" can't be pulled");
 
         Project.Write();
         (await Project.UpAsync()).Succeeded().Says("3 masters and 3 replicas");

@@ -11,12 +11,12 @@ public sealed class ExporterTests(MonitoredServer server) : IClassFixture<Monito
     public async Task Up_WithoutTheOperator_WarnsOrIsRefused_AndHasMetrics()
     {
         server.FirstUp.Says(
-            "RI4610 monitoring of \"watched\": the cluster has no monitoring.coreos.com/v1/ServiceMonitor and no "
-            + "monitoring.coreos.com/v1/PrometheusRule");
+            "RI4610 monitoring of \"watched\": ", "monitoring.coreos.com/v1/ServiceMonitor",
+            "monitoring.coreos.com/v1/PrometheusRule");
         await server.HasMetricsAsync();
 
         server.Write(operatorIsRequired: "true");
-        (await Project.RunAsync("preview")).Refused("RI4611 monitoring of \"watched\"");
+        (await Project.RunAsync("preview")).Refused("RI4008 monitoring of \"watched\"");
     }
 
     [LabFact]

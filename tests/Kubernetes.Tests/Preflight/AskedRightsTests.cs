@@ -45,7 +45,7 @@ public sealed partial class AskedRightsTests : IAsyncLifetime
         Assert.True(exit == 0, refusal + output);
     }
 
-    [GeneratedRegex(" it needs to (.*) in namespace ")]
+    [GeneratedRegex(" may not (.*) in namespace ")]
     private static partial Regex MissingRights();
 
     /// <summary>Those of "get, list services, statefulsets.apps".</summary>

@@ -15,7 +15,7 @@ public sealed class ForeignLabelsTests
             "shop",
             "topology: standalone\nstorage: { claims: { size: 100Mi } }\nresources: { cpu: 10m, memory: 128Mi }");
 
-        (await project.UpAsync()).Failed("RI4721 ", "Service shop-redis");
+        (await project.UpAsync()).Failed("RI4720 ", "selector of Service shop-redis");
         Assert.DoesNotContain("shop", await project.KubectlAsync("get", "configmaps,pods", "-o", "name"));
 
         await project.KubectlAsync(

@@ -22,16 +22,12 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
         var (exit, output) = await stack.RunAsync("up", "--yes");
 
         Assert.True(exit != 0, output);
+        Assert.Matches("RI4602 RedisCluster \"refused\": .* 4 members .* node-a, node-b, node-c", output);
         Assert.Contains(
-            "RI4602 RedisCluster \"refused\": Spread = Required keeps 4 members apart by kubernetes.io/hostname, "
-            + "but the nodes that take them have 3 values: node-a, node-b, node-c.", output);
-        Assert.Contains(
-            "RI4603 RedisCluster \"refused\": Storage.StorageClass = \"fast-ssd\", but the cluster has", output);
-        Assert.Contains($"RI4604 RedisCluster \"refused\": Service.NodePort = {port}, but Service web", output);
-        Assert.Contains("RI4605 RedisCluster \"refused\": Image = \"lab/Redis:7.0\"", output);
-        Assert.Contains(
-            "RI4609 RedisCluster \"refused\": ClusterDomain = \"other.example\", but the names of pods end with "
-            + "cluster.local", output);
+            "RI4601 RedisCluster \"refused\": Storage.StorageClass = \"fast-ssd\"", output);
+        Assert.Matches($"RI4601 RedisCluster \"refused\": Service.NodePort = {port} .* Service web", output);
+        Assert.Contains("RI4601 RedisCluster \"refused\": Image = \"lab/Redis:7.0\"", output);
+        Assert.Matches("RI4601 RedisCluster \"refused\": ClusterDomain = \"other.example\" .* cluster.local", output);
         Assert.DoesNotContain("RI4606", output);
         Assert.Equal(before, await ObjectsAsync());
     }
@@ -58,18 +54,15 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
 
         Assert.True(exit != 0, output);
         Assert.Contains(
-            "RI4603 RedisStandalone \"alone\": Storage.StorageClass = \"fast-ssd\", but the cluster has", output);
-        Assert.Contains(
-            $"RI4604 RedisStandalone \"alone\": Service.NodePort = {port}, but Service shop in namespace {place.Name} "
-            + "has it.", output);
-        Assert.Contains(
-            "RI4602 TwemproxyPool \"pool\": Spread = Required spreads 2 proxies evenly over example.com/rack, but the "
-            + "nodes that take them have no value", output);
+            "RI4601 RedisStandalone \"alone\": Storage.StorageClass = \"fast-ssd\"", output);
+        Assert.Matches(
+            $"RI4601 RedisStandalone \"alone\": Service.NodePort = {port} .* shop in namespace {place.Name}", output);
+        Assert.Matches("RI4602 TwemproxyPool \"pool\": .* 2 proxies .* example.com/rack.* no value", output);
         Assert.Contains("RI4602 TwemproxyPool \"pool\": Spread = Required spreads 3 shards of pool \"main\"", output);
         Assert.Contains(
-            "RI4603 TwemproxyPool \"pool\": Pools[\"main\"].Storage.StorageClass = \"fast-ssd\"", output);
-        Assert.Contains("RI4609 TwemproxyPool \"pool\": ClusterDomain = \"other.example\"", output);
-        Assert.Contains("RI4605 TwemproxyPool \"pool\": Image = \"lab/Redis:7.0\"", output);
+            "RI4601 TwemproxyPool \"pool\": Pools[\"main\"].Storage.StorageClass = \"fast-ssd\"", output);
+        Assert.Contains("RI4601 TwemproxyPool \"pool\": ClusterDomain = \"other.example\"", output);
+        Assert.Contains("RI4601 TwemproxyPool \"pool\": Image = \"lab/Redis:7.0\"", output);
         Assert.Equal(before, await ObjectsAsync());
     }
 
@@ -85,9 +78,9 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
         var facts = await PreflightReader.ReadAsync(settings, needs, default);
 
         var finding = Assert.Single(PreflightRules.Evaluate(subject, place.Name, needs, facts));
-        Assert.StartsWith(
-            $"RI4604 RedisCluster \"cache\": Service.NodePort = {port}, but Service other in namespace {place.Name} "
-            + "has it.", finding.ToString());
+        Assert.Matches(
+            $"^RI4601 RedisCluster \"cache\": Service.NodePort = {port} .* other in namespace {place.Name}",
+            finding.ToString());
         var ours = needs with { NodePorts = [need with { Service = "other" }] };
         Assert.Empty(PreflightRules.Evaluate(subject, place.Name, ours, facts));
     }
@@ -100,8 +93,8 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
         var (exit, output) = await stack.RunAsync("up", "--yes");
 
         Assert.True(exit != 0, output);
-        Assert.Contains("RI4601 RedisCluster \"refused\": Namespace = \"nowhere-at-all\", but the cluster of context "
-            + "\"lab\" has no such namespace. Set createNamespace: true", output);
+        Assert.Matches(
+            "RI4601 RedisCluster \"refused\": Namespace \"nowhere-at-all\" .* createNamespace: true", output);
         Assert.NotEqual(0, (await Lab.TryKubectlAsync("get", "namespace", "nowhere-at-all")).Exit);
     }
 

@@ -47,15 +47,13 @@ public sealed class RightsTests(LabNamespace place) : IClassFixture<LabNamespace
             Settings(user.Kubeconfig, RestrictedUser.Context), s_needs, default);
 
         var findings = PreflightRules.Evaluate(Subject, place.Name, s_needs, facts);
-        const string why = "but the user of context \"restricted\" doesn't have these rights. Ask the cluster's "
-            + "administrator for a";
-        Assert.Equal(
-        [
-            "RI4007 RedisCluster \"cache\": it needs to create, patch secrets, statefulsets.apps; get, "
-                + $"create pods/portforward in namespace \"{place.Name}\", {why} Role with these rights.",
-            "RI4007 RedisCluster \"cache\": it needs to create persistentvolumes in the whole cluster, "
-                + $"{why} ClusterRole with these rights.",
-        ], findings.Select(finding => finding.ToString()));
+        Assert.Collection(
+            findings.Select(finding => finding.ToString()),
+            finding => Assert.Matches(
+                "^RI4007 .* may not create, patch secrets, statefulsets.apps; get, create pods/portforward in "
+                + $"namespace \"{place.Name}\".* a Role ",
+                finding),
+            finding => Assert.Matches("^RI4007 .* may not create persistentvolumes in .* ClusterRole ", finding));
         Assert.Equal(
             ["the namespace", "the number of nodes", "storage classes", "node ports"],
             facts.Gaps.Select(gap => gap.What));

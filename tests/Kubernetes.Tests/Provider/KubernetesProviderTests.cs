@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.StandIns.Plugins;
 using RedisInfra.StandIns.Plugins.Kubernetes;
 
@@ -71,8 +70,8 @@ public sealed class KubernetesProviderTests(LabNamespace place)
         var read = await _provider.ReadAsync(created);
         Assert.Equal("data.a", Assert.Single(ObjectDiff.Changes(created.Inputs, Bag(read.Inputs))).Text);
         var refreshed = created with { Inputs = Bag(read.Inputs), Outputs = Bag(read.Outputs) };
-        var error = await Assert.ThrowsAsync<DiagnosticException>(() => _provider.UpdateAsync(refreshed, yaml));
-        Assert.Equal("RI4503", Assert.Single(error.Diagnostics).Code);
+        var error = await Assert.ThrowsAsync<PluginException>(() => _provider.UpdateAsync(refreshed, yaml));
+        Assert.Contains("pulumi.com/patchForce", error.Message);
         Assert.Contains("kubectl-patch", error.Message);
         Assert.Equal("changed", await DataAsync(created, "a"));
 
@@ -89,10 +88,10 @@ public sealed class KubernetesProviderTests(LabNamespace place)
     {
         await place.KubectlAsync("create", "configmap", "taken", "--from-literal=a=mine");
 
-        var error = await Assert.ThrowsAsync<DiagnosticException>(() => _provider.CreateAsync(
+        var error = await Assert.ThrowsAsync<PluginException>(() => _provider.CreateAsync(
             ConfigMap, "{apiVersion: v1, kind: ConfigMap, metadata: {name: taken}, data: {a: ours}}"));
 
-        Assert.Equal("RI4502", Assert.Single(error.Diagnostics).Code);
+        Assert.Contains("already exists", error.Message);
         Assert.Equal("mine", await place.KubectlAsync("get", "cm", "taken", "-o", "jsonpath={.data.a}"));
     }
 
@@ -178,22 +177,20 @@ public sealed class KubernetesProviderTests(LabNamespace place)
         var yaml = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: nowhere-at-all}}";
 
         var preview = await _provider.PreviewCreateAsync(ConfigMap, yaml);
-        var error = await Assert.ThrowsAsync<DiagnosticException>(() => _provider.CreateAsync(ConfigMap, yaml));
+        var error = await Assert.ThrowsAsync<PluginException>(() => _provider.CreateAsync(ConfigMap, yaml));
 
         Assert.Equal(["apiVersion", "kind", "metadata"], preview.Keys.Order());
-        Assert.Equal("RI4505", Assert.Single(error.Diagnostics).Code);
         Assert.Contains("nowhere-at-all", error.Message);
     }
 
     [LabFact]
     public async Task Preview_BadQuantity_IsRefusedAndNamesTheField()
     {
-        var error = await Assert.ThrowsAsync<DiagnosticException>(() => _provider.PreviewCreateAsync(
+        var error = await Assert.ThrowsAsync<PluginException>(() => _provider.PreviewCreateAsync(
             "kubernetes:core/v1:PersistentVolumeClaim",
             "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], "
             + "resources: {requests: {storage: 1Gx}}}}"));
 
-        Assert.Equal("RI4505", Assert.Single(error.Diagnostics).Code);
         Assert.Contains("quantit", error.Message);
     }
 

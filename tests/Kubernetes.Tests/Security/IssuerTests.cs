@@ -16,7 +16,7 @@ public sealed class IssuerTests : ProjectFixture
     public async Task Up_Issuer_ServersUseItsCertificate_AndDestroyDeletesIt()
     {
         Declare(clientCertificates: false);
-        (await Project.RunAsync("preview")).Refused($"RI4660 Certificate \"{Project.Namespace}/");
+        (await Project.RunAsync("preview")).Refused($"RI4008 Certificate \"{Project.Namespace}/");
 
         await _kinds.MakeAsync();
         var updating = Project.UpAsync();

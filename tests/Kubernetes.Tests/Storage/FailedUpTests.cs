@@ -59,7 +59,7 @@ public sealed class FailedUpTests : ProjectFixture
         Project.Write(replicas: 0);
         await Project.UsePlainPulumiAsync();
         await Project.KubectlAsync("create", "service", "clusterip", ForeignService, "--tcp=80");
-        (await Project.UpAsync()).Failed("RI4653");
+        (await Project.UpAsync()).Failed("RI4613");
         Assert.Contains("Service/orders-0-0-ip", await Project.ObjectsAsync());
 
         (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();

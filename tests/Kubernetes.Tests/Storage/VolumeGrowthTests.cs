@@ -51,12 +51,12 @@ public sealed class VolumeGrowthTests : ProjectFixture
 
         Declare("100Mi", sentinelPvcs: "size: 100Mi, storageClass: lab");
         (await Project.RunAsync("preview")).Failed(
-            "RI4620 volumes of \"cache\": the size of \"data\" changes from 200Mi to 100Mi",
-            "RI4621 volumes of \"cache\": the storage class of \"data\" changes from \"lab-fixed\" to \"lab\"");
+            "RI4607 volumes of \"cache\": The size of \"data\" changes from 200Mi to 100Mi",
+            "RI4607 volumes of \"cache\": The storage class of \"data\" changes from \"lab-fixed\" to \"lab\"");
         Declare("100Mi", sentinelPvcs: "size: 300Mi, storageClass: lab-fixed");
         (await Project.UpAsync()).Failed(
-            "RI4622 volumes of \"cache\": data-cache-0, data-cache-1 should grow to 300Mi, but storage class "
-            + "\"lab-fixed\" doesn't have allowVolumeExpansion: true");
+            "RI4607 volumes of \"cache\": data-cache-0, data-cache-1 can't grow to 300Mi",
+            "\"lab-fixed\" doesn't have allowVolumeExpansion: true");
 
         Assert.Equal(objects, await Project.ObjectsAsync());
     }

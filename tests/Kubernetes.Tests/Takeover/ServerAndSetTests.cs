@@ -28,7 +28,7 @@ public sealed class ServerAndSetTests(ITestOutputHelper output) : OwnDeploymentL
 
         server += "\nkeepServices: true";
         Write(("server", server), ("set", set), ("new-set", $"{newSet}\ntakeOver: {{ deployment: server }}"));
-        (await Project.RunAsync("preview")).Failed("RI8009", "a new certificate authority");
+        (await Project.RunAsync("preview")).Failed("RI8009", "a new CA");
 
         const string Consent = "allowClientChanges: true";
         var takesServer = ("new-set", $"{newSet}\ntakeOver: {{ deployment: server, {Consent} }}");
@@ -41,7 +41,7 @@ public sealed class ServerAndSetTests(ITestOutputHelper output) : OwnDeploymentL
         var takesSet = ("new-server", $"{newServer}\ntakeOver: {{ {source}, {Consent} }}");
         Write(("server", server), ("set", set), takesServer, takesSet);
         (await UpAsync()).Says("the Service set-read isn't in aliases");
-        (await UpAsync()).Says("RI8022");
+        (await UpAsync()).Says("RI8012");
 
         Write(("new-set", newSet), ("new-server", newServer));
         await UpAsync();

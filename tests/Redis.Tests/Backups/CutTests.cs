@@ -239,7 +239,7 @@ public sealed class CutTests : IDisposable
     {
         var patient = pod.Settings;
         pod.Settings = patient with { Patience = TimeSpan.Zero };
-        await pod.FailsAsync(BackupLayout.RunCommand, $"RI7001 shop/orders: .* but {reason}");
+        await pod.FailsAsync(BackupLayout.RunCommand, $"RI7001 shop/orders: .*: {reason}");
         Assert.Empty(Directory.GetFileSystemEntries(pod.Folder));
         pod.Settings = patient;
     }

@@ -95,10 +95,11 @@ public sealed class RestoreTests : IDisposable
         await desired.SendAsync(1, "CONFIG SET maxmemory 3mb maxmemory-policy allkeys-lru");
         pod.RestoreInto(desired, new() { Backup = id, MaxMemory = 3 << 20 });
 
-        await pod.FailsAsync(PlanCommand, "RI7018 .* database 3.*RI7020 new/orders");
-        await pod.FailsAsync(RestoreCommand, "RI7021 .* type vectorset.*RI7018 .*RI7019 .*RI7020 shard-1");
+        await pod.FailsAsync(PlanCommand, "RI7018 .* database 3.*RI7018 new/orders: .* maxmemory");
+        await pod.FailsAsync(
+            RestoreCommand, "RI7018 .* type vectorset.* database .* hash fields .*RI7018 shard-1: .* maxmemory");
         await desired.SendAsync(1, "SET mine 1");
-        await pod.FailsAsync(RestoreCommand, "RI7024 .* they have 1 key");
+        await pod.FailsAsync(RestoreCommand, "RI7030 .* they have 1 key");
         var bytes = await File.ReadAllBytesAsync(pod.PathOf(id, "shard-0.rdb"));
         bytes[5000] ^= 1;
         await File.WriteAllBytesAsync(pod.PathOf(id, "shard-0.rdb"), bytes);
@@ -240,7 +241,7 @@ public sealed class RestoreTests : IDisposable
         Assert.Matches("RI7025 .* have evicted", pod.Log);
         await servers.SendAsync(0, "CONFIG SET maxmemory 0");
         pod.Settings = pod.Settings with { Restore = null };
-        await pod.FailsAsync(RunCommand, "RI7033 .* that restore hasn't finished");
+        await pod.FailsAsync(RunCommand, "RI7033 .* hasn't finished");
         pod.RestoreInto(servers);
         await pod.SucceedsAsync(RestoreCommand);
         Assert.Equal(200000, (await servers.InfoAsync(0)).KeyCount);

@@ -112,10 +112,10 @@ public sealed class StoreTests : IDisposable
         await pod.BackUpAsync();
 
         pod.Encrypt("the-second-key");
-        await pod.FailsAsync(TestCommand, "RI7003 .* signature doesn.*t match");
+        await pod.FailsAsync(TestCommand, "RI7003 .* signature .* match");
 
         Assert.DoesNotContain("second-key", pod.Log);
-        await pod.FailsAsync(CheckCommand, "RI7003 .* signature doesn.*t match");
+        await pod.FailsAsync(CheckCommand, "RI7003 .* signature .* match");
         pod.Encrypt("the-first-key");
         Assert.True(await pod.RunAsync(CheckCommand) == 0, pod.Log);
         Assert.Single(Directory.GetFileSystemEntries(pod.Folder));

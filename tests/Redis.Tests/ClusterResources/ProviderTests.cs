@@ -85,7 +85,7 @@ public sealed class ProviderTests : IAsyncLifetime
 
         Assert.True(await DiffersAsync(created));
 
-        Assert.Matches("^RI4690 .*: the state of cache-1-1 should be checked", _engine.Kept[1]);
+        Assert.Matches("^RI4690 .* the state of cache-1-1: ", _engine.Kept[1]);
     }
 
     [Fact]

@@ -33,7 +33,7 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
         }
 
         var plan = await scene.Run.PlanAsync(TimeSpan.Zero, Token);
-        Assert.Contains(reason, Assert.Single(plan!.Refusals).Why);
+        Assert.Contains(reason, Assert.Single(plan!.Refusals).What);
         Assert.Contains(reason, await scene.RefusalAsync());
 
         Assert.Equal(1, (await ReconnectedAsync(desired, "EXISTS precious")).Integer);
@@ -131,17 +131,17 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
 
         var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => scene.Run.ForgetAsync(Token));
 
-        Assert.StartsWith("RI8025", refusal.Message);
+        Assert.StartsWith("RI8020", refusal.Message);
         Assert.Equal((TakeoverStage.Copying, "NOREPLICAS"), (scene.Site.Record!.Stage, await WriteAsync(old)));
         scene.Request = scene.Request with { Nodes = ["127.0.0.1:1"] };
-        Assert.StartsWith("RI8025", await scene.RefusalAsync());
+        Assert.StartsWith("RI8020", await scene.RefusalAsync());
         scene.Site.Source = new();
         await scene.Run.ForgetAsync(Token);
         Assert.Equal(("", null), (await WriteAsync(old), scene.Site.Record));
     }
 
     [Theory]
-    [InlineData(false, "NOREPLICAS", "RI8024")]
+    [InlineData(false, "NOREPLICAS", "RI8015")]
     [InlineData(true, "", "RI8017")]
     public async Task RemovedDuringTheSwitch_IsRefused_UnlessTheTargetIsGone(
         bool isDestroyed, string error, string code)

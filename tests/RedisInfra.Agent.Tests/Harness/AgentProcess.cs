@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent.Tests.Harness;
@@ -38,7 +39,8 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
 
     public void Kill() => _isAlive = false;
 
-    public void Write(string decision, string reason) => _world.Log($"agent of {_pod.Host}: {decision}, {reason}");
+    public void Write(string decision, string reason, IReadOnlyList<Diagnostic>? diagnostics = null) =>
+        _world.Log($"agent of {_pod.Host}: {decision}, {reason}");
 
     public IEnumerable<ProcessEntry> List()
     {

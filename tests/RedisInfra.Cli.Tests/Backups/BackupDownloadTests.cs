@@ -1,6 +1,5 @@
 using System.Text;
 using RedisInfra.Cli.Backups;
-using RedisInfra.Cli.Common;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
@@ -22,7 +21,8 @@ public sealed class BackupDownloadTests : IDisposable
     public async Task Receive_TwoFiles_AreABackupWithoutEncryption_ThatIsNeverOverwritten()
     {
         await ReceiveAsync("b.rdb", s_content);
-        await Assert.ThrowsAsync<RefusedException>(() => ReceiveAsync("c.rdb", s_content));
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => ReceiveAsync("c.rdb", s_content));
+        Assert.StartsWith("RI7013 ", refused.Message);
 
         Assert.Equal(s_content, await File.ReadAllBytesAsync($"{_parent}/{Id}/b.rdb"));
         var manifest = await File.ReadAllTextAsync($"{_parent}/{Id}/{BackupManifest.FileName}");

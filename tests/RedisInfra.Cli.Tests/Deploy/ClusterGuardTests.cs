@@ -216,7 +216,7 @@ public class ClusterGuardTests
 
     private void Refuses(string code) =>
         _probe.Setup(probe => probe.ReachAsync(It.IsAny<KubeTarget>(), default))
-            .ThrowsAsync(new DiagnosticException(new Diagnostic(code, "context", "it is asked for", "no", "Fix it")));
+            .ThrowsAsync(new DiagnosticException(new DiagnosticDescriptor(code, "No.", "", "").At("context")));
 
     private void LabIsUp() => _probe.Setup(probe => probe.IsLabUpAsync(default)).ReturnsAsync(true);
 

@@ -45,7 +45,7 @@ public sealed class KubeLoginTests
         await using var server = await TlsServer.StartAsync(
             request => request.Response.WriteAsync(request.Request.Host.Host), "api.example");
         var refused = await RefusedAsync(server.Kubeconfig("token: t"));
-        Assert.StartsWith($"RI4005 context \"c\": its API server is {server.Url}, but it doesn't answer: ", refused);
+        Assert.Matches($"^RI4005 context \"c\": .* {server.Url} ", refused);
         Assert.Contains("RemoteCertificateNameMismatch", refused);
         var named = server.Kubeconfig("token: t", "tls-server-name: api.example");
         await using var client = await KubeClient.ConnectAsync(new KubeTarget(named));
@@ -83,18 +83,17 @@ public sealed class KubeLoginTests
     }
 
     [Theory]
-    [InlineData(StatusCodes.Status401Unauthorized, "RI4006 context \"c\": {0} answers, but it doesn't accept our "
-        + "login: 401 Unauthorized. Log in again or renew the kubeconfig's credentials.")]
-    [InlineData(StatusCodes.Status503ServiceUnavailable, "RI4005 context \"c\": its API server is {0}, but it doesn't "
-        + "answer: no upstream. Start the cluster, correct its entry in the kubeconfig, or name another context.")]
-    public async Task ConnectAsync_ServerRefuses_SaysWhy(int status, string message)
+    [InlineData(StatusCodes.Status401Unauthorized, "^RI4006 context \"c\": .* {0} .*: 401 Unauthorized")]
+    [InlineData(StatusCodes.Status503ServiceUnavailable, "^RI4005 context \"c\": .* {0} .*: no upstream")]
+    public async Task ConnectAsync_ServerRefuses_SaysWhy(int status, string pattern)
     {
         await using var server = await TlsServer.StartAsync(request =>
         {
             request.Response.StatusCode = status;
             return request.Response.WriteAsync("no upstream");
         });
-        Assert.Equal(string.Format(null, message, server.Url), await RefusedAsync(server.Kubeconfig("token: secret")));
+        Assert.Matches(
+            string.Format(null, pattern, server.Url), await RefusedAsync(server.Kubeconfig("token: secret")));
     }
 
     [Fact]
@@ -105,16 +104,14 @@ public sealed class KubeLoginTests
              "contexts": [{"name": "c", "context": {"cluster": "k"}}]}
             """;
         var refused = await RefusedAsync(Away);
-        Assert.StartsWith(
-            "RI4005 context \"c\": its API server is http://127.0.0.1:1, but it doesn't answer: Connection refused",
-            refused);
+        Assert.Matches("^RI4005 context \"c\": .* http://127.0.0.1:1 .*: Connection refused", refused);
     }
 
     [Fact]
     public async Task ConnectAsync_BrokenUser_SaysSo()
     {
         await using var server = await TlsServer.StartAsync(request => request.Response.WriteAsync("{}"));
-        const string Start = "RI4002 context \"c\": its entries are needed, but they can't be read: ";
+        const string Start = "RI4002 context \"c\": The entries for its cluster and user can't be read: ";
         Assert.StartsWith(
             Start, await RefusedAsync(server.Kubeconfig("client-certificate: /none/c, client-key: /none/k")));
         Assert.StartsWith(

@@ -21,8 +21,8 @@ public sealed class OidcLoginTests : IDisposable
         Assert.StartsWith("# mine", kept);
         Assert.Contains("id-token: id-2, refresh-token: again-2", kept);
         await File.WriteAllTextAsync(kubeconfig, kept.Replace("id-2", "id-1"));
-        Assert.StartsWith(
-            $"RI4006 context \"c\": its user logs in with {server.Url}/idp, but that fails: used before. Log in again",
+        Assert.Matches(
+            $"^RI4006 context \"c\": .* {server.Url}/idp .*: used before",
             await KubeLoginTests.RefusedAsync(kubeconfig));
     }
 

@@ -17,9 +17,24 @@ public sealed class BackupJobTests
         var job = JsonNode.Parse("""{"metadata":{"name":"restore","namespace":"prod"}}""")!.AsObject();
         var lastLine = decision is null ? null : new LogLine(decision, "why");
 
-        var failure = BackupJob.Failure(job, "why", lastLine);
+        var failure = BackupJob.Failure(job, ["why"], lastLine);
 
         Assert.IsType(expected, failure);
-        Assert.IsType(expected, failure.WithFix("Try again"));
+        Assert.IsType(expected, failure.WithRemedy(BackupErrors.JobFailed, "Try again."));
+    }
+
+    [Fact]
+    public void Failure_AgentHasLoggedFindings_ReportsThemBesideThatOfTheJob()
+    {
+        var job = JsonNode.Parse("""{"metadata":{"name":"restore","namespace":"prod"}}""")!.AsObject();
+        var refusal = RestorePlanner.ExistingKeys("prod/cache", "they have 3 keys");
+        var logged = BackupJson.Line(new LogLine(LogLine.Fail, $"{refusal}") { Diagnostics = [refusal] });
+
+        var failure = BackupJob.Failure(job, [], BackupJson.Read<LogLine>(logged))
+            .WithRemedy(BackupErrors.JobFailed, "Try again.");
+
+        Assert.Equal(
+            [refusal, BackupErrors.JobFailed.At("Job prod/restore", "The Job has failed.", remedy: "Try again.")],
+            failure.Diagnostics);
     }
 }

@@ -9,8 +9,8 @@ public class JobHistoryTests
     [InlineData(100, null, null, false, "")]
     [InlineData(130, null, null, false, "RI7010 Error")]
     [InlineData(900, 130, 10, false, "RI7010 Error")]
-    [InlineData(900, 70, 10, false, "RI7011 Warning")]
-    [InlineData(100, null, 10, true, "RI7011 Error")]
+    [InlineData(900, 70, 10, false, "RI7010 Warning")]
+    [InlineData(100, null, 10, true, "RI7010 Error")]
     [InlineData(900, 10, 70, true, "")]
     public void Judge_FindsWhatIsOverdueOrHasFailedLast(
         int created, int? success, int? failure, bool isTest, string expected)

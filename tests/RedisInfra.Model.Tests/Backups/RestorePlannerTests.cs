@@ -25,7 +25,7 @@ public sealed class RestorePlannerTests
         foreach (var (newest, why) in cases)
         {
             var refusal = Assert.Throws<DiagnosticException>(() => Planner().Choose([s_old, newest])).Diagnostics[0];
-            Assert.Contains(why, refusal.Why);
+            Assert.Contains(why, refusal.What);
             Assert.Contains(s_old.Id, refusal.Fix);
             Assert.Same(s_old, Planner(s_old.Id).Choose([s_old, newest]));
         }
@@ -58,9 +58,12 @@ public sealed class RestorePlannerTests
     {
         BackupFile[] files = [new("a", 1, "", 1) { Databases = [0, 1], ExpiringHashes = 1, DataMemory = 1001 }];
 
-        Assert.Equal(["RI7018", "RI7019"], Planner().Check(files, false).Select(fault => fault.Code));
+        Assert.Collection(
+            Planner().Check(files, false),
+            fault => Assert.Matches("^RI7018 .* database 1", $"{fault}"),
+            fault => Assert.Matches("^RI7018 .* hash fields", $"{fault}"));
         Assert.Empty(Planner().Check([files[0] with { Databases = [0] }], true));
-        Assert.Equal("RI7020", Planner().CheckRoom(files)?.Code);
+        Assert.Equal("RI7018", Planner().CheckRoom(files)?.Code);
         Assert.Null(Planner().CheckRoom([files[0] with { DataMemory = 1000 }]));
     }
 

@@ -31,11 +31,11 @@ public sealed class DataRulesTests
     [Theory]
     [InlineData(256, 160, "noeviction", null)]
     [InlineData(150, 120, "noeviction", null)]
-    [InlineData(64, 40, "allkeys-lru", "Outage RI4803 q: q-0 holds 1,000 keys in 110.0 MiB, but a server with 64.0")]
-    [InlineData(150, 97, "noeviction", "Outage RI4804 q: q-0 holds 1,000 keys in 110.0 MiB, but the new maxmemory is")]
-    [InlineData(256, 55, "volatile-lru", "Outage RI4804")]
-    [InlineData(256, 55, "allkeys-lru", "Loss RI4805 q: q-0 holds 1,000 keys in 110.0 MiB, but the new maxmemory is "
-        + "55.0 MiB: allkeys-lru would evict about 500 keys.")]
+    [InlineData(64, 40, "allkeys-lru", "Outage RI4803 q: q-0 holds 1,000 keys in 110.0 MiB. A server with 64.0")]
+    [InlineData(150, 97, "noeviction", "Outage RI4803 q: q-0 holds 1,000 keys in 110.0 MiB. The new maxmemory is")]
+    [InlineData(256, 55, "volatile-lru", "Outage RI4803 q: q-0 holds 1,000 keys in 110.0 MiB. The new maxmemory is")]
+    [InlineData(256, 55, "allkeys-lru", "Loss RI4805 q: q-0 holds 1,000 keys in 110.0 MiB. The new maxmemory is "
+        + "55.0 MiB, so allkeys-lru would evict about 500 keys.")]
     public void Of_OtherMemory_ComparesItWithTheData(long limit, long maxMemory, string policy, string? risk) =>
         Is(risk, s_same with { Limit = limit * Mi, MaxMemory = maxMemory * Mi, Policy = policy }, Server());
 
@@ -60,7 +60,7 @@ public sealed class DataRulesTests
     }
 
     [Theory]
-    [InlineData(true, false, "RI4801 RI4804")]
+    [InlineData(true, false, "RI4801 RI4803")]
     [InlineData(false, true, "RI4801 RI4817")]
     [InlineData(false, false, "RI4801")]
     public void Of_LessMemoryWithoutPersistence_CountsTheFilesThatStay(bool isSaved, bool hasSnapshot, string codes)
@@ -97,7 +97,7 @@ public sealed class DataRulesTests
 
     [Theory]
     [InlineData(600, true, true, null)]
-    [InlineData(400, true, true, "Doubt RI4815 q: the files of q-0 can take up to 504.0 MiB, but sizeLimit is 400.0")]
+    [InlineData(400, true, true, "Doubt RI4815 q: The files of q-0 can take up to 504.0 MiB, and sizeLimit is 400.0")]
     [InlineData(400, false, true, null)]
     [InlineData(100, false, true, "Doubt RI4815")]
     [InlineData(450, true, true, null)]
@@ -131,14 +131,14 @@ public sealed class DataRulesTests
     [Theory]
     [InlineData("16mb", null)]
     [InlineData("105M", "Loss RI4805")]
-    [InlineData("'1GB'", "Outage RI4804")]
+    [InlineData("'1GB'", "Outage RI4803")]
     public void Of_LargerBacklog_TakesMemoryFromTheData(string backlog, string? risk) => Is(
         risk, s_same with { HasReplicas = true, Policy = "allkeys-lru", Backlog = DeclaredServers.AmountOf(backlog) },
         Server());
 
     [Fact]
     public void Of_FewerShardsAndLessMemory_CountsTheKeysThatWillMove() => Is(
-        "Outage RI4804 q: each remaining shard would hold about 146.7 MiB",
+        "Outage RI4803 q: Each remaining shard would hold about 146.7 MiB",
         s_same with { Masters = 3, MaxMemory = 120 * Mi },
         Server(), Server(), Server(), Server() with { Restarts = false });
 
@@ -186,11 +186,11 @@ public sealed class DataRulesTests
     {
         Is("Outage RI4808", s_same with { Databases = 5 }, Server(s_holds with { LastDatabase = 5 }));
         Is(null, s_same with { Databases = 6, Modules = ["search", "bf"] }, Server(s_holds with { LastDatabase = 5 }));
-        Is("Doubt RI4809 q: the servers have the modules search", s_same with { Modules = [] }, Server());
+        Is("Doubt RI4809 q: The servers have the modules search", s_same with { Modules = [] }, Server());
     }
 
     [Theory]
-    [InlineData(Durability.None, false, false, false, "Loss RI4801 q: q-0 must restart, but 1,000 keys (110.0 MiB)")]
+    [InlineData(Durability.None, false, false, false, "Loss RI4801 q: q-0 must restart, and 1,000 keys (110.0 MiB)")]
     [InlineData(Durability.None, false, true, false, "Loss RI4801")]
     [InlineData(Durability.None, true, true, false, null)]
     [InlineData(Durability.Volume, false, true, false, "Loss RI4801")]
@@ -216,7 +216,7 @@ public sealed class DataRulesTests
         Assert.Equal([("q-0", "no answer")], DataRules.Unasked([silent]));
         Is(null, s_same with { MaxMemory = Mi }, silent);
         Is("Loss RI4806", s_same with { MaxMemory = Mi, Policy = "allkeys-lru" }, silent);
-        Is("Loss RI4801 q: q-0 must restart, but all data", s_same with { Persists = false }, silent);
+        Is("Loss RI4801 q: q-0 must restart, and all data", s_same with { Persists = false }, silent);
     }
 
     [Fact]

@@ -66,7 +66,7 @@ public sealed class FolderPlannerTests
         var allowed = FolderPlanner.Plan("orders", survey, declared, CodeIn(refused, "discard"));
 
         Assert.Equal("RI4836", Assert.Single(refused.Refusals).Code);
-        Assert.DoesNotContain("orders-2", refused.Refusals[0].Why);
+        Assert.DoesNotContain("orders-2", refused.Refusals[0].What);
         Assert.Empty(allowed.Refusals);
         Assert.Equal(EffectKind.DataLoss, Assert.Single(allowed.Effects).Kind);
         Assert.Empty(FolderPlanner.Plan("orders", survey, declared with { HasReplicas = true }, "").Refusals);
@@ -77,7 +77,7 @@ public sealed class FolderPlannerTests
     {
         var plan = Plan([Folder(2)], current: new(s_owner, Later));
 
-        Assert.Equal("RI4831", Assert.Single(plan.Refusals).Code);
+        Assert.Matches($"^RI4830 .* installation {Old}", $"{Assert.Single(plan.Refusals)}");
         Assert.Equal(FolderAction.Refuse, FolderRules.Decide(Folder(2), plan.Assignment, s_declared));
     }
 
@@ -96,16 +96,16 @@ public sealed class FolderPlannerTests
     {
         var plan = Plan([Folder(0, stranger) with { DataFiles = null }], Consent.Always);
 
-        Assert.Equal("RI4830", Assert.Single(plan.Refusals).Code);
+        Assert.Matches($"^RI4830 .* {stranger.Namespace}/{stranger.Deployment}", $"{Assert.Single(plan.Refusals)}");
     }
 
     [Fact]
-    public void Plan_FolderOfAnotherMember_IsRefused() =>
-        Assert.Equal("RI4830", Assert.Single(Plan([Folder(0) with { Member = "orders-1" }]).Refusals).Code);
+    public void Plan_FolderOfAnotherMember_IsRefused() => Assert.Matches(
+        "^RI4830 .* belongs to orders-0", $"{Assert.Single(Plan([Folder(0) with { Member = "orders-1" }]).Refusals)}");
 
     [Fact]
     public void Plan_DataWithoutARecord_IsRefused() =>
-        Assert.Equal("RI4832", Assert.Single(Plan([Folder(0) with { Record = null }]).Refusals).Code);
+        Assert.Matches("^RI4830 .* no record", $"{Assert.Single(Plan([Folder(0) with { Record = null }]).Refusals)}");
 
     [Fact]
     public void Plan_AnotherDeploymentUsesTheFolder_AcceptsNoCode()

@@ -97,7 +97,7 @@ public class ServiceTests
 
         var found = rules.Check(knowsPassword: false, isTls: false);
 
-        Assert.Contains("it leads to other-0", Assert.Single(found.Refusals).Why);
+        Assert.Contains("it leads to other-0", Assert.Single(found.Refusals).What);
         Assert.Contains("another password", Assert.Single(found.Changes));
         Assert.Collection(
             found.Notes, note => Assert.Contains("the Service old isn't in aliases", note),

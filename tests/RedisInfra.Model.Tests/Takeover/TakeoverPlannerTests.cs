@@ -38,17 +38,20 @@ public class TakeoverPlannerTests
         var plan = Plan(s_request with { Target = target }, survey, "db3:keys=1,subexpiry=1");
 
         Assert.Equal(
-            ["RI8003", "RI8012", "RI8005", "RI8006", "RI8007", "RI8007", "RI8004", "RI8009"],
+            ["RI8001", "RI8012", "RI7018", "RI7018", "RI7018", "RI7018", "RI8004", "RI8009"],
             plan.Refusals.Select(refusal => refusal.Code));
+        Assert.Matches(
+            "DUMP.*maxmemory.*database 3.*hash fields.*ReJSON-RL",
+            string.Concat(plan.Refusals.Select(refusal => refusal.What)));
     }
 
     [Fact]
-    public void Plan_RedisBeforeTracking_IsRefused() =>
-        Assert.Equal("RI8002", Assert.Single(Plan(s_request, new(), "redis_version:6.0.16").Refusals).Code);
+    public void Plan_RedisBeforeTracking_IsRefused() => Assert.Matches(
+        "^RI8001 .* Redis 6.2", $"{Assert.Single(Plan(s_request, new(), "redis_version:6.0.16").Refusals)}");
 
     [Fact]
     public void Plan_AConnectedUserThatIsNotDeclared_IsRefused() =>
-        Assert.Contains("as app", Assert.Single(Plan(s_request, new() { ActiveUsers = ["app"] }).Refusals).Why);
+        Assert.Contains("as app", Assert.Single(Plan(s_request, new() { ActiveUsers = ["app"] }).Refusals).What);
 
     [Fact]
     public void Plan_ALargeBusyKey_IsRefused_ButOnlyAWarningInARehearsal()

@@ -69,7 +69,7 @@ public sealed class BackupCheckTests
     public async Task Update_BackupFails_StopsUnlessItIsSwitchedOff()
     {
         AddCronJob();
-        _cluster.JobFailure = new(new Diagnostic("RI7006", "Job", "it should succeed", "it hasn't", "Run it again"));
+        _cluster.JobFailure = new(BackupErrors.JobFailed.At("Job"));
 
         var failure = await Assert.ThrowsAnyAsync<Exception>(
             () => UpdateAsync(Inputs(s_running), Inputs(s_changes["image"])));
@@ -100,7 +100,7 @@ public sealed class BackupCheckTests
         var failure = await Assert.ThrowsAnyAsync<Exception>(
             () => _cluster.Provider(_engine).Create(new(s_urn, inputs, default, false), default));
 
-        Assert.Matches("(?s)prod/login.*no entry \"id\".*prod/key.*doesn't exist", failure.Message);
+        Assert.Matches("(?s)prod/login.*entry \"id\".*prod/key.*doesn't exist", failure.Message);
         Assert.Equal("", Commands);
     }
 

@@ -52,8 +52,8 @@ public sealed class RestoreTests
     }
 
     [Theory]
-    [InlineData("RI7016 there is no backup", true)]
-    [InlineData("RI7002 rclone can't reach it", false)]
+    [InlineData("there is no backup", true)]
+    [InlineData("rclone can't reach it", false)]
     [InlineData("Job prod/x can't become ready", false)]
     public async Task Plan_Fails_APreviewOnlyFailsIfUpWould(string why, bool isRefused)
     {
@@ -130,7 +130,7 @@ public sealed class RestoreTests
 
         var failure = await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(s_other));
         Assert.Contains("perhaps from latest in target:b/cache", failure.Message);
-        Assert.StartsWith("RI7031", (await Record.ExceptionAsync(() => RestoreAsync(s_other))).Message);
+        Assert.StartsWith("RI7025", (await Record.ExceptionAsync(() => RestoreAsync(s_other))).Message);
         _cluster.Pods!.Running.Clear();
         await CheckAsync(s_other);
 
@@ -159,7 +159,8 @@ public sealed class RestoreTests
     {
         await CheckAsync(s_latest);
         AddKeys();
-        Fail("RI7024 prod/cache: a restore needs empty servers");
+        _cluster.JobFailure = new(
+            RestorePlanner.ExistingKeys("prod/cache", "they have 3 keys"), BackupErrors.JobFailed.At("Job"));
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
         var preview = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
@@ -167,7 +168,7 @@ public sealed class RestoreTests
 
         Assert.Contains("To go on with the keys that the servers have, remove restore", refused.Message);
         Assert.StartsWith("RI7030", preview.Message);
-        Assert.DoesNotContain("RI7032", Output);
+        Assert.DoesNotContain("RI7033", Output);
     }
 
     [Fact]
@@ -179,7 +180,7 @@ public sealed class RestoreTests
         await DeleteAsync();
 
         Assert.Empty(_cluster.Standing);
-        Assert.DoesNotContain("RI7032", Output);
+        Assert.DoesNotContain("RI7033", Output);
     }
 
     [Theory]
@@ -196,7 +197,7 @@ public sealed class RestoreTests
         await DeleteAsync();
 
         Assert.Empty(_cluster.Standing);
-        Assert.Equal(warning is not null, Output.Contains("RI7032"));
+        Assert.Equal(warning is not null, Output.Contains("RI7033"));
         Assert.Contains(warning ?? "", Output);
         Assert.DoesNotContain("empty", Output);
     }
@@ -217,7 +218,7 @@ public sealed class RestoreTests
 
     private void Fail(string why, bool isRefused = true)
     {
-        var failure = new Diagnostic("RI7006", "Job", "it should succeed", $"it hasn't: {why}", "Again");
+        var failure = BackupErrors.JobFailed.At("Job", $"The Job has failed: {why}.");
         _cluster.JobFailure = isRefused ? new DiagnosticException(failure) : new UnreachableException(failure);
     }
 

@@ -82,7 +82,7 @@ public sealed class DataCheckTests
 
         var effect = Effect.In(Assert.Single(_engine.Lines).Message)!;
         Assert.Equal(EffectKind.DataLoss, effect.Kind);
-        Assert.StartsWith("cache-0 must restart, but 5 keys", effect.Text);
+        Assert.StartsWith("cache-0 must restart, and 5 keys", effect.Text);
     }
 
     [Theory]

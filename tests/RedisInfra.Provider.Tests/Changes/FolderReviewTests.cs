@@ -79,7 +79,7 @@ public sealed class FolderReviewTests
         var plan = await UpAsync("cache-0", "cache-1");
 
         Assert.Equal("cache-1-inspect", Assert.Single(_inspections).Name());
-        Assert.Equal("RI4831", Assert.Single(plan.Refusals).Code);
+        Assert.Matches("^RI4830 .* data of the installation ", $"{Assert.Single(plan.Refusals)}");
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class FolderReviewTests
         var plan = await UpAsync("cache-0");
 
         Assert.Empty(_inspections);
-        Assert.Equal("RI4831", Assert.Single(plan.Refusals).Code);
+        Assert.Matches("^RI4830 .* data of the installation ", $"{Assert.Single(plan.Refusals)}");
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class FolderReviewTests
 
         var failure = await Assert.ThrowsAsync<DiagnosticException>(() => UpAsync("cache-0"));
 
-        Assert.Contains("RI4835", failure.Message);
+        Assert.Contains("RI4813", failure.Message);
         Assert.DoesNotContain(_cluster.Standing.Values, value => value.Kind() == "Secret");
     }
 

@@ -26,7 +26,7 @@ public sealed class PodRulesTests
         var risk = PodRules.Quota("q", Declared(memory), s_running, [quota]);
 
         Assert.Equal(why is null, risk is null);
-        Assert.Contains(why ?? "", risk?.Finding.Why ?? "");
+        Assert.Contains(why ?? "", risk?.Finding.What ?? "");
     }
 
     [Theory]
@@ -46,9 +46,9 @@ public sealed class PodRulesTests
 
     [Theory]
     [InlineData("1Gi", "", null)]
-    [InlineData("3Gi", "", "each would need 3.0 GiB of memory and 0.25 CPU, and the largest node has 2.0 GiB")]
+    [InlineData("3Gi", "", "would need 3.0 GiB of memory and 0.25 CPU, and the largest node has 2.0 GiB")]
     [InlineData("3Gi", "\"tolerations\": [ { \"key\": \"big\" } ],", null)]
-    [InlineData("256Mi", "\"nodeSelector\": { \"disk\": \"ssd\" },", "no node takes them")]
+    [InlineData("256Mi", "\"nodeSelector\": { \"disk\": \"ssd\" },", "No node accepts")]
     public void Nodes_OneMustTakeThePodAndBeLargeEnough(string memory, string more, string? why)
     {
         JsonObject[] nodes =
@@ -64,7 +64,7 @@ public sealed class PodRulesTests
 
         Assert.True(PodRules.NeedsOtherNode(Declared(memory, more), s_running[0]));
         Assert.Equal(why is null, risk is null);
-        Assert.StartsWith(why ?? "", risk?.Finding.Why ?? "");
+        Assert.Contains(why ?? "", risk?.Finding.What ?? "");
     }
 
     [Fact]

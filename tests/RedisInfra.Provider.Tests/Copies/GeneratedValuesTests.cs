@@ -93,7 +93,7 @@ public sealed class GeneratedValuesTests
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Password, Inputs(Password)));
 
-        Assert.StartsWith("RI4707 Secret prod/cache-generated: ", refused.Message);
+        Assert.StartsWith("RI4613 Secret prod/cache-generated: ", refused.Message);
         Assert.Same(other, Assert.Single(_cluster.Standing).Value);
     }
 

@@ -31,7 +31,7 @@ public sealed class PodFilesTests
         CancellationToken.None)
     {
         OpenObjects = (_, _) => _isGone
-            ? throw new UnreachableException(new Diagnostic("RI4003", "lab", "it is asked", "no answer", "Start it"))
+            ? throw new UnreachableException(KubernetesErrors.NoContext.At("lab"))
             : Task.FromResult<IKubernetesObjects>(_cluster),
     });
 
@@ -129,7 +129,7 @@ public sealed class PodFilesTests
 
         await DeleteAsync();
 
-        Assert.StartsWith("RI4631 files of \"cache\"", Assert.Single(_engine.Lines).Message, StringComparison.Ordinal);
+        Assert.StartsWith("RI4702 files of \"cache\"", Assert.Single(_engine.Lines).Message, StringComparison.Ordinal);
     }
 
     [Fact]

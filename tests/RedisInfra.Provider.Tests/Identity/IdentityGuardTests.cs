@@ -53,10 +53,8 @@ public sealed class IdentityGuardTests : IDisposable
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RunAsync(operation, state));
 
-        Assert.Equal(
-            $"RI4010 namespace \"prod\": it was deployed to the cluster with the identity {_own.Identity}, but context "
-            + $"\"own\" ({_other.Server}) has the identity {_other.Identity}. Select the cluster that it was deployed "
-            + "to. If that one was rebuilt or is gone, see docs/how-to/replaced-cluster.md.",
+        Assert.Matches(
+            $"^RI4010 namespace \"prod\": .* {_own.Identity}.*{_other.Server}.* {_other.Identity}.*replaced-cluster.md",
             refused.Message);
         Assert.Empty(_other.Requests);
     }

@@ -35,9 +35,8 @@ public sealed class MonitoringObjectsTests
 
         var made = await CreateAsync(await CheckAsync(s_none, Inputs()));
 
-        Assert.Equal(
-            "RI4610 monitoring of \"cache\": the cluster has no monitoring.coreos.com/v1/PrometheusRule, but the rest "
-                + "is created without them. Install the Prometheus operator and run up again if you want them.",
+        Assert.StartsWith(
+            "RI4610 monitoring of \"cache\": The cluster has no monitoring.coreos.com/v1/PrometheusRule. ",
             Assert.Single(_engine.Lines).Message);
         Assert.Equal([Monitor], Texts(made["served"]));
         Assert.Equal(["ServiceMonitor prod/cache"], _cluster.Standing.Keys);
@@ -50,7 +49,7 @@ public sealed class MonitoringObjectsTests
 
         var response = await _provider.Check(new CheckRequest(s_urn, s_none, inputs, []), CancellationToken.None);
 
-        Assert.StartsWith("RI4611", Assert.Single(response.Failures!).Reason, StringComparison.Ordinal);
+        Assert.StartsWith("RI4008", Assert.Single(response.Failures!).Reason, StringComparison.Ordinal);
         await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(inputs));
         Assert.Empty(_cluster.Standing);
     }
@@ -81,7 +80,7 @@ public sealed class MonitoringObjectsTests
 
         Assert.Equal([Monitor, Rule], Texts((await CheckAsync(old, Inputs()))["served"]));
         Assert.DoesNotContain("served", (await CheckAsync(s_none, Inputs())).Keys);
-        Assert.Equal(["RI4690", "RI4612"], _engine.Lines.Select(line => line.Message[..6]));
+        Assert.Equal(["RI4690", "RI4606"], _engine.Lines.Select(line => line.Message[..6]));
     }
 
     [Fact]

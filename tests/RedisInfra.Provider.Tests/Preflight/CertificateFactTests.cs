@@ -37,7 +37,7 @@ public sealed class CertificateFactTests
         var files = Files(Pods, Service);
         files["tls.key"] = "secret";
 
-        Assert.Equal("its files aren't a certificate with its private key and authority", Problem(files));
+        Assert.Equal("its files aren't a certificate with its private key and CA", Problem(files));
     }
 
     [Fact]

@@ -28,9 +28,9 @@ public sealed class ForeignObjectsTests
     [InlineData("Pod", Servers, "RI4720")]
     [InlineData("StatefulSet", Servers, "RI4720")]
     [InlineData("Deployment", Servers, "RI4720")]
-    [InlineData("Deployment", Release, "RI4721")]
-    [InlineData("Service", Servers, "RI4721")]
-    [InlineData("Service", Release, "RI4721")]
+    [InlineData("Deployment", Release, "RI4720")]
+    [InlineData("Service", Servers, "RI4720")]
+    [InlineData("Service", Release, "RI4720")]
     public async Task Create_AForeignObjectHasOrSelectsOurLabels_IsRefused(string kind, string labels, string code)
     {
         AddForeign(kind, labels);
@@ -63,7 +63,7 @@ public sealed class ForeignObjectsTests
         AddForeign("Service", "part-of=shop");
         var labelled = s_declared.Add("podLabels", Bags.Map(("app.kubernetes.io/part-of", new("shop"))));
 
-        Assert.StartsWith("RI4721", Assert.Single(await PreviewAsync(s_declared, labelled)));
+        Assert.StartsWith("RI4720", Assert.Single(await PreviewAsync(s_declared, labelled)));
     }
 
     [Fact]

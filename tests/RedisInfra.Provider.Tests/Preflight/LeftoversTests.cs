@@ -63,7 +63,7 @@ public sealed class LeftoversTests
 
         Assert.Equal(before, _cluster.Standing.Count);
         Assert.Matches(
-            $"^RI4702 .* redisinfra.io/deployment=cache,.* but they may be in use: {kind} prod/{name} still exists",
+            $"^RI4702 .* redisinfra.io/deployment=cache,.* they may be in use: {kind} prod/{name} still exists",
             Assert.Single(_engine.Lines).Message);
     }
 

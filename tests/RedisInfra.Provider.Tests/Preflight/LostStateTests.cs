@@ -28,12 +28,9 @@ public sealed class LostStateTests
         var failure = Assert.Single(await CheckAsync([], Bags.Preflight()));
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Bags.Preflight()));
 
-        Assert.Equal(
-            "RI4703 RedisCluster \"cache\": it isn't in the state of this stack, but it exists in the cluster: "
-            + $"{kind} prod/{name}. Use the stack and the backend that deployed it, or choose another name. For "
-            + "another topology, follow docs/how-to/change-topology.md. If its "
-            + "state is lost, follow docs/how-to/lost-state.md: run up once with what was deployed last, and with "
-            + "REDISINFRA_ADOPT=prod/cache and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true. Nothing was changed.",
+        Assert.Matches(
+            $"^RI4703 RedisCluster \"cache\": .*: {kind} prod/{name}\\. .*lost-state.md.* REDISINFRA_ADOPT=prod/cache "
+            + "and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true",
             failure);
         Assert.Equal(failure, refused.Message);
     }
@@ -60,7 +57,7 @@ public sealed class LostStateTests
     public async Task Check_Adopted_NeedsTheCopiesOfItsPasswords()
     {
         _cluster.Add("Secret", $"{Adopted}-auth", Adopted);
-        Assert.StartsWith("RI4704", Assert.Single(await CheckAsync([], Bags.Preflight(Adopted))));
+        Assert.Matches($"^RI4708 .*{Adopted}-generated", Assert.Single(await CheckAsync([], Bags.Preflight(Adopted))));
 
         _cluster.Add("Secret", $"{Adopted}-generated", Adopted);
         Assert.Empty(await CheckAsync([], Bags.Preflight(Adopted)));
@@ -79,13 +76,12 @@ public sealed class LostStateTests
         Deploy("a", "b");
         _cluster.Add("Service", Adopted, Adopted);
 
-        Assert.Equal(
-            differences is null ? [] :
-            [
-                $"RI4708 RedisCluster \"{Adopted}\": it can only be taken over as it is deployed, but {differences}. "
-                + "Declare what is deployed, take it over, and change it in a later up. Nothing was changed.",
-            ],
-            await CheckAsync([], Declared(sizes, storage)));
+        var refusals = await CheckAsync([], Declared(sizes, storage));
+
+        if (differences is null)
+            Assert.Empty(refusals);
+        else
+            Assert.Matches($"^RI4708 RedisCluster \"{Adopted}\": .*: {differences}\\. ", Assert.Single(refusals));
     }
 
     [Fact]
@@ -103,7 +99,7 @@ public sealed class LostStateTests
 
         var refused = await Assert.ThrowsAsync<UnreachableException>(() => CreateAsync(Bags.Preflight()));
 
-        Assert.StartsWith("RI4705", refused.Message);
+        Assert.StartsWith("RI4614", refused.Message);
     }
 
     private void Deploy(params string[] sets)

@@ -27,7 +27,7 @@ public sealed class PreflightCheckTests
 
         var failure = Assert.Single(failures);
         Assert.Equal("", failure.Property);
-        Assert.StartsWith("RI4601 RedisCluster \"cache\": Namespace = \"prod\", but", failure.Reason);
+        Assert.StartsWith("RI4601 RedisCluster \"cache\": Namespace \"prod\"", failure.Reason);
         var asked = Assert.Single(_asked);
         var places = Assert.Single(asked.Places);
         Assert.Equal(("cache", "kubernetes.io/hostname", 2), (asked.Service, places.Key, places.Count));
@@ -64,16 +64,16 @@ public sealed class PreflightCheckTests
     [Fact]
     public async Task Check_ClusterDoesntAnswer_SaysSoAndRefusesOnlyWhatIsWrongAnywhere()
     {
-        _answer = () => throw new UnreachableException(new Diagnostic("RI4005", "context", "a", "no answer", "b"));
+        _answer = () => throw new UnreachableException(KubernetesErrors.ApiServerUnreachable.At("context"));
 
         Assert.Empty(await CheckAsync(Needs()));
 
         var line = Assert.Single(_engine.Lines);
         Assert.Equal((LogSeverity.Info, s_urn), (line.Severity, line.Urn));
-        Assert.StartsWith("RI4606 RedisCluster \"cache\": the cluster should be checked before anything is created, "
-            + "but that wasn't possible: RI4005", line.Message);
+        Assert.Matches("^RI4606 RedisCluster \"cache\": .* API server is unreachable", line.Message);
+        Assert.DoesNotContain("RI4005", line.Message);
         var failure = Assert.Single(await CheckAsync(Needs(image: "Redis:7")));
-        Assert.StartsWith("RI4605", failure.Reason);
+        Assert.StartsWith("RI4601", failure.Reason);
     }
 
     [Fact]
@@ -83,7 +83,7 @@ public sealed class PreflightCheckTests
 
         Assert.Empty(await CheckAsync(Needs(), Needs().Remove("rules")));
 
-        Assert.Contains("wasn't possible: no route", Assert.Single(_engine.Unchecked));
+        Assert.Contains(": no route", Assert.Single(_engine.Unchecked));
     }
 
     [Fact]
@@ -97,9 +97,9 @@ public sealed class PreflightCheckTests
 
         Assert.Empty(await CheckAsync(Needs()));
 
-        Assert.Equal("RI4606 RedisCluster \"cache\": the number of nodes should be checked before anything is "
-            + "created, but that wasn't possible: nodes is forbidden: User \"u\" cannot list. Nothing has to be done: "
-            + "problems show when objects are created.", Assert.Single(_engine.Lines).Message);
+        Assert.Matches(
+            "^RI4606 RedisCluster \"cache\": .* the number of nodes .*: nodes is forbidden: User \"u\" cannot list",
+            Assert.Single(_engine.Lines).Message);
     }
 
     [Fact]
@@ -216,11 +216,9 @@ public sealed class PreflightCheckTests
         Assert.All(failures, failure => Assert.StartsWith("RI4607 RedisCluster \"cache\": ", failure.Reason));
         if (refused > 0)
         {
-            Assert.Equal(
-                "RI4607 RedisCluster \"cache\": Storage would change from claims to ephemeral, but the data would "
-                + "stay behind, and all pods would start without it. Leave it at claims, or declare another "
-                + "deployment with takeOver: docs/how-to/change-topology.md. To accept the loss of all its keys "
-                + "instead, destroy this deployment first.", failures[0].Reason);
+            Assert.Matches(
+                "Storage .* from claims to ephemeral.* takeOver.* To accept the loss of all its keys",
+                failures[0].Reason);
         }
 
         Assert.Empty(await CheckAsync(desired, desired));

@@ -53,7 +53,7 @@ public sealed class UnreadyPodsTests : IDisposable
 
     /// <summary>A container beside the server can't start.</summary>
     [Theory]
-    [InlineData("role:slave\ndb0:keys=900\n", "its data is only in its memory")]
+    [InlineData("role:slave\ndb0:keys=900\n", "only in its memory")]
     [InlineData("BUSY Redis is busy running a script", "its server doesn't say (BUSY")]
     public async Task Update_PodThatMayHaveTheLastCopy_StaysAndSaysWhy(string answer, string why)
     {
@@ -123,7 +123,7 @@ public sealed class UnreadyPodsTests : IDisposable
 
         await UpdateAsync(inputs, preview: false);
 
-        await SaidAsync("RI4608 cache-0");
+        await SaidAsync("RI4614 cache-0");
     }
 
     private static ImmutableDictionary<string, PropertyValue> Inputs() => Bags.Of(

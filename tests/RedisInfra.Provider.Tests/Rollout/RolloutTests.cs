@@ -199,7 +199,7 @@ public sealed partial class RolloutTests
 
         await UpdateAsync(preview: true);
 
-        Assert.Contains("wasn't possible: no route", Assert.Single(_engine.Unchecked));
+        Assert.Contains(": no route", Assert.Single(_engine.Unchecked));
     }
 
     /// <summary>An interrupted update, or a template that somebody has changed.</summary>

@@ -21,7 +21,7 @@ public sealed class DriftTests
     {
         Assert.True(await DiffersAsync(kind, () => throw new IOException("connection refused")));
 
-        Assert.Contains("wasn't possible: connection refused. ", Assert.Single(_engine.Unchecked));
+        Assert.Contains(": connection refused. ", Assert.Single(_engine.Unchecked));
     }
 
     [Theory]
@@ -49,7 +49,7 @@ public sealed class DriftTests
     {
         var inputs = TopologyBags.Of(kind).SetItem("kubernetes", Bags.Kubernetes());
         var provider = Provider(() => isClusterThere ? new FakePods()
-            : throw new UnreachableException(new Diagnostic("RI4005", "context", "a", "no answer", "b")));
+            : throw new UnreachableException(KubernetesErrors.ApiServerUnreachable.At("context")));
 
         await provider.Create(new CreateRequest(UrnOf(kind), inputs, TimeSpan.Zero, preview: true), default);
         Assert.DoesNotContain(_engine.Lines, line => line.Severity == LogSeverity.Warning);
@@ -66,7 +66,7 @@ public sealed class DriftTests
     public async Task Preview_IsRefused_Fails(string kind)
     {
         var inputs = TopologyBags.Of(kind).SetItem("kubernetes", Bags.Kubernetes());
-        var refusal = new DiagnosticException(new Diagnostic("RI4707", "Secret", "a", "it is foreign", "b"));
+        var refusal = new DiagnosticException(KubernetesErrors.ForeignObject.At("Secret"));
         var preview = new UpdateRequest(UrnOf(kind), "prod/cache", inputs, inputs, TimeSpan.Zero, [], true, inputs);
 
         var failure = await Record.ExceptionAsync(() => Provider(() => throw refusal).Update(preview, default));

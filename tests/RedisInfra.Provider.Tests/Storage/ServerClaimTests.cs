@@ -70,8 +70,8 @@ public sealed class ServerClaimTests
     }
 
     [Theory]
-    [InlineData("labels", "{}", "RI4701")]
-    [InlineData("deletionTimestamp", "\"2030-01-01T00:00:00Z\"", "RI4700")]
+    [InlineData("labels", "{}", "RI4613")]
+    [InlineData("deletionTimestamp", "\"2030-01-01T00:00:00Z\"", "RI4614")]
     public async Task Create_ClaimOfOthersOrOneThatGoes_IsRefused(string field, string value, string code)
     {
         await CreateAsync(Inputs("retain"));

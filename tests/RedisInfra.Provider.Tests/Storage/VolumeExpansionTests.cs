@@ -92,13 +92,11 @@ public sealed class VolumeExpansionTests
     {
         Stands("2Gi");
         var refused = Assert.Single(await CheckAsync(Inputs("2Gi"), Inputs("1Gi")));
-        Assert.StartsWith(
-            "RI4620 volumes of \"orders-0\": the size of \"data\" changes from 2Gi to 1Gi, but volumes can't shrink. "
-            + "Leave it at 2Gi", refused);
+        Assert.Matches("^RI4607 volumes of \"orders-0\": .* \"data\" .* 2Gi to 1Gi.* Leave it at 2Gi", refused);
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(Inputs("2Gi"), Inputs("1Gi")));
 
         _cluster.IsThere = false;
-        Assert.StartsWith("RI4620", Assert.Single(await CheckAsync(Inputs("2Gi"), Inputs("1Gi"))));
+        Assert.StartsWith("RI4607", Assert.Single(await CheckAsync(Inputs("2Gi"), Inputs("1Gi"))));
         Assert.Empty(_cluster.Done);
     }
 
@@ -114,14 +112,14 @@ public sealed class VolumeExpansionTests
 
         var refused = Assert.Single(await CheckAsync(Inputs("1Gi", old), Inputs("1Gi", desired)));
 
-        Assert.StartsWith("RI4621", refused);
-        Assert.Contains($"to {words}, but data-orders-0-0 is of class \"{has}\"", refused);
+        Assert.StartsWith("RI4607", refused);
+        Assert.Contains($"to {words}. data-orders-0-0 is of class \"{has}\"", refused);
     }
 
     [Theory]
-    [InlineData("fixed", "storage class \"fixed\" doesn't have allowVolumeExpansion: true")]
-    [InlineData("gone", "storage class \"gone\" doesn't have allowVolumeExpansion: true")]
-    [InlineData("", "volumes without a storage class can't grow")]
+    [InlineData("fixed", "Storage class \"fixed\" doesn't have allowVolumeExpansion: true")]
+    [InlineData("gone", "Storage class \"gone\" doesn't have allowVolumeExpansion: true")]
+    [InlineData("", "Volumes without a storage class can't grow")]
     public async Task Check_ClassThatCantExpand_Refused(string storageClass, string why)
     {
         foreach (var pod in s_pods)
@@ -131,7 +129,7 @@ public sealed class VolumeExpansionTests
             await CheckAsync(Inputs("1Gi", storageClass), Inputs("2Gi", storageClass)));
 
         Assert.StartsWith(
-            "RI4622 volumes of \"orders-0\": data-orders-0-0, data-orders-0-1 should grow to 2Gi, but " + why, refused);
+            "RI4607 volumes of \"orders-0\": data-orders-0-0, data-orders-0-1 can't grow to 2Gi. " + why, refused);
         await Assert.ThrowsAsync<DiagnosticException>(
             () => UpdateAsync(Inputs("1Gi", storageClass), Inputs("2Gi", storageClass)));
         Assert.Empty(_cluster.Done);
@@ -146,7 +144,7 @@ public sealed class VolumeExpansionTests
         Assert.Equal("RI4007 no right", Assert.Single(await CheckAsync(Inputs("1Gi"), Inputs("2Gi"))));
         Assert.Empty(await CheckAsync(s_none, Inputs("1Gi")));
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(Inputs("1Gi"), Inputs("2Gi")));
-        Assert.StartsWith("RI4623", refused.Message);
+        Assert.StartsWith("RI4614", refused.Message);
         Assert.Contains("you may not patch claims", refused.Message);
         Assert.Empty(_cluster.Done);
     }
@@ -163,7 +161,7 @@ public sealed class VolumeExpansionTests
             Request(Inputs("1Gi"), Inputs("2Gi"), preview: false, TimeSpan.FromMilliseconds(1)),
             CancellationToken.None));
 
-        Assert.StartsWith("RI4623", refused.Message);
+        Assert.StartsWith("RI4650", refused.Message);
         Assert.Contains("data-orders-0-1 has 1Gi (Resizing the driver is busy)", refused.Message);
         Assert.DoesNotContain("let go orders-0", _cluster.Done);
     }
@@ -236,7 +234,7 @@ public sealed class VolumeExpansionTests
         Assert.Empty(await CheckAsync(s_none, Inputs("1Gi")));
         await CreateAsync(Inputs("1Gi"));
         await UpdateAsync(Inputs("1Gi"), Inputs("1Gi", pods: ["orders-0-0"]));
-        Assert.All(_engine.Lines, line => Assert.StartsWith("RI4624", line.Message));
+        Assert.All(_engine.Lines, line => Assert.StartsWith("RI4606", line.Message));
 
         await Assert.ThrowsAsync<Kubernetes.KubeException>(() => UpdateAsync(Inputs("1Gi"), Inputs("2Gi")));
         Assert.Empty(_cluster.Done);

@@ -58,7 +58,7 @@ public sealed class IssuedCertificateTests
 
         var refused = Assert.Single((await Assert.ThrowsAsync<DiagnosticException>(() => creating)).Diagnostics);
 
-        Assert.Equal("RI4661", refused.Code);
+        Assert.Equal("RI4650", refused.Code);
         Assert.Contains("cert-manager reports: Issuer company not found", refused.ToString());
     }
 
@@ -70,7 +70,7 @@ public sealed class IssuedCertificateTests
         var answer = await _provider.Check(
             new CheckRequest(s_urn, Bags.Of(), Inputs, []), CancellationToken.None);
 
-        Assert.StartsWith("RI4660 ", Assert.Single(answer.Failures!).Reason);
+        Assert.StartsWith("RI4008 ", Assert.Single(answer.Failures!).Reason);
     }
 
     /// <summary>cert-manager keeps the Secret of a deleted Certificate.</summary>

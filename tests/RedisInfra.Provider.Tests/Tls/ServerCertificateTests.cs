@@ -78,11 +78,8 @@ public sealed class ServerCertificateTests
 
         Assert.Equal(End("caCertificate"), End("certificate"));
         Assert.Equal(2, _engine.Lines.Count);
-        Assert.All(_engine.Lines, line => Assert.Equal(
-            (LogSeverity.Warning, "RI4646 certificate of \"prod/cache\": it should be valid for 36500 days, and be "
-                + "renewed, but its authority ends on 2059-12-25, and no certificate is valid after that. Before that "
-                + "day, set tls.revision to a new text, run up, and give applications the new authority."),
-            (line.Severity, line.Message)));
+        Assert.All(_engine.Lines, line => Assert.Equal(LogSeverity.Warning, line.Severity));
+        Assert.All(_engine.Lines, line => Assert.Matches("^RI4646 .* 2059-12-25.* tls.revision", line.Message));
     }
 
     [Fact]
@@ -112,7 +109,7 @@ public sealed class ServerCertificateTests
         var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpAsync(90));
         await UpAsync(90, revision: "2");
 
-        Assert.StartsWith("RI4647 ", error.Message);
+        Assert.StartsWith("RI4646 ", error.Message);
         Assert.False(IsTrustedBy(authority));
         Assert.True(IsTrustedBy(Text("caCertificate")));
         Assert.Empty(_engine.Lines);

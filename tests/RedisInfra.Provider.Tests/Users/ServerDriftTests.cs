@@ -12,7 +12,7 @@ public sealed class ServerDriftTests
             [Answer("a", new ManualChange(true, "app")), Answer("b", new ManualChange(true, "app")), Answer("c")]);
 
         Assert.True(drift.HasWork);
-        Assert.StartsWith("RI4644 a, b: the user app was changed by hand", $"{Assert.Single(drift.Warnings)}");
+        Assert.StartsWith("RI4644 a, b: The user app was changed by hand", $"{Assert.Single(drift.Warnings)}");
     }
 
     [Fact]

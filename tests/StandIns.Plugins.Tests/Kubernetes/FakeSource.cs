@@ -15,6 +15,6 @@ internal sealed class FakeSource(ICluster cluster) : IClusterSource
 
     public Task<ICluster> OpenAsync(KubernetesSettings settings, CancellationToken cancellationToken) => IsReachable
         ? Task.FromResult(cluster)
-        : throw new DiagnosticException(new Diagnostic(
-            "RI4005", "context \"none\"", "its API server is https://127.0.0.1:1", "it doesn't answer", "Start it"));
+        : throw new DiagnosticException(
+            KubernetesErrors.ApiServerUnreachable.At("context \"none\""));
 }

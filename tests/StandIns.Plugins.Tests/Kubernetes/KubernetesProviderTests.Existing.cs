@@ -9,9 +9,9 @@ namespace StandIns.Plugins.Tests.Kubernetes;
 /// <summary>What is there already when something is to be created.</summary>
 public sealed partial class KubernetesProviderTests
 {
-    private const string Exists = "RI4502 ConfigMap \"ns/a\": it should be created, but it exists already and isn't "
-        + "in this stack's state (field managers: helm). Restore the state of the stack that created it, import it, "
-        + "or choose another name or namespace.";
+    private const string Exists = "ConfigMap \"ns/a\" already exists, and isn't in this stack's state (field "
+        + "managers: helm). Restore the state of the stack that created it, import it, or choose another name or "
+        + "namespace.";
 
     private const string Claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a, namespace: ns}, "
         + "spec: {storageClassName: c}}";
@@ -37,8 +37,8 @@ public sealed partial class KubernetesProviderTests
 
         var output = await RefusalAsync(Claim);
 
-        Assert.StartsWith("RI4502 PersistentVolumeClaim \"ns/a\": it should be created", output);
-        Assert.Contains("run up once with PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true: it takes them over", output);
+        Assert.StartsWith("PersistentVolumeClaim \"ns/a\" already exists", output);
+        Assert.Contains("run up once with PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true", output);
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed partial class KubernetesProviderTests
     {
         await CreateAsync(Map);
 
-        Assert.StartsWith("RI4502", await RefusalAsync(Map));
+        Assert.Contains("already exists", await RefusalAsync(Map));
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed partial class KubernetesProviderTests
 
         var output = await RefusalAsync(Claim.Replace("ns}", $"ns, annotations: {annotations}}}"), settings: Upsert);
 
-        Assert.Equal(fails ? "RI4506" : null, output?[..6]);
+        Assert.Equal(fails ? true : null, output?.Contains("didn't become live"));
     }
 
     [Theory]
@@ -118,7 +118,7 @@ public sealed partial class KubernetesProviderTests
         var error = await Assert.ThrowsAsync<ResourceInitException>(() => CreateAsync(Map));
 
         Assert.Equal("ns/a", error.Id);
-        Assert.StartsWith("RI4505 ConfigMap \"ns/a\": it should be applied", error.Message);
+        Assert.StartsWith("ConfigMap \"ns/a\" couldn't be applied", error.Message);
     }
 
     [Theory]

@@ -40,9 +40,7 @@ public sealed partial class KubernetesProviderTests
 
         Assert.Equal("ns/a", error.Id);
         Assert.Equal("y", ObjectName.Map(error.Outputs, "data").Text("x"));
-        Assert.Equal(
-            "RI4506 ConfigMap \"ns/a\": it was applied, but it didn't become live: pod a-0: ImagePullBackOff. Correct "
-            + "the cause and run again; the object stays as it is until then.", Assert.Single(error.Reasons));
+        Assert.Matches("^ConfigMap \"ns/a\" .* pod a-0: ImagePullBackOff", Assert.Single(error.Reasons));
     }
 
     [Fact]
@@ -81,10 +79,10 @@ public sealed partial class KubernetesProviderTests
     [Fact]
     public async Task Create_KindNotServed_SaysSo()
     {
-        var error = await Assert.ThrowsAsync<DiagnosticException>(() =>
+        var error = await Assert.ThrowsAsync<PluginException>(() =>
             CreateAsync("{apiVersion: x.io/v1, kind: X, metadata: {name: a, namespace: ns}}"));
 
-        Assert.StartsWith("RI4504 X \"ns/a\": its version is x.io/v1, but the cluster doesn't serve", error.Message);
+        Assert.StartsWith("X \"ns/a\" has the version x.io/v1", error.Message);
     }
 
     [Fact]
@@ -92,9 +90,9 @@ public sealed partial class KubernetesProviderTests
     {
         _cluster.Refuse = _ => new ClusterException(409, "Conflict", "conflict with \"kubectl\": .data.x", true);
 
-        var error = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Map));
+        var error = await Assert.ThrowsAsync<PluginException>(() => CreateAsync(Map));
 
-        Assert.StartsWith("RI4503 ConfigMap \"ns/a\"", error.Message);
+        Assert.StartsWith("ConfigMap \"ns/a\"", error.Message);
         Assert.Contains("conflict with \"kubectl\": .data.x", error.Message);
     }
 
@@ -122,8 +120,7 @@ public sealed partial class KubernetesProviderTests
 
         var error = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Map));
 
-        Assert.StartsWith("RI4005 context \"none\": its API server is https://127.0.0.1:1, but it doesn't answer",
-            error.Message);
+        Assert.StartsWith("RI4005 context \"none\": ", error.Message);
     }
 
     [Fact]
@@ -170,11 +167,10 @@ public sealed partial class KubernetesProviderTests
         _cluster.Refuse = _ => new ClusterException(422, "Invalid", "spec.x: Invalid value");
         var provider = await ProviderAsync();
 
-        var error = await Assert.ThrowsAsync<DiagnosticException>(() =>
+        var error = await Assert.ThrowsAsync<PluginException>(() =>
             provider.Create(new(UrnOf(ConfigMap), Manifest.Of(Map), TimeSpan.Zero, true), default));
 
-        Assert.StartsWith("RI4505 ConfigMap \"ns/a\": it should be created, but the API server refused (422 Invalid)",
-            error.Message);
+        Assert.StartsWith("ConfigMap \"ns/a\" couldn't be created (422 Invalid)", error.Message);
     }
 
     [Fact]
@@ -240,11 +236,10 @@ public sealed partial class KubernetesProviderTests
         var created = await CreateAsync(Map);
         _cluster["ConfigMap ns/a"]["metadata"]!["finalizers"] = new System.Text.Json.Nodes.JsonArray("x.io/hold");
 
-        var error = await Assert.ThrowsAsync<DiagnosticException>(() =>
+        var error = await Assert.ThrowsAsync<PluginException>(() =>
             DeleteAsync("ns/a", created.Outputs!.ToImmutableDictionary(), TimeSpan.FromMilliseconds(100)));
 
-        Assert.StartsWith("RI4507 ConfigMap \"ns/a\": it should be deleted, but after 0 s it still waits for its "
-            + "finalizers: x.io/hold", error.Message);
+        Assert.Matches("^ConfigMap \"ns/a\" still exists .* x.io/hold", error.Message);
     }
 
     [Fact]
@@ -255,7 +250,7 @@ public sealed partial class KubernetesProviderTests
     {
         _source.IsReachable = false;
 
-        var error = await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync("ns/a", Manifest.Of(Map)));
+        var error = await Assert.ThrowsAsync<PluginException>(() => DeleteAsync("ns/a", Manifest.Of(Map)));
 
         Assert.Contains("PULUMI_K8S_DELETE_UNREACHABLE=true", error.Message);
     }

@@ -22,9 +22,9 @@ public static class SentinelSetPlanner
     {
         if (seen.Answering.Any(one => WriteFence.In(one.Settings) is not null))
         {
-            return new SentinelSetPlan.Refused([new Diagnostic("RI8022", declared.Where,
-                "it should take writes", "a takeover has fenced it, so it is left as it is",
-                "When that has finished, remove this deployment")]);
+            return new SentinelSetPlan.Refused([TakeoverErrors.AlreadyFenced.At(
+                declared.Where, "A takeover has fenced this Sentinel set, so it is left as it is.",
+                remedy: "When that takeover has finished, remove this deployment.")]);
         }
         var view = new SentinelSetView(seen, declared, leaving);
         var refused = DeclaredRules.Check(declared).AddRange(SentinelSetRefusals.Find(view));

@@ -5,7 +5,6 @@ using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Pulumi;
 using Pulumi.Rpc;
-using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.StandIns.Plugins.Dotnet;
 
@@ -44,7 +43,7 @@ internal sealed class LanguageHost(string engine)
                 var code => new() { Error = $"Program exited with non-zero exit code: {code}" },
             };
         }
-        catch (DiagnosticException e)
+        catch (PluginException e)
         {
             return new() { Error = e.Message };
         }
@@ -62,10 +61,9 @@ internal sealed class LanguageHost(string engine)
         var project = Path.GetFullPath(Path.Combine(place.Folder, place.Entry));
         if (!File.Exists(project) && !(Directory.Exists(project) && Directory.EnumerateFiles(project, "*.*proj").Any()))
         {
-            throw new DiagnosticException(new Diagnostic(
-                "RI4510", project, "the program should be built", "there is no project file",
-                "Correct `main` in Pulumi.yaml. For stack files only, set `runtime: { name: dotnet, options: "
-                + "{ binary: redisinfra-stacks } }` there, or use redisinfra"));
+            throw new PluginException(
+                $"{project} has no project file. Correct `main` in Pulumi.yaml. For stack files only, set "
+                + "`runtime: { name: dotnet, options: { binary: redisinfra-stacks } }` there, or use redisinfra.");
         }
 
         // No build servers: the engine ends all processes of a plugin, and other builds might be using them.
@@ -80,9 +78,7 @@ internal sealed class LanguageHost(string engine)
         var errors = build.StandardError.ReadToEndAsync(cancellationToken);
         if (await ExitCodeAsync(build, cancellationToken) == 0)
             return (await output).Trim().Split('\n')[^1];
-        throw new DiagnosticException(new Diagnostic(
-            "RI4511", project, "the program should be built",
-            $"`dotnet build` failed:\n{(await errors + await output).Trim()}", "Correct these errors"));
+        throw new PluginException($"`dotnet build` of {project} failed:\n{(await errors + await output).Trim()}");
     }
 
     private Dictionary<string, string> Variables(RunCall call) => new()
@@ -112,7 +108,7 @@ internal sealed class LanguageHost(string engine)
         }
         catch (Win32Exception e)
         {
-            throw CantStart(start.FileName, $"that failed: {new Win32Exception(e.NativeErrorCode).Message}");
+            throw CantStart(start.FileName, new Win32Exception(e.NativeErrorCode).Message);
         }
     }
 
@@ -131,7 +127,6 @@ internal sealed class LanguageHost(string engine)
         }
     }
 
-    private static DiagnosticException CantStart(string program, string reason) => new(new Diagnostic(
-        "RI4512", program, "the program should be started", reason,
-        "Build it or put it on the PATH, or correct `binary` in Pulumi.yaml"));
+    private static PluginException CantStart(string program, string reason) => new(
+        $"{program} can't be started: {reason}. Build it or put it on the PATH, or correct `binary` in Pulumi.yaml.");
 }

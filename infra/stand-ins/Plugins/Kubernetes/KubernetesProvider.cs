@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Diagnostics;
 using Bag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
 namespace RedisInfra.StandIns.Plugins.Kubernetes;
@@ -43,7 +42,7 @@ internal sealed class KubernetesProvider(
         {
             Inputs = request.NewInputs,
             Failures = request.NewInputs.Text("cluster") is { Length: > 0 } cluster
-                ? [new CheckFailure("cluster", KubernetesErrors.ClusterKey(cluster).ToString())] : [],
+                ? [new CheckFailure("cluster", Messages.ClusterKey(cluster))] : [],
         });
 
     public override async Task<DiffResponse> DiffConfig(DiffRequest request, CancellationToken cancellationToken)
@@ -161,7 +160,7 @@ internal sealed class KubernetesProvider(
         if (cluster is not null)
             await new ObjectRemover(cluster, progress, time).DeleteAsync(target, request, cancellationToken);
         else if (!_settings.DeleteUnreachable)
-            throw new DiagnosticException([.. unreachable!.Diagnostics, KubernetesErrors.Undeletable(target)]);
+            throw new PluginException(Messages.Undeletable(target, unreachable!));
         else
             await LogAsync($"{target} is forgotten, not deleted: {unreachable!.Message}", request.Urn);
     }
@@ -202,7 +201,7 @@ internal sealed class KubernetesProvider(
         if (cluster is not null)
             return new ObjectWriter(cluster, _settings, progress, time);
         if (Interlocked.Exchange(ref _warned, 1) == 0)
-            await LogAsync(KubernetesErrors.PreviewOnly(unreachable!), null);
+            await LogAsync(Messages.PreviewOnly(unreachable!), null);
         return null;
     }
 

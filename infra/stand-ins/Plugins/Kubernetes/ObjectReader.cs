@@ -1,5 +1,4 @@
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Diagnostics;
 using Bag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
 namespace RedisInfra.StandIns.Plugins.Kubernetes;
@@ -35,7 +34,7 @@ internal sealed class ObjectReader(ICluster cluster)
         }
         catch (ClusterException e)
         {
-            throw new DiagnosticException(KubernetesErrors.Refused(target, "it should be read", e));
+            throw new PluginException(Messages.Refused(target, "read", e));
         }
     }
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.StandIns.Plugins.Kubernetes;
 
@@ -31,7 +30,7 @@ internal sealed class ObjectRemover(ICluster cluster, Progress progress, TimePro
         }
         catch (ClusterException e)
         {
-            throw new DiagnosticException(KubernetesErrors.Refused(target, "it should be deleted", e));
+            throw new PluginException(Messages.Refused(target, "deleted", e));
         }
     }
 
@@ -47,7 +46,7 @@ internal sealed class ObjectRemover(ICluster cluster, Progress progress, TimePro
                 return;
             var finalizers = Finalizers(live);
             if (time.GetElapsedTime(start) > timeout)
-                throw new DiagnosticException(KubernetesErrors.NotDeleted(served, timeout, finalizers));
+                throw new PluginException(Messages.NotDeleted(served, timeout, finalizers));
             progress.Report(finalizers.IsEmpty
                 ? "waiting until it is gone" : $"waiting for finalizers: {string.Join(", ", finalizers)}");
             await Task.Delay(pause, time, cancellationToken);

@@ -29,11 +29,11 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
         {
             target = await LocateAsync(target, cancellationToken);
             if (!settings.UpsertExisting && await cluster.GetAsync(target, cancellationToken) is { } live)
-                throw new DiagnosticException(KubernetesErrors.Exists(target, FieldManagers.Names(live)));
+                throw new PluginException(Messages.Exists(target, FieldManagers.Names(live)));
         }
         catch (ClusterException e)
         {
-            throw new DiagnosticException(KubernetesErrors.Refused(target, "it should be created", e));
+            throw new PluginException(Messages.Refused(target, "created", e));
         }
 
         JsonObject applied;
@@ -41,7 +41,8 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
         {
             applied = await ApplyAsync(target, inputs, manager, cancellationToken);
         }
-        catch (Exception e) when (e is not DiagnosticException && !IsCancellation(e, cancellationToken))
+        catch (Exception e)
+            when (e is not (PluginException or DiagnosticException) && !IsCancellation(e, cancellationToken))
         {
             // It may exist, so the state must know it. An update or a deletion is right in both cases.
             var reason = e is ClusterException refusal ? NotApplied(target, refusal).Message : e.Message;
@@ -72,22 +73,22 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
 
     /// <summary><paramref name="standing"/> is the id of the object that this creation replaces.</summary>
     public Task<Bag> PreviewCreateAsync(Bag inputs, string? standing, CancellationToken cancellationToken) =>
-        PreviewAsync(ObjectRef.Of(inputs), inputs, "it should be created", async target =>
+        PreviewAsync(ObjectRef.Of(inputs), inputs, "created", async target =>
         {
             if (await cluster.GetAsync(target, cancellationToken) is not { } live)
                 return await DryRunAsync(target, inputs, Bag.Empty, cancellationToken);
             // A dry run would describe the object that is there now.
             return settings.UpsertExisting || target.Id == standing ? inputs
-                : throw new DiagnosticException(KubernetesErrors.Exists(target, FieldManagers.Names(live)));
+                : throw new PluginException(Messages.Exists(target, FieldManagers.Names(live)));
         }, cancellationToken);
 
     public Task<Bag> PreviewUpdateAsync(UpdateRequest request, CancellationToken cancellationToken) => PreviewAsync(
-        ObjectRef.Of(request.NewInputs).WithId(request.Id), request.NewInputs, "it should be updated",
+        ObjectRef.Of(request.NewInputs).WithId(request.Id), request.NewInputs, "updated",
         target => DryRunAsync(target, request.NewInputs, request.OldOutputs, cancellationToken), cancellationToken);
 
     /// <summary>The outputs that the cluster predicts, or only the inputs where it can't be asked yet.</summary>
     private async Task<Bag> PreviewAsync(
-        ObjectRef target, Bag inputs, string what, Func<ObjectRef, Task<Bag>> predict,
+        ObjectRef target, Bag inputs, string verb, Func<ObjectRef, Task<Bag>> predict,
         CancellationToken cancellationToken)
     {
         try
@@ -102,7 +103,7 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
         }
         catch (ClusterException e)
         {
-            throw new DiagnosticException(KubernetesErrors.Refused(target, what, e));
+            throw new PluginException(Messages.Refused(target, verb, e));
         }
     }
 
@@ -137,7 +138,7 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
         }
     }
 
-    /// <exception cref="DiagnosticException">The server has refused it.</exception>
+    /// <exception cref="PluginException">The server has refused it.</exception>
     /// <exception cref="ClusterException">There was no answer, so it may have been applied.</exception>
     private async Task<JsonObject> ApplyAsync(
         ObjectRef target, Bag declared, string manager, CancellationToken cancellationToken)
@@ -162,7 +163,7 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
             }
             catch (ClusterException e) when (e.IsFieldConflict)
             {
-                throw new DiagnosticException(KubernetesErrors.Conflict(target, manager, e.Message));
+                throw new PluginException(Messages.Conflict(target, manager, e.Message));
             }
             catch (ClusterException e) when (!e.HasNoAnswer)
             {
@@ -194,7 +195,7 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
 
         var outputs = Checkpoint.Outputs(result.Live, inputs, manager);
         return result.Problems.Count == 0 ? outputs : throw new ResourceInitException(
-            target.Id, outputs, [.. result.Problems.Select(problem => KubernetesErrors.NotLive(target, problem))]);
+            target.Id, outputs, [.. result.Problems.Select(problem => Messages.NotLive(target, problem))]);
     }
 
     /// <summary>
@@ -215,13 +216,13 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
 
     private async Task<ObjectRef> LocateAsync(ObjectRef target, CancellationToken cancellationToken) =>
         await cluster.LocateAsync(target, cancellationToken)
-        ?? throw new DiagnosticException(KubernetesErrors.NotServed(target));
+        ?? throw new PluginException(Messages.NotServed(target));
 
     private static bool IsCancellation(Exception e, CancellationToken cancellationToken) =>
         e is OperationCanceledException && cancellationToken.IsCancellationRequested;
 
-    private static DiagnosticException NotApplied(ObjectRef target, ClusterException error) =>
-        new(KubernetesErrors.Refused(target, "it should be applied", error));
+    private static PluginException NotApplied(ObjectRef target, ClusterException error) =>
+        new(Messages.Refused(target, "applied", error));
 
     private static Bag KeepIgnored(JsonObject? live, Bag inputs, ImmutableArray<string> ignored)
     {
