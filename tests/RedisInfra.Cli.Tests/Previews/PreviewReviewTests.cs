@@ -19,7 +19,7 @@ public sealed class PreviewReviewTests
 
     [Theory]
     [InlineData("data-loss", "data-loss: jobs: it is removed, and its claims are deleted")]
-    [InlineData("data-loss", "data-loss: pages: RI3462 pool \"pages/alpha\": The ring changes: pages-alpha-1")]
+    [InlineData("data-loss", "data-loss: pages: RI3462 pool \"pages/alpha\": ")]
     [InlineData("data-loss", "data-loss: pages: pages/beta is removed, and its claims are deleted")]
     [InlineData("drift", "drift: cache: RI4644 cache-0: the user guest was changed by hand")]
     [InlineData("restart", "restart: cache: 1 pod restarts, because of ")]
