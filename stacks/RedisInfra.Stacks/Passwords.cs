@@ -31,24 +31,18 @@ internal static class Passwords
         data ??= ImmutableDictionary<string, string>.Empty;
         if (!data.TryGetValue(key, out var encoded))
         {
-            return Task.FromException<string>(new ResourceException(
-                new Diagnostic(
-                    "RI1140", path, $"Secret {place} has no key \"{key}\"", "the password should be there",
-                    $"Name one of its keys: {string.Join(", ", data.Keys.Order(StringComparer.Ordinal))}")
-                    .ToString(),
-                secret, hideStack: true));
+            var keys = string.Join(", ", data.Keys.Order(StringComparer.Ordinal));
+            var refusal = StackFileErrors.PasswordNotInSecret.At(
+                path, $"The Secret {place} has no key \"{key}\".", remedy: $"Name one of its keys: {keys}.");
+            return Task.FromException<string>(new ResourceException(refusal.ToString(), secret, hideStack: true));
         }
 
         var password = Encoding.UTF8.GetString(Convert.FromBase64String(encoded));
         if (password.Length < ServerDefaults.MinPasswordLength)
         {
-            Log.Warn(
-                new Diagnostic(
-                    "RI1141", path, $"the password has {password.Length} characters",
-                    "Redis answers a million guesses a second",
-                    $"Use one of {ServerDefaults.MinPasswordLength} or more as soon as its other users can, too",
-                    Severity.Warning).ToString(),
-                secret);
+            var warning = ArgumentErrors.ShortPassword.At(
+                path, $"The password has only {Amounts.Count(password.Length, "character")}.");
+            Log.Warn(warning.ToString(), secret);
         }
 
         return Task.FromResult(password);

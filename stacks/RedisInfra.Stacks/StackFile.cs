@@ -20,13 +20,14 @@ internal sealed class StackFile
     private const string RedisKey = "redis-infra:redis";
     private const string ImagesKey = "redis-infra:images";
 
-    private readonly Findings _findings;
+    private readonly Violations _found;
     private readonly RawConfig _config;
     private readonly SiteSettings _site;
 
     private StackFile(string stack, RawConfig config)
     {
-        (_findings, _config) = (new Findings($"Pulumi.{stack}.yaml"), config);
+        _found = new Violations($"Pulumi.{stack}.yaml");
+        _config = config;
         _site = new SiteSettings(ReadImages(), config.Namespace);
     }
 
@@ -36,19 +37,15 @@ internal sealed class StackFile
     {
         var file = new StackFile(stack, config);
         var deployments = await file.ReadDeploymentsAsync();
-        return file._findings.All.Count == 0 ? deployments : throw new DiagnosticException(file._findings.All);
+        return file._found.Any() ? throw new DiagnosticException([.. file._found]) : deployments;
     }
 
     private async Task<ImmutableArray<StackDeployment>> ReadDeploymentsAsync()
     {
         if (_config.Redis is null)
-        {
-            _findings.Add(
-                "RI1111", RedisKey, "it is missing", "without deployments, up would delete everything",
-                "Declare one, or {} for none");
-        }
+            _found.Add(StackFileErrors.NoDeployments, RedisKey, "This key is missing.");
 
-        var reader = new ObjectReader(_findings, RedisKey, _config.Redis);
+        var reader = new ObjectReader(_found, RedisKey, _config.Redis);
         var deployments = ImmutableArray.CreateBuilder<StackDeployment>();
         foreach (var name in reader.Keys.Order(StringComparer.Ordinal))
         {
@@ -72,9 +69,7 @@ internal sealed class StackFile
         deployment.Fill(args);
         var secret = PasswordSecret(reader);
         CheckIdleKeys(args, reader);
-        var broken = (await topology.Check(name, args).AllAsync()).Select(deployment.InFile);
-        // A value that couldn't be read was reported already.
-        _findings.AddRange([.. broken.Where(rule => !_findings.Has(rule.Where))]);
+        deployment.Report(await topology.Check(name, args).AllAsync());
         return new StackDeployment(name, topology, args, secret, reader.Text("namespace") ?? _site.Namespace)
         {
             Protect = reader.Flag("protect"),
@@ -89,24 +84,19 @@ internal sealed class StackFile
         if (reader.Text("version") is not { } text)
             return null;
         if (reader.Has("image"))
-        {
-            reader.Refuse(
-                "RI1108", "image", "\"version\" is set, too", "an image has its version in its tag",
-                "Keep one of them");
-        }
+            reader.Found.AddConflict(reader.PathOf("image"), "`version` is set", "An image has its own version.");
 
         var parts = text.Split('-', 2)[0].Split('.');
         if (parts.Length != 3 || !parts.All(part => int.TryParse(part, out _)))
         {
-            reader.Refuse(
-                "RI1113", "version", $"it is \"{text}\"", "an exact version has three numbers",
-                "Write it like \"8.8.2\"");
+            reader.Found.AddMalformed(
+                reader.PathOf("version"), text, "an exact version", "Write three numbers, such as \"8.8.2\".");
         }
         else if (int.Parse(parts[0], CultureInfo.InvariantCulture) < 7)
         {
-            reader.Refuse(
-                "RI1113", "version", $"it is \"{text}\"", "Redis can only announce its host name since 7.0",
-                "Use 7.0.0 or newer");
+            reader.Found.Add(
+                ArgumentErrors.OutOfRange, reader.PathOf("version"), $"The version {text} is too old.",
+                "Redis can only announce its host name since 7.0.", "Use 7.0.0 or newer.");
         }
 
         return text;
@@ -117,47 +107,44 @@ internal sealed class StackFile
         if (reader.Group("passwordSecret") is not { Exists: true } group)
             return null;
         if (reader.Has("password"))
-        {
-            reader.Refuse(
-                "RI1108", "passwordSecret", "\"password\" is set, too", "a deployment has one password",
-                "Keep one of them");
-        }
+            reader.Found.AddConflict(group.Path, "`password` is set", "A deployment has only one password.");
 
         foreach (var missing in new[] { "name", "key" }.Where(key => !group.Has(key)))
-            group.Missing(missing, "the password is the value of a Secret's key", "Add it");
+            group.Missing(missing, "The password is the value of one key of a Secret.");
         return group.Text("name") is { } name && group.Text("key") is { } key ? (name, key) : null;
     }
 
     /// <summary>Refuses keys that have no effect because of another key, which the arguments don't show.</summary>
     public static void CheckIdleKeys(ResourceArgs args, ObjectReader reader)
     {
-        void Refuse(ObjectReader group, string key, string why)
+        static void Refuse(ObjectReader group, string key, string cause)
         {
-            if (group.Has(key))
-                group.Refuse("RI1108", key, "it is set", why, "Remove it");
+            if (!group.Has(key))
+                return;
+            group.Found.Add(ArgumentErrors.Conflict, group.PathOf(key), "This key has no effect.", cause, "Remove it.");
         }
 
         var monitoring = reader.Group("monitoring");
         if (StackDeployment.Get(args, "Monitoring") is MonitoringArgs { Dashboard: false })
         {
-            Refuse(monitoring, "dashboardNamespace", "dashboard is false");
-            Refuse(monitoring, "dashboardLabels", "dashboard is false");
+            Refuse(monitoring, "dashboardNamespace", "The dashboard is turned off.");
+            Refuse(monitoring, "dashboardLabels", "The dashboard is turned off.");
         }
 
         if (args is RedisStandaloneArgs)
         {
-            Refuse(reader, "spread", "there is only one server");
-            Refuse(reader, "topologyKey", "there is only one server");
+            Refuse(reader, "spread", "There is only one server.");
+            Refuse(reader, "topologyKey", "There is only one server.");
         }
 
         if (args is not ZookeeperEnsembleArgs ensemble)
             return;
-        Refuse(monitoring, "image", "ZooKeeper needs no exporter");
-        Refuse(monitoring, "resources", "ZooKeeper needs no exporter");
+        Refuse(monitoring, "image", "ZooKeeper needs no exporter.");
+        Refuse(monitoring, "resources", "ZooKeeper needs no exporter.");
         if (ensemble is { Monitoring: not null, Metrics: false })
-            Refuse(reader, "metrics", "monitoring needs it to be true");
+            Refuse(reader, "metrics", "With `monitoring`, metrics are always on.");
         if (reader.Group("serverServices") is { Exists: true } services && !services.Has("type"))
-            services.Missing("type", "these Services need a type", "Add NodePort, LoadBalancer or ClusterIP");
+            services.Missing("type", remedy: "Set it to NodePort, LoadBalancer or ClusterIP.");
     }
 
     /// <summary>
@@ -178,10 +165,11 @@ internal sealed class StackFile
         {
             foreach (var second in sharing.Skip(1))
             {
-                reader.Refuse(
-                    "RI1108", $"{second.Deployment}.{second.Key}", $"it is {sharing.Key}",
-                    $"\"{sharing.First().Deployment}\" has the same, and a node port belongs to one Service",
-                    "Choose another, or leave it out for a free one");
+                var first = sharing.First();
+                reader.Found.Add(
+                    ArgumentErrors.Duplicate, reader.PathOf($"{second.Deployment}.{second.Key}"),
+                    $"The node port {sharing.Key} is already used by `{first.Deployment}.{first.Key}`.",
+                    remedy: "Choose another port, or leave it out to get a free one.");
             }
         }
 
@@ -191,17 +179,14 @@ internal sealed class StackFile
 
     private Dictionary<string, string?> ReadImages()
     {
-        var reader = new ObjectReader(_findings, ImagesKey, _config.Images);
+        var reader = new ObjectReader(_found, ImagesKey, _config.Images);
         var images = SiteSettings.ImageKeys.ToDictionary(key => key, reader.Text);
         reader.Finish();
         foreach (var (key, image) in images)
         {
             if (image is not null && !ValueRules.IsPinned(image))
             {
-                var found = new Violations(key);
-                ValueRules.Pinned(key, image, found);
-                foreach (var rule in found)
-                    reader.Refuse(rule.Code, key, $"it is \"{image}\"", rule.Why, rule.Fix);
+                ValueRules.Pinned(reader.PathOf(key), image, _found);
                 // The error is reported once, not again for each deployment with this image.
                 images[key] = key == "valkey" ? Images.Valkey : Images.Redis;
             }

@@ -42,9 +42,12 @@ public sealed class KubernetesValuesTests
             } } }
             """));
 
-        Assert.Contains("pod.sidecars[0].imgae: there is no key", refused.Message);
-        Assert.Contains("pod.sidecars[0].ports[0].containerPort: it is", refused.Message);
-        Assert.Contains("pod.sidecars[1]: \"name\" is missing", refused.Message);
-        Assert.Contains("pod.sidecars: it has \"agent\"", refused.Message);
+        Assert.Equal(
+            [
+                "RI1101 pod.sidecars[0].imgae", "RI1102 pod.sidecars[0].ports[0].containerPort", "RI2001 pod.sidecars",
+                "RI2021 pod.sidecars[1]",
+            ],
+            refused.Diagnostics
+                .Select(found => $"{found.Code} {found.Argument!["redis-infra:redis.orders.".Length..]}").Order());
     }
 }

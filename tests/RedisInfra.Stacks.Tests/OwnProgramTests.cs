@@ -84,11 +84,13 @@ public sealed class OwnProgramTests
     [Theory]
     [InlineData("context", "is \"lab\"")]
     [InlineData("namespace", "isn't set")]
-    public async Task Declare_AccessThatTheDefaultProviderDoesntHave_Refused(string key, string output) => Assert.Equal(
-        "RI2061 RedisCluster \"cache\": Kubernetes.Context is \"other\", but the Kubernetes objects follow "
-        + $"kubernetes:context, which {output}. Remove Access and select the cluster in the stack's configuration, or "
-        + "pass a Kubernetes provider with the same settings as Access.",
-        await RefusalAsync(() => Declare("cluster", new() { Context = "other" }), (key, "lab")));
+    public async Task Declare_AccessThatTheDefaultProviderDoesntHave_Refused(string key, string output)
+    {
+        var refusal = await RefusalAsync(() => Declare("cluster", new() { Context = "other" }), (key, "lab"));
+
+        Assert.StartsWith("RI2061 RedisCluster \"cache\": Kubernetes.Context: ", refusal);
+        Assert.Contains($"kubernetes:context {output}", refusal);
+    }
 
     [Fact]
     public async Task Declare_AnotherKubeconfigThanTheStacks_RefusedWithoutShowingIt()
@@ -103,7 +105,7 @@ public sealed class OwnProgramTests
     [InlineData("cluster")]
     [InlineData("renderYamlToDirectory")]
     public async Task Declare_ASettingThatCantBeFollowed_Refused(string key) => Assert.StartsWith(
-        $"RI2062 RedisCluster \"cache\": kubernetes:{key} is set",
+        $"RI2062 RedisCluster \"cache\": The stack sets kubernetes:{key}.",
         await RefusalAsync(() => Declare("cluster"), (key, "other")));
 
     /// <summary>A component can't see the providers of its parent, so the deployment finds out.</summary>

@@ -95,15 +95,15 @@ public sealed class StackFileTests
 
     [Theory]
     [InlineData("\"short\"", "RI2011")]
-    [InlineData("\"a password with spaces\"", "RI2012")]
-    [InlineData("{ \"secure\": \"v1:abc:def\" }", "RI1110")]
-    [InlineData("12345678901234567890", "RI1110")]
+    [InlineData("\"a password with spaces\"", "RI2022")]
+    [InlineData("{ \"secure\": \"v1:abc:def\" }", "RI1102")]
+    [InlineData("12345678901234567890", "RI1102")]
     public async Task Read_WrongPassword_IsNotShown(string password, string code)
     {
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
             () => Stack.ReadAsync($"{{ \"orders\": {{ \"password\": {password} }} }}"));
 
-        Assert.StartsWith($"{code} Pulumi.dev.yaml: redis-infra:redis.orders.password: it ", refused.Message);
+        Assert.StartsWith($"{code} Pulumi.dev.yaml: redis-infra:redis.orders.password: ", refused.Message);
         Assert.DoesNotContain(password.Trim('"'), refused.Message);
     }
 

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Pulumi;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
 
@@ -24,35 +25,18 @@ internal static partial class BackupRules
             return;
         Schedule(nameof(args.Schedule), args.Schedule, found);
         Schedule(nameof(args.TestSchedule), args.TestSchedule, found);
-        if (args is { KeepLast: < 1 } or { KeepDaily: < 0 } or { KeepWeekly: < 0 } or { KeepMonthly: < 0 })
-        {
-            found.Add(
-                "RI2702", "Backups keeps too few backups", "the newest backup is always kept",
-                "Set Backups.KeepLast to 1 or more, and the others to 0 or more");
-        }
-
+        found.RequireAtLeast("Backups.KeepLast", args.KeepLast, 1, "The newest backup is always kept.");
+        found.RequireAtLeast("Backups.KeepDaily", args.KeepDaily, 0);
+        found.RequireAtLeast("Backups.KeepWeekly", args.KeepWeekly, 0);
+        found.RequireAtLeast("Backups.KeepMonthly", args.KeepMonthly, 0);
         Jobs("Backups", args, found);
         Target("Backups.To", args.To, found);
         foreach (var (pool, config) in sources)
         {
-            if (BackupLayout.TestOf(BackupJobs.NameOf(name, pool)) is { Length: > LongestCronJob } longest)
-            {
-                found.Add(
-                    "RI2705", $"Backups needs the CronJob \"{longest}\"",
-                    $"Kubernetes allows {LongestCronJob} characters",
-                    $"Shorten the name by {longest.Length - LongestCronJob}");
-            }
-
-            found.Check(config, directives =>
-            {
-                if (directives.Any(one => one.Key.Equals(SyncDelay, StringComparison.OrdinalIgnoreCase)
-                    && one.Value.Trim() != "0"))
-                {
-                    found.Add(
-                        "RI2706", $"{(pool is null ? "" : $"Pools[\"{pool}\"].")}Config sets \"{SyncDelay}\"",
-                        "the snapshot of a backup must begin at once", "Remove it");
-                }
-            });
+            var longestName = BackupLayout.TestOf(BackupJobs.NameOf(name, pool));
+            ValueRules.DerivedName("Backups", "CronJob", longestName, LongestCronJob, found);
+            var argument = pool is null ? "Config" : $"Pools[\"{pool}\"].Config";
+            found.Check(config, directives => CheckSyncDelay(argument, directives, found));
         }
     }
 
@@ -76,13 +60,25 @@ internal static partial class BackupRules
             PreflightBuilder.AddVolumes(needs);
     }
 
+    private static void CheckSyncDelay(string argument, IReadOnlyDictionary<string, string> config, Violations found)
+    {
+        var delaysSnapshots = config.Any(directive =>
+            directive.Key.Equals(SyncDelay, StringComparison.OrdinalIgnoreCase) && directive.Value.Trim() != "0");
+        if (delaysSnapshots)
+        {
+            found.Add(
+                ArgumentErrors.ManagedDirective, argument, $"The directive \"{SyncDelay}\" isn't allowed with backups.",
+                "The snapshot of a backup must begin at once.", "Remove the directive.");
+        }
+    }
+
     private static void Schedule(string field, string schedule, Violations found)
     {
         if (!CronSchedule.IsValid(schedule))
         {
-            found.Add(
-                "RI2701", $"Backups.{field} = \"{schedule}\"", "that is no schedule that comes every year",
-                "Write minute, hour, day, month and weekday (0 to 6), such as \"30 4 * * *\"");
+            found.AddMalformed(
+                $"Backups.{field}", schedule, "a schedule that comes every year",
+                "Write minute, hour, day, month and weekday (0 to 6), such as \"30 4 * * *\".");
         }
     }
 
@@ -91,18 +87,14 @@ internal static partial class BackupRules
     {
         ValueRules.Image($"{field}.Image", args.Image, found);
         ValueRules.Memory($"{field}.Resources.Memory", "rclone", MinMebibytes, args.Resources.Memory, found);
-        if (args.Timeout < TimeSpan.FromMinutes(1) || args.Timeout > Retention.LongestRun / 2)
-        {
-            found.Add(
-                "RI2703", FormattableString.Invariant($"{field}.Timeout = {args.Timeout.TotalSeconds:0.###} s"),
-                "a Job needs time to start, and one that takes a day counts as abandoned", "Set it to 1 min to 12 h");
-        }
-
+        found.RequireRange(
+            $"{field}.Timeout", args.Timeout, TimeSpan.FromMinutes(1), Retention.LongestRun / 2,
+            "A Job needs time to start, and a Job that takes a day counts as abandoned.");
         if (args is { ScratchSize: null, ScratchStorageClass: not null })
         {
-            found.Add(
-                "RI2707", $"{field}.ScratchStorageClass is set", "without a size, Jobs get no claim",
-                $"Set {field}.ScratchSize, too");
+            found.AddConflict(
+                $"{field}.ScratchStorageClass", $"`{field}.ScratchSize` isn't set", "Without a size, Jobs get no PVC.",
+                $"Set `{field}.ScratchSize`, too.");
         }
     }
 
@@ -110,32 +102,37 @@ internal static partial class BackupRules
     public static void Target(string argument, RedisBackupTarget target, Violations found)
     {
         Check(
-            nameof(target.Folder), target.Folder, RelativePath(),
-            "names of letters, digits, dots, hyphens and underscores, separated by slashes");
-        const string Bucket = "only a name, without a folder or \"://\"";
+            nameof(target.Folder), target.Folder, RelativePath(), "a relative path",
+            "Write names of letters, digits, dots, hyphens and underscores, separated by slashes.");
         switch (target)
         {
             case RedisBackupTarget.S3 s3:
-                Check(nameof(s3.Bucket), s3.Bucket, Word(), Bucket);
-                Check(nameof(s3.Endpoint), s3.Endpoint, Url(), "a URL that begins with https:// or http://");
+                CheckName(nameof(s3.Bucket), s3.Bucket);
+                Check(nameof(s3.Endpoint), s3.Endpoint, Url(), "a URL", "Begin it with https:// or http://.");
                 break;
             case RedisBackupTarget.Gcs gcs:
-                Check(nameof(gcs.Bucket), gcs.Bucket, Word(), Bucket);
+                CheckName(nameof(gcs.Bucket), gcs.Bucket);
                 break;
             case RedisBackupTarget.Azure azure:
-                Check(nameof(azure.Account), azure.Account, Word(), Bucket);
-                Check(nameof(azure.Container), azure.Container, Word(), Bucket);
+                CheckName(nameof(azure.Account), azure.Account);
+                CheckName(nameof(azure.Container), azure.Container);
                 break;
             case RedisBackupTarget.Nfs nfs:
-                Check(nameof(nfs.Path), nfs.Path, AbsolutePath(), "an absolute path without spaces");
+                Check(
+                    nameof(nfs.Path), nfs.Path, AbsolutePath(), "an absolute path without spaces",
+                    "Write it like /export/backups.");
                 break;
         }
 
-        void Check(string field, Input<string>? input, Regex valid, string form) => found.Check(input, value =>
-        {
-            if (!valid.IsMatch(value))
-                found.Add("RI2704", $"{argument}.{field} = \"{value}\"", "that isn't valid", $"Write {form}");
-        });
+        void CheckName(string field, Input<string>? input) =>
+            Check(field, input, Word(), "a plain name", "Write only the name, without a folder or \"://\".");
+
+        void Check(string field, Input<string>? input, Regex valid, string expected, string remedy) =>
+            found.Check(input, value =>
+            {
+                if (!valid.IsMatch(value))
+                    found.AddMalformed($"{argument}.{field}", value, expected, remedy);
+            });
     }
 
     [GeneratedRegex(@"^\w[\w.-]*$")]

@@ -25,12 +25,7 @@ internal static class RestoreRules
             ValueRules.Image($"{field}.ServerImage", image, found);
         if (args.ServerMemory is { } memory)
             ValueRules.Memory($"{field}.ServerMemory", "Redis", MinMebibytes, memory, found);
-        if ($"{name}-{RestoreJob.RoleOf(pool)}" is { Length: > LongestJob } job)
-        {
-            found.Add(
-                "RI2711", $"{field} needs the Job \"{job}\"", $"its name can have {LongestJob} characters",
-                $"Shorten the name by {job.Length - LongestJob}");
-        }
+        ValueRules.DerivedName(field, "Job", $"{name}-{RestoreJob.RoleOf(pool)}", LongestJob, found);
     }
 
     /// <summary>Adds the images and the permissions to a preflight, if a restore is declared.</summary>
@@ -45,34 +40,35 @@ internal static class RestoreRules
 
     private static void Source(string field, RedisRestoreArgs args, Violations found)
     {
-        if (args is { Backup: null, Files: [] } or { Backup: not null, Files: [_, ..] })
+        var hasFiles = args.Files.Count > 0;
+        if (args.Backup is null && !hasFiles)
         {
-            found.Add(
-                "RI2709", $"{field} has {(args.Backup is null ? "no backup and no files" : "a backup and files")}",
-                "it needs one of them", $"Set {field}.Backup to an id or to latest, or set {field}.Files");
+            found.AddMissing(
+                $"{field}.Backup", "A restore needs a backup or files.",
+                $"Set `{field}.Backup` to an id or to latest, or set `{field}.Files`.");
         }
 
-        if (args is { Files: [_, ..], EncryptionSecret: not null })
+        if (args.Backup is not null && hasFiles)
+            found.AddConflict($"{field}.Files", $"`{field}.Backup` is set", "A restore has only one source.");
+        if (args.EncryptionSecret is not null && hasFiles)
         {
-            found.Add(
-                "RI2709", $"{field} has files and an encryption key",
-                "plain files aren't signed, and a Job that has the key only loads signed backups",
-                $"If you trust the files, remove {field}.EncryptionSecret. The key of the backups can stay");
+            found.AddConflict(
+                $"{field}.EncryptionSecret", $"`{field}.Files` is set",
+                "Plain files aren't signed, and a Job that has the key only loads signed backups.",
+                $"If you trust the files, remove `{field}.EncryptionSecret`. The key of the backups can stay.");
         }
 
-        if (args.Backup is not (null or RestoreRequest.Latest) and var id && StoredBackup.TimeOf(id) is null)
+        if (args.Backup is { } id && id != RestoreRequest.Latest && StoredBackup.TimeOf(id) is null)
         {
-            found.Add(
-                "RI2710", $"{field}.Backup = \"{id}\"", "that is no id of a backup",
-                "Write an id such as 20261227T120000Z-3f9a1c, or latest");
+            found.AddMalformed(
+                $"{field}.Backup", id, "the id of a backup", "Write an id such as 20261227T120000Z-3f9a1c, or latest.");
         }
 
-        foreach (var same in args.Files.GroupBy(path => path).Where(same => same.Count() > 1 || !IsInside(same.Key)))
+        found.RequireUnique($"{field}.Files", args.Files);
+        foreach (var path in args.Files.Where(path => !IsInside(path)))
         {
-            found.Add(
-                "RI2710", $"{field}.Files has \"{same.Key}\"",
-                IsInside(same.Key) ? "it has it more than once" : "that is no path in the folder",
-                "Name each file once, with a relative path such as shard-0/dump.rdb");
+            found.AddMalformed(
+                $"{field}.Files", path, "a path inside the folder", "Write a relative path such as shard-0/dump.rdb.");
         }
 
         static bool IsInside(string path) => path.Split('/').All(part => part is not ("" or "." or ".."));

@@ -13,42 +13,12 @@ internal static class RedisClusterValidation
     public static Violations Check(string name, RedisClusterArgs args)
     {
         var found = new Violations(Where(name));
-        var members = (long)args.Shards * (1 + args.ReplicasPerShard);
         ValueRules.ComponentName(
             name, RedisClusterLayout.LongestWorkloadName(name, args.Shards, args.Workload), found);
-        if (args.Shards < RedisClusterDefaults.MinShards)
-        {
-            found.Add(
-                "RI2003", $"Shards = {args.Shards}",
-                $"a Redis Cluster needs at least {RedisClusterDefaults.MinShards} masters to elect one",
-                $"Set Shards to {RedisClusterDefaults.MinShards} or more");
-        }
-
-        if (args.ReplicasPerShard is < 0 or > RedisClusterDefaults.MaxReplicasPerShard)
-        {
-            found.Add(
-                "RI2004", $"ReplicasPerShard = {args.ReplicasPerShard}",
-                $"a master can have 0 to {RedisClusterDefaults.MaxReplicasPerShard} replicas",
-                $"Set ReplicasPerShard to 0 to {RedisClusterDefaults.MaxReplicasPerShard}");
-        }
-        else if (members > RedisClusterDefaults.MaxMembers)
-        {
-            found.Add(
-                "RI2005",
-                $"Shards = {args.Shards} with ReplicasPerShard = {args.ReplicasPerShard}, so {members} members",
-                $"a Redis Cluster can have at most {RedisClusterDefaults.MaxMembers}", "Use fewer and larger shards");
-        }
-
-        found.Check(args.NodeTimeout, timeout =>
-        {
-            if (timeout < RedisClusterDefaults.MinNodeTimeout || timeout > RedisClusterDefaults.MaxNodeTimeout)
-            {
-                found.Add(
-                    "RI2013", FormattableString.Invariant($"NodeTimeout = {timeout.TotalSeconds:0.###} s"),
-                    "with less, busy nodes count as failed, and with more, a failover takes too long",
-                    "Set it to 1 s to 60 s");
-            }
-        });
+        CheckCounts(args, found);
+        found.Check(args.NodeTimeout, timeout => found.RequireRange(
+            "NodeTimeout", timeout, RedisClusterDefaults.MinNodeTimeout, RedisClusterDefaults.MaxNodeTimeout,
+            "With a shorter timeout, busy members count as failed. With a longer one, a failover takes too long."));
         ServerRules.Check(args, name, ManagedDirectives.OfCluster, found);
         CheckMinReplicas(args, found);
         CheckMaxUnavailable(args, found);
@@ -64,30 +34,51 @@ internal static class RedisClusterValidation
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static Violations Warn(RedisClusterSpec spec)
     {
-        var found = new Violations(Where(spec.Name), Severity.Warning);
+        var found = new Violations(Where(spec.Name));
         ServerRules.WarnOfSlowSync("", spec.Storage, spec.Persistence, found);
         if (spec.Storage is RedisStorage.Ephemeral && spec.ReplicasPerShard == 0)
         {
             found.Add(
-                "RI2051", "Storage is ephemeral and ReplicasPerShard = 0", "keys of a shard are lost with its only pod",
-                "Set ReplicasPerShard to 1 or more, or use claims");
+                ArgumentErrors.DataOnlyInPods, "Storage", "The storage is ephemeral, and the shards have no replicas.",
+                "The keys of a shard are lost with its only pod.", "Set `ReplicasPerShard` to 1 or more, or use PVCs.");
         }
 
         return found;
     }
 
-    private static void CheckMaxUnavailable(RedisClusterArgs args, Violations found)
+    private static void CheckCounts(RedisClusterArgs args, Violations found)
     {
-        var (most, why) = args.Workload == RedisWorkload.Single
-            ? (1, "the pods of a single StatefulSet restart one after another")
-            : (Math.Max(1, RolloutPlan.MinorityOf(args.Shards)),
-                $"more than half of the {args.Shards} masters must stay to elect a new one");
-        if (args.MaxUnavailable is { } limit && (limit < 1 || limit > most))
+        found.RequireAtLeast(
+            "Shards", args.Shards, RedisClusterDefaults.MinShards,
+            $"A Redis Cluster needs {RedisClusterDefaults.MinShards} masters to elect a new one.");
+        found.RequireRange("ReplicasPerShard", args.ReplicasPerShard, 0, RedisClusterDefaults.MaxReplicasPerShard);
+
+        var members = (long)args.Shards * (1 + args.ReplicasPerShard);
+        var areReplicasValid = args.ReplicasPerShard is >= 0 and <= RedisClusterDefaults.MaxReplicasPerShard;
+        if (areReplicasValid && members > RedisClusterDefaults.MaxMembers)
         {
             found.Add(
-                "RI2047", $"MaxUnavailable = {limit}", limit < 1 ? "no pod could restart" : why,
-                $"Set it to {(most == 1 ? "1" : $"1 to {most}")}, or leave it out");
+                ArgumentErrors.OutOfRange, "Shards",
+                $"With their replicas, {args.Shards} shards have {members} members.",
+                $"A Redis Cluster can have at most {RedisClusterDefaults.MaxMembers}.", "Use fewer and larger shards.");
         }
+    }
+
+    private static void CheckMaxUnavailable(RedisClusterArgs args, Violations found)
+    {
+        if (args.MaxUnavailable is not { } limit)
+            return;
+        if (args.Workload == RedisWorkload.Single)
+        {
+            found.RequireRange(
+                "MaxUnavailable", limit, 1, 1, "The pods of a single StatefulSet restart one after another.");
+            return;
+        }
+
+        found.RequireRange(
+            "MaxUnavailable", limit, 1, Math.Max(1, RolloutPlan.MinorityOf(args.Shards)),
+            $"Pods must be able to restart, and more than half of the {args.Shards} masters must stay to elect a new "
+            + "one.");
     }
 
     private static void CheckMinReplicas(RedisClusterArgs args, Violations found) => found.Check(args.Config, config =>
@@ -98,9 +89,8 @@ internal static class RedisClusterValidation
                 && DeclaredServers.AmountOf(value) > args.ReplicasPerShard)
             {
                 found.Add(
-                    "RI3531", $"Config sets \"{name}\" to {value}",
-                    $"ReplicasPerShard = {args.ReplicasPerShard}: all writes would be refused",
-                    "Lower it, or declare more replicas");
+                    ServerErrors.TooFewReplicasToWrite, "Config",
+                    $"The directive \"{name}\" is {value}, but `ReplicasPerShard` is {args.ReplicasPerShard}.");
             }
         }
     });

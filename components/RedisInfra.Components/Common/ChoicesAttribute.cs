@@ -15,11 +15,7 @@ internal sealed class ChoicesAttribute(params string[] words) : Attribute
     public static void Check<T>(string place, string? value, Violations found)
     {
         var words = typeof(T).GetProperty(place.Split('.')[^1])!.GetCustomAttribute<ChoicesAttribute>()!.Words;
-        if (value is not null && !words.Contains(value))
-        {
-            found.Add(
-                "RI2076", $"{place} = {value}", "Kubernetes doesn't know this value",
-                $"Set it to one of {string.Join(", ", words)}");
-        }
+        if (value is not null)
+            found.RequireOneOf(place, value, words);
     }
 }

@@ -74,14 +74,13 @@ internal sealed class DeclaredObjects
         return [];
     }
 
-    private static ResourceException Refuse(Resource maker, Resource component, Id item) => new(
-        new Diagnostic(
-            "RI2030", NameOf(component),
-            $"it creates {item.Kind} \"{item.Name}\""
-            + (item.Namespace.Length == 0 ? "" : $" in namespace \"{item.Namespace}\""),
-            $"{NameOf(maker)} creates the same object",
-            "Give the component that isn't deployed yet another name or another namespace").ToString(),
-        component, hideStack: true);
+    private static ResourceException Refuse(Resource maker, Resource component, Id item)
+    {
+        var inNamespace = item.Namespace.Length == 0 ? "" : $" in namespace \"{item.Namespace}\"";
+        var refusal = ArgumentErrors.SharedObject.At(
+            NameOf(component), $"The {item.Kind} \"{item.Name}\"{inNamespace} is also created by {NameOf(maker)}.");
+        return new ResourceException(refusal.ToString(), component, hideStack: true);
+    }
 
     private static string NameOf(Resource component) =>
         $"{component.GetType().Name} \"{component.GetResourceName()}\"";

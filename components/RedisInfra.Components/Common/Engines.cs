@@ -1,3 +1,4 @@
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Components;
@@ -18,16 +19,17 @@ internal static class Engines
     /// <summary>Checks the servers' image. If its name doesn't tell the engine, it is accepted.</summary>
     public static void CheckImage(RedisComponentArgs args, Violations found)
     {
-        var (engine, image) = (args.Engine, args.Image);
-        ValueRules.Image("Image", image, found);
+        var engine = args.Engine;
+        ValueRules.Image("Image", args.Image, found);
         var other = engine == RedisEngine.Valkey ? RedisEngine.Redis : RedisEngine.Valkey;
-        found.Check(image, name =>
+        found.Check(args.Image, name =>
         {
             if (ServerProgram.Of(name) == other.Program())
             {
                 found.Add(
-                    "RI2071", $"Image = \"{name}\"", $"that is an image of {other}, and the engine is {engine}",
-                    $"Set Engine to {other}, or use an image of {engine}");
+                    ArgumentErrors.Conflict, "Image",
+                    $"The image \"{name}\" is an image of {other}, but `Engine` is `{engine}`.",
+                    remedy: $"Set `Engine` to `{other}`, or use an image of {engine}. See docs/how-to/valkey.md.");
             }
         });
     }

@@ -34,11 +34,4 @@ internal static class ServerDefaults
         "noeviction", "allkeys-lru", "allkeys-lfu", "allkeys-random",
         "volatile-lru", "volatile-lfu", "volatile-random", "volatile-ttl",
     ];
-
-    public static bool IsSnapshotTime(TimeSpan time) => IsWholeSeconds(time, MaxSnapshotTime);
-
-    public static bool IsAffinity(TimeSpan time) => IsWholeSeconds(time, MaxAffinity);
-
-    private static bool IsWholeSeconds(TimeSpan time, TimeSpan max) =>
-        time >= OneSecond && time <= max && time.Ticks % TimeSpan.TicksPerSecond == 0;
 }

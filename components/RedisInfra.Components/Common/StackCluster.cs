@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Diagnostics;
 using KubernetesProvider = Pulumi.Kubernetes.Provider;
 
 namespace RedisInfra.Components;
@@ -49,40 +50,40 @@ internal static class StackCluster
             return new() { Context = declared.Context, Kubeconfig = Hidden(declared.Kubeconfig) };
         if (isExplicit)
         {
-            rules.Add(
-                "RI2060", "it has a Kubernetes provider of its own",
-                "Kubernetes isn't set, so passwords and commands could go to another cluster than its objects",
-                "Set Access to the kubeconfig and the context of that provider");
+            rules.Add(ArgumentErrors.ProviderWithoutCluster, argument: null);
             return declared;
         }
 
         foreach (var key in s_notFollowed.Where(key => Setting(key) is not null))
-        {
-            rules.Add(
-                "RI2062", $"kubernetes:{key} is set",
-                "the redisinfra provider can't follow it, so the component would be split",
-                "Remove it, and select the cluster with kubernetes:context");
-        }
+            rules.Add(ArgumentErrors.UnsupportedKubernetesSetting, argument: null, $"The stack sets kubernetes:{key}.");
 
-        var (context, kubeconfig) = (Context, Kubeconfig);
-        rules.Check(declared.Context, value => Compare(
-            value, context, $"Kubernetes.Context is \"{value}\"", "context", $"is \"{context}\"", rules));
-        // A kubeconfig may contain keys, so it isn't shown.
-        rules.Check(declared.Kubeconfig, value => Compare(
-            value, kubeconfig, "Kubernetes.Kubeconfig is set", "kubeconfig", "is another one", rules));
+        CompareContext(declared.Context, Context, rules);
+        CompareKubeconfig(declared.Kubeconfig, Kubeconfig, rules);
         return Access;
     }
 
-    private static void Compare(string value, string? setting, string what, string key, string other, Violations rules)
-    {
-        if (value == (setting ?? ""))
-            return;
-        rules.Add(
-            "RI2061", what,
-            $"the Kubernetes objects follow kubernetes:{key}, which {(setting is null ? "isn't set" : other)}",
-            "Remove Access and select the cluster in the stack's configuration, or pass a Kubernetes provider with "
-            + "the same settings as Access");
-    }
+    private static void CompareContext(Input<string>? declared, string? setting, Violations rules) =>
+        rules.Check(declared, context =>
+        {
+            if (context == (setting ?? ""))
+                return;
+            var ofStack = setting is null ? "isn't set" : $"is \"{setting}\"";
+            rules.Add(
+                ArgumentErrors.ClusterDiffersFromStack, "Kubernetes.Context",
+                $"The context is \"{context}\", but kubernetes:context {ofStack}.");
+        });
+
+    /// <summary>A kubeconfig may contain keys, so the message doesn't show it.</summary>
+    private static void CompareKubeconfig(Input<string>? declared, string? setting, Violations rules) =>
+        rules.Check(declared, kubeconfig =>
+        {
+            if (kubeconfig == (setting ?? ""))
+                return;
+            var ofStack = setting is null ? "isn't set" : "is different";
+            rules.Add(
+                ArgumentErrors.ClusterDiffersFromStack, "Kubernetes.Kubeconfig",
+                $"A kubeconfig is declared, but kubernetes:kubeconfig {ofStack}.");
+        });
 
     /// <summary>The text of a kubeconfig contains keys. A program can't ask whether a setting is a secret.</summary>
     private static Input<string>? Hidden(Input<string>? kubeconfig)

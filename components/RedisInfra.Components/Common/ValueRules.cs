@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
 
@@ -14,28 +15,39 @@ internal static class ValueRules
     {
         if (!Naming.IsServiceName(name))
         {
-            found.Add(
-                "RI2001", $"the name is \"{name}\"",
-                "a Service has only lower-case letters, digits and inner hyphens in its name, and starts with a letter",
-                "Choose such a name");
+            found.AddInvalidName(
+                argument: null, name,
+                "The name of a Service has only lower-case letters, digits and inner hyphens, and starts with a "
+                + "letter.");
         }
 
-        if (workload.Length > Naming.MaxStatefulSetLength)
-        {
-            found.Add(
-                "RI2002", $"the name of the StatefulSet \"{workload}\" has {workload.Length} characters",
-                $"Kubernetes allows {Naming.MaxStatefulSetLength}, because its pods have it in a label",
-                $"Shorten the name by {workload.Length - Naming.MaxStatefulSetLength}");
-        }
+        DerivedName(argument: null, "StatefulSet", workload, Naming.MaxStatefulSetLength, found);
+    }
+
+    /// <summary>Checks the length of an object's name, which is derived from the name of the component.</summary>
+    /// <param name="argument">The argument that needs the object; null if the component always does.</param>
+    /// <param name="kind">The kind of the object.</param>
+    /// <param name="name">The name of the object.</param>
+    /// <param name="maxLength">The longest name with which the names and labels of its pods are valid.</param>
+    /// <param name="found">Receives the finding.</param>
+    public static void DerivedName(string? argument, string kind, string name, int maxLength, Violations found)
+    {
+        if (name.Length <= maxLength)
+            return;
+        found.Add(
+            ArgumentErrors.NameTooLong, argument, $"The name of the {kind} \"{name}\" has {name.Length} characters.",
+            $"The limit is {maxLength}, because Kubernetes puts the name into labels.",
+            $"Shorten the name by {Amounts.Count(name.Length - maxLength, "character")}.");
     }
 
     public static void AllowDataLoss(string field, string? value, Violations found)
     {
         foreach (var word in Consent.Invalid(value ?? ""))
         {
-            found.Add(
-                "RI2080", $"{field} has \"{word}\"", $"that is neither the code of a change nor {Consent.Always}",
-                "Remove it, and run a preview: if the change would lose data, the refusal names its code");
+            found.AddMalformed(
+                field, word, $"the code of a change or \"{Consent.Always}\"",
+                "Remove this value, and run a preview. If the change would lose data, the refusal names its code. See "
+                + "docs/reference/changes.md#allow-a-change.");
         }
     }
 
@@ -43,10 +55,9 @@ internal static class ValueRules
     {
         if (!Naming.IsLabel(value))
         {
-            found.Add(
-                "RI2006", $"{field} = \"{value}\"",
-                "a namespace has only lower-case letters, digits and inner hyphens, at most 63",
-                "Name an existing namespace");
+            found.AddInvalidName(
+                field, value, "The name of a namespace has up to 63 lower-case letters, digits and inner hyphens.",
+                "Name an existing namespace.");
         }
     }
 
@@ -58,9 +69,8 @@ internal static class ValueRules
             if (IsLabelText(key[(key.LastIndexOf('/') + 1)..]) && (value.Length == 0 || IsLabelText(value)))
                 continue;
             found.Add(
-                "RI2503", $"{field} has \"{key}\" = \"{value}\"",
-                $"a label has at most {Naming.MaxLabelLength} letters, digits, and inner hyphens, dots and underscores",
-                "Use only these characters");
+                ArgumentErrors.InvalidName, field, $"The label \"{key}\" with the value \"{value}\" isn't valid.",
+                remedy: $"Use up to {Naming.MaxLabelLength} letters, digits, and inner hyphens, dots and underscores.");
         }
     }
 
@@ -72,9 +82,7 @@ internal static class ValueRules
         if (!IsPinned(image))
         {
             found.Add(
-                "RI2007", $"{field} = \"{image}\"",
-                "it has no tag or the tag \"latest\", so nodes may run different versions",
-                "Give an exact tag or a digest");
+                ArgumentErrors.UnpinnedImage, field, $"The image \"{image}\" has no tag, or the tag \"latest\".");
         }
     }
 
@@ -99,8 +107,8 @@ internal static class ValueRules
             if (value.CompareTo(Quantity.Mebibytes(minMebibytes)) < 0)
             {
                 found.Add(
-                    "RI2008", $"{field} = {value}", $"{who} needs at least {minMebibytes}Mi",
-                    "Increase it, and write the unit as in 512Mi: 512m is half a byte");
+                    ArgumentErrors.OutOfRange, field, $"The amount {value} is too small for {who}.",
+                    remedy: $"Use {minMebibytes}Mi or more. Write the unit as in 512Mi, because 512m is half a byte.");
             }
         });
 

@@ -6,20 +6,31 @@ using RedisInfra.Model.Diagnostics;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The rules that a component's arguments break. Rules on inputs are checked when the value is known.
+/// Collects the rules that a component's arguments or a stack file break. Rules on inputs are checked when the value is
+/// known. <see cref="ViolationKinds"/> has the ordinary rules.
 /// </summary>
-/// <param name="where">The component in messages: <c>RedisCluster "cache"</c>.</param>
-/// <param name="severity">The severity of all findings.</param>
-internal sealed class Violations(string where, Severity severity = Severity.Error) : IEnumerable<Diagnostic>
+/// <param name="where">The component or the file in messages: <c>RedisCluster "cache"</c>.</param>
+internal sealed class Violations(string where) : IEnumerable<Diagnostic>
 {
     private readonly List<Diagnostic> _found = [];
     private readonly List<Func<Task>> _waiting = [];
 
     /// <summary>
-    /// Adds the finding "<paramref name="what"/>, but <paramref name="why"/>. <paramref name="fix"/>."
+    /// Adds a finding. Write the names of other arguments and of choices in backticks, "`Workload` is `Single`",
+    /// so that users of stack files see their own keys and words.
     /// </summary>
-    public void Add(string code, string what, string why, string fix) =>
-        _found.Add(new Diagnostic(code, where, what, why, fix, severity));
+    /// <param name="descriptor">The kind of the finding.</param>
+    /// <param name="argument">The path of the argument at fault; null for the component as a whole.</param>
+    /// <param name="text">What is wrong, instead of the descriptor's text.</param>
+    /// <param name="cause">The reason for the rule, instead of the descriptor's cause.</param>
+    /// <param name="remedy">What to do, instead of the descriptor's remedy.</param>
+    public void Add(
+        DiagnosticDescriptor descriptor, string? argument, string? text = null, string? cause = null,
+        string? remedy = null) =>
+        _found.Add(descriptor.At(where, text, cause, remedy) with { Argument = argument });
+
+    /// <summary>Adds a finding of another collector, with the place of this one.</summary>
+    public void Add(Diagnostic finding) => _found.Add(finding with { Where = where });
 
     /// <summary>
     /// Checks an input when its value is known. Inputs that aren't set, or are unknown in a preview, aren't checked.

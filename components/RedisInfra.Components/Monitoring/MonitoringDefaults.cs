@@ -17,7 +17,4 @@ internal static class MonitoringDefaults
     /// The maximum is 2 min, because Prometheus drops a series after 5 min, and rates over 5 min need two values.
     /// </summary>
     public static readonly TimeSpan MaxInterval = TimeSpan.FromMinutes(2);
-
-    public static bool IsInterval(TimeSpan time) =>
-        time >= MinInterval && time <= MaxInterval && time.Ticks % TimeSpan.TicksPerSecond == 0;
 }

@@ -13,30 +13,14 @@ internal static class MonitoringRules
         ValueRules.Memory(
             "Monitoring.Resources.Memory", "an exporter", MonitoringDefaults.MinMemoryMebibytes, args.Resources.Memory,
             found);
-        found.Check(args.Namespace, value => Namespace("Namespace", value, found));
-        found.Check(args.DashboardNamespace, value => Namespace("DashboardNamespace", value, found));
-        found.Check(args.Interval, interval =>
-        {
-            if (!MonitoringDefaults.IsInterval(interval))
-            {
-                found.Add(
-                    "RI2502", FormattableString.Invariant($"Monitoring.Interval = {interval.TotalSeconds:0.###} s"),
-                    "it must be whole seconds, and alerts need two values in 5 min",
-                    "Set it to 5 s to 2 min");
-            }
-        });
+        found.Check(args.Namespace, value => ValueRules.Namespace("Monitoring.Namespace", value, found));
+        found.Check(
+            args.DashboardNamespace, value => ValueRules.Namespace("Monitoring.DashboardNamespace", value, found));
+        found.Check(args.Interval, interval => found.RequireWholeSeconds(
+            "Monitoring.Interval", interval, MonitoringDefaults.MinInterval, MonitoringDefaults.MaxInterval,
+            "Each scrape loads the servers, and alerts need two values in 5 min."));
         found.Check(args.Labels, labels => ValueRules.Labels("Monitoring.Labels", labels, found));
         found.Check(
             args.DashboardLabels, labels => ValueRules.Labels("Monitoring.DashboardLabels", labels, found));
-    }
-
-    private static void Namespace(string field, string value, Violations found)
-    {
-        if (Naming.IsLabel(value))
-            return;
-        found.Add(
-            "RI2501", $"Monitoring.{field} = \"{value}\"",
-            "a namespace has only lower-case letters, digits and inner hyphens, at most 63",
-            "Name an existing namespace, or leave it out for the component's own");
     }
 }

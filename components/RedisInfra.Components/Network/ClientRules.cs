@@ -10,9 +10,9 @@ internal static class ClientRules
     {
         if (!args.NetworkPolicy && args.Clients.Count + args.MetricsClients.Count > 0)
         {
-            found.Add(
-                "RI2035", "NetworkPolicy = false, and Clients or MetricsClients is set",
-                "without a NetworkPolicy everyone can connect", "Remove one of them");
+            found.AddConflict(
+                args.Clients.Count > 0 ? nameof(args.Clients) : nameof(args.MetricsClients), "`NetworkPolicy` is false",
+                "Without a NetworkPolicy, everyone can connect.");
         }
 
         Check(nameof(args.Clients), args.Clients, found);
@@ -22,13 +22,12 @@ internal static class ClientRules
     /// <summary>Warns if a Service is there for clients that aren't declared.</summary>
     public static Violations Warn(string where, RedisServiceType service, IReadOnlyList<RedisClientArgs> clients)
     {
-        var found = new Violations(where, Severity.Warning);
+        var found = new Violations(where);
         if (service != RedisServiceType.ClusterIP && clients.Count > 0 && clients.All(client => client.Cidr is null))
         {
             found.Add(
-                "RI2052", $"a Service has the type {service} and no entry of Clients has a Cidr",
-                "clients outside of the Kubernetes cluster can't connect",
-                "Add their addresses and those of the nodes, or remove Clients");
+                ArgumentErrors.OutsideClientsBlocked, "Clients",
+                $"A Service has the type {service}, but only pods are declared as clients.");
         }
 
         return found;
@@ -37,13 +36,9 @@ internal static class ClientRules
     /// <summary>Warns if nobody may read the metrics of a component that has some.</summary>
     public static Violations WarnOfClosedMetrics(string where, INetworkArgs args)
     {
-        var found = new Violations(where, Severity.Warning);
+        var found = new Violations(where);
         if (args.NetworkPolicy && args.MetricsClients.Count == 0)
-        {
-            found.Add(
-                "RI2380", "it has metrics and MetricsClients is empty", "Prometheus can't scrape a closed port",
-                "Name the namespace of Prometheus, in a stack file: metricsClients: [ { namespace: monitoring } ]");
-        }
+            found.Add(ArgumentErrors.MetricsClosed, nameof(args.MetricsClients));
 
         return found;
     }
@@ -56,18 +51,18 @@ internal static class ClientRules
             if (client.Cidr is not null
                 && (client.Namespace is not null || client.NamespaceLabels is not null || client.PodLabels is not null))
             {
-                found.Add(
-                    "RI2036", $"{name} has a Cidr and describes pods", "a client is either an address or a pod",
-                    "Make two entries of it");
+                found.AddConflict(
+                    $"{name}.Cidr", "the same entry describes pods", "A client is either an address or a pod.",
+                    "Split the entry in two.");
             }
 
             found.Check(client.Cidr, cidr =>
             {
                 if (!IPNetwork.TryParse(cidr, out _))
                 {
-                    found.Add(
-                        "RI2037", $"{name}.Cidr = \"{cidr}\"", "this isn't a network",
-                        "Write it like 10.0.0.0/8, and a single address like 10.1.2.3/32");
+                    found.AddMalformed(
+                        $"{name}.Cidr", cidr, "a network",
+                        "Write a network like 10.0.0.0/8, and a single address like 10.1.2.3/32.");
                 }
             });
             found.Check(client.Namespace, value =>

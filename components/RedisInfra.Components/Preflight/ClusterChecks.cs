@@ -2,6 +2,7 @@ using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
 
@@ -15,13 +16,7 @@ internal static class ClusterChecks
         this ComponentResource component, Violations rules, ComponentArgs args, ComponentResourceOptions? options)
     {
         if (options?.RetainOnDelete is true)
-        {
-            rules.Add(
-                "RI2063", "the option RetainOnDelete is set",
-                "its resources would inherit the option, so removed shards would keep running",
-                "Remove RetainOnDelete. Use Protect to prevent a deletion, and RetentionPolicy Retain to keep the "
-                + "PVCs after one");
-        }
+            rules.Add(ArgumentErrors.RetainOnDelete, argument: null);
 
         var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
         return (component.Accept(rules, args.Namespace), access);

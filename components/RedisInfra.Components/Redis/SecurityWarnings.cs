@@ -1,5 +1,6 @@
 using System.IO.Enumeration;
 using Pulumi;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
 
@@ -12,10 +13,10 @@ internal static class SecurityWarnings
     /// <summary>Directives with their safe value, and what any other value allows.</summary>
     private static readonly (string Name, string Safe, string Risk)[] s_directives =
     [
-        ("enable-module-command", "no", "an administrator's password is then enough to run any code in the pod"),
-        ("enable-debug-command", "no", "an administrator's password is then enough to crash the server"),
-        ("enable-protected-configs", "no", "an administrator's password is then enough to write files in the pod"),
-        ("acl-pubsub-default", "resetchannels", "users may then use channels that their rules don't name"),
+        ("enable-module-command", "no", "An administrator's password is then enough to run any code in the pod."),
+        ("enable-debug-command", "no", "An administrator's password is then enough to crash the server."),
+        ("enable-protected-configs", "no", "An administrator's password is then enough to write files in the pod."),
+        ("acl-pubsub-default", "resetchannels", "Users may then use channels that their rules don't name."),
     ];
 
     /// <summary>Adds the warnings that apply to Redis servers in any topology.</summary>
@@ -41,7 +42,11 @@ internal static class SecurityWarnings
             foreach (var (name, safe, risk) in s_directives)
             {
                 if (config.Any(pair => Is(pair.Key, name) && !Is(pair.Value.Trim(' ', '"', '\''), safe)))
-                    found.Add("RI2390", $"{prefix}Config sets \"{name}\"", risk, "Remove it, unless you need it");
+                {
+                    found.Add(
+                        ArgumentErrors.ProtectionDisabled, $"{prefix}Config",
+                        $"The directive \"{name}\" turns a protection of Redis off.", risk);
+                }
             }
         });
 
@@ -50,9 +55,9 @@ internal static class SecurityWarnings
         if (args is { NetworkPolicy: false, Tls: null })
         {
             found.Add(
-                "RI2391", "NetworkPolicy = false and Tls isn't set",
-                "the cluster bus has no password, so any pod can delete all keys",
-                "Set Tls, or NetworkPolicy = true");
+                ArgumentErrors.UnprotectedPorts, "NetworkPolicy", "Any pod can reach the cluster bus.",
+                "Without TLS, the cluster bus has no authentication, so any pod could delete all keys.",
+                "Set `Tls`, or set `NetworkPolicy` to true.");
         }
 
         return Of(args, found);
@@ -65,11 +70,7 @@ internal static class SecurityWarnings
             found.Check(user.Rules, rules =>
             {
                 if (MayPublishHello(rules))
-                {
-                    found.Add(
-                        "RI2392", $"Users[\"{user.Name}\"].Rules allow publishing to {Hello}",
-                        "false messages there can prevent failovers", "Name the user's channels, such as &app.*");
-                }
+                    found.Add(ArgumentErrors.UserMayPublishToSentinels, $"Users[\"{user.Name}\"].Rules");
             });
         }
 
@@ -86,9 +87,9 @@ internal static class SecurityWarnings
         if (args is { NetworkPolicy: false, Tls.PlainText: false })
         {
             found.Add(
-                "RI2394", "NetworkPolicy = false and Tls is set",
-                "any pod can still use the ports 2181, 2888 and 3888 without TLS or a certificate",
-                "Set NetworkPolicy = true, or close these ports to other pods in another way");
+                ArgumentErrors.UnprotectedPorts, "NetworkPolicy", "Any pod can reach the ports 2181, 2888 and 3888.",
+                "ZooKeeper keeps accepting plain text on these ports, without a certificate.",
+                "Set `NetworkPolicy` to true, or close these ports to other pods in another way.");
         }
 
         OfIssuer(args.Tls, found);
@@ -99,12 +100,7 @@ internal static class SecurityWarnings
     private static void OfIssuer(RedisTlsArgs? tls, Violations found) => found.Check(tls?.IssuerKind, kind =>
     {
         if (kind == "ClusterIssuer")
-        {
-            found.Add(
-                "RI2393", "Tls.Issuer is a ClusterIssuer",
-                "servers don't check one another's names, so they trust every certificate of its authority",
-                "Keep the NetworkPolicies, or use an authority that only signs for this deployment");
-        }
+            found.Add(ArgumentErrors.SharedCa, "Tls.IssuerKind");
     });
 
     /// <summary>Whether the rules of the user, or those of one of its selectors, allow it.</summary>

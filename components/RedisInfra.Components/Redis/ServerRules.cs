@@ -1,3 +1,5 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Components;
 
 /// <summary>The rules for the arguments of a Redis server in any topology.</summary>
@@ -33,24 +35,12 @@ internal static class ServerRules
         ValueRules.AllowDataLoss($"{prefix}AllowDataLoss", server.AllowDataLoss, found);
         ValueRules.Memory(
             $"{prefix}Resources.Memory", "Redis", ServerDefaults.MinMemoryMebibytes, server.Resources.Memory, found);
-        found.Check(server.MaxMemoryPercent, percent =>
-        {
-            if (percent is < 10 or > 90)
-            {
-                found.Add(
-                    "RI2009", $"{prefix}MaxMemoryPercent = {percent}",
-                    "Redis needs the rest of the memory limit for buffers and copies", "Set it to 10 to 90");
-            }
-        });
-        found.Check(server.MaxMemoryPolicy, policy =>
-        {
-            if (!ServerDefaults.MaxMemoryPolicies.Contains(policy))
-            {
-                found.Add(
-                    "RI2010", $"{prefix}MaxMemoryPolicy = \"{policy}\"", "Redis has no such policy",
-                    $"Use one of {string.Join(", ", ServerDefaults.MaxMemoryPolicies)}");
-            }
-        });
+        found.RequireRange(
+            $"{prefix}MaxMemoryPercent", server.MaxMemoryPercent, 10, 90,
+            "Redis needs the rest of the memory limit for buffers and copies.");
+        found.Check(
+            server.MaxMemoryPolicy,
+            policy => found.RequireOneOf($"{prefix}MaxMemoryPolicy", policy, ServerDefaults.MaxMemoryPolicies));
         found.Check(server.Config, config =>
         {
             foreach (var (directive, value) in config.OrderBy(pair => pair.Key, StringComparer.Ordinal))
@@ -64,16 +54,13 @@ internal static class ServerRules
         if (args.DefaultUser)
             return;
         if (args.Users.Count == 0)
-        {
-            found.Add(
-                "RI2033", "DefaultUser = false and Users is empty", "no application could log in", "Add a user");
-        }
+            found.AddMissing("Users", "`DefaultUser` is false, so no application could log in.", "Add a user.");
 
         if (args.Password is not null)
         {
-            found.Add(
-                "RI2034", "DefaultUser = false and Password is set", "only the default user has it",
-                "Remove Password, and set the passwords of Users");
+            found.AddConflict(
+                "Password", "`DefaultUser` is false", "Only the default user has this password.",
+                "Remove `Password`, and set the passwords of `Users`.");
         }
     }
 
@@ -81,22 +68,21 @@ internal static class ServerRules
     {
         if (!persistence.Snapshots)
             return;
-        if (persistence.SnapshotRules.Count is < 1 or > ServerDefaults.MaxSnapshotRules)
+        var argument = $"{prefix}Persistence.SnapshotRules";
+        var rules = persistence.SnapshotRules;
+        if (rules.Count is < 1 or > ServerDefaults.MaxSnapshotRules)
         {
             found.Add(
-                "RI2023", $"{prefix}Persistence.SnapshotRules has {persistence.SnapshotRules.Count} rules",
-                "snapshots need 1 to 16 rules",
-                $"Change the number of rules, or set {prefix}Persistence.Snapshots to false");
+                ArgumentErrors.OutOfRange, argument, $"There are {rules.Count} rules for snapshots.",
+                remedy: $"Use 1 to {ServerDefaults.MaxSnapshotRules} rules, or set `{prefix}Persistence.Snapshots` to "
+                    + "false.");
         }
 
-        foreach (var rule in persistence.SnapshotRules)
+        foreach (var (index, rule) in rules.Index())
         {
-            if (rule.Changes >= 1 && ServerDefaults.IsSnapshotTime(rule.After))
-                continue;
-            found.Add(
-                "RI2024", FormattableString.Invariant(
-                    $"{prefix}Persistence.SnapshotRules has {rule.After.TotalSeconds:0.###} s, {rule.Changes} changes"),
-                "a rule needs whole seconds and at least 1 change", "Use 1 s to 7 days, and 1 or more changes");
+            found.RequireWholeSeconds(
+                $"{argument}[{index}].After", rule.After, ServerDefaults.OneSecond, ServerDefaults.MaxSnapshotTime);
+            found.RequireAtLeast($"{argument}[{index}].Changes", rule.Changes, 1);
         }
     }
 
@@ -104,21 +90,18 @@ internal static class ServerRules
     public static void WarnOfSlowSync(
         string prefix, RedisStorage storage, RedisPersistence persistence, Violations found)
     {
-        if (storage is not RedisStorage.Nfs)
+        if (storage is not RedisStorage.Nfs || persistence.AppendOnly == AofSync.Off)
             return;
+        var argument = $"{prefix}Persistence.AppendOnly";
         if (persistence.AppendOnly == AofSync.Always)
         {
             found.Add(
-                "RI2050", $"{prefix}Storage is NFS and AppendOnly = Always", "every write waits for the NFS server",
-                "Use AofSync.EverySecond, or claims of a block storage class");
+                NfsErrors.AofOnNfs, argument, "The AOF is on NFS, and is synced after every write.",
+                "Every write waits for the NFS server.", "Use `EverySecond`, or PVCs of a block storage class.");
+            return;
         }
-        else if (persistence.AppendOnly != AofSync.Off)
-        {
-            found.Add(
-                "RI2621", $"{prefix}Storage is NFS and AppendOnly = {persistence.AppendOnly}",
-                "all clients wait while the NFS server is slow",
-                "Use snapshots or claims of a block storage class, unless your clients can wait");
-        }
+
+        found.Add(NfsErrors.AofOnNfs, argument);
     }
 
     private static void Modules(string prefix, IReadOnlyList<RedisModule> modules, Violations found)
@@ -127,25 +110,22 @@ internal static class ServerRules
         {
             if (!path.StartsWith('/') || path.Any(c => c is <= ' ' or '"' or '\'' or '\\'))
             {
-                found.Add(
-                    "RI2031", $"{prefix}Modules has \"{path}\"", "this isn't an absolute path without spaces or quotes",
-                    "Use the path of the module's file in the image");
+                found.AddMalformed(
+                    $"{prefix}Modules", path, "an absolute path without spaces or quotes",
+                    "Use the path of the module's file in the image.");
             }
 
             if (args.AsSpan().IndexOfAny('\r', '\n') >= 0)
             {
                 found.Add(
-                    "RI2016", $"{prefix}Modules[\"{path}\"].Args has several lines",
-                    "a directive of redis.conf has only one line", "Write the arguments on one line");
+                    ArgumentErrors.Malformed, $"{prefix}Modules[\"{path}\"].Args", "The value has several lines.",
+                    remedy: "Write the module's arguments on one line.");
             }
         }
 
-        foreach (var twice in modules.GroupBy(module => module.Path).Where(group => group.Count() > 1))
-        {
-            found.Add(
-                "RI2032", $"{prefix}Modules has \"{twice.Key}\" {twice.Count()} times",
-                "a server doesn't start if it has to load a module twice", "Keep one of them");
-        }
+        found.RequireUnique(
+            $"{prefix}Modules", modules.Select(module => module.Path),
+            "A server doesn't start if it has to load a module twice.");
     }
 
     private static void Directive(
@@ -154,28 +134,32 @@ internal static class ServerRules
     {
         if (directive.Length == 0 || !directive.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_'))
         {
-            found.Add(
-                "RI2014", $"{prefix}Config has \"{directive}\"",
-                "a directive is one word of letters, digits and hyphens", "Use the name from redis.conf");
+            found.AddInvalidName(
+                $"{prefix}Config", directive, "A directive is one word of letters, digits and hyphens.",
+                "Use the name from redis.conf.");
         }
-        else if (managed.Find(directive) is var (why, fix))
+        else if (managed.Find(directive) is { } reason)
         {
-            found.Add("RI2015", $"{prefix}Config sets \"{directive}\"", why, fix);
+            ManagedDirectives.Refuse($"{prefix}Config", directive, reason, found);
         }
         else if (value.Length == 0 || value.AsSpan().IndexOfAny('\r', '\n') >= 0)
         {
             found.Add(
-                "RI2016", $"{prefix}Config[\"{directive}\"] is empty or has several lines",
-                "a directive of redis.conf has only one line",
-                "Write its values on one line; use \"\" for an empty value");
+                ArgumentErrors.Malformed, $"{prefix}Config[\"{directive}\"]",
+                "The value is empty or has several lines.",
+                remedy: "Write the value on one line. Write two quotes, \"\", for an empty value.");
         }
-        else if (directive.ToLowerInvariant() is "cluster-replica-validity-factor" or "cluster-slave-validity-factor"
-            && !(int.TryParse(value.Trim(' ', '"', '\''), out var factor) && factor is >= 1 and <= 100_000))
+        else if (IsValidityFactor(directive) && !IsLimit(value))
         {
             found.Add(
-                "RI3550", $"{prefix}Config sets \"{directive}\" to {value}",
-                "without a limit, a replica that has never copied its master could replace it, and delete its keys",
-                "Remove it, or use a number from 1 to 100000");
+                ClusterErrors.UnlimitedReplicaValidity, $"{prefix}Config",
+                $"The directive \"{directive}\" is {value}, which is no usable limit.");
         }
     }
+
+    private static bool IsValidityFactor(string directive) =>
+        directive.ToLowerInvariant() is "cluster-replica-validity-factor" or "cluster-slave-validity-factor";
+
+    private static bool IsLimit(string validityFactor) =>
+        int.TryParse(validityFactor.Trim(' ', '"', '\''), out var factor) && factor is >= 1 and <= 100_000;
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
@@ -14,47 +15,56 @@ internal static class TakeOverRules
     public static void Check(
         RedisComponentArgs args, string name, IReadOnlyList<IRedisServer> servers, Violations found)
     {
-        foreach (var alias in args.Aliases.Where(alias => alias == name || !IsAlias(alias)))
-        {
-            found.Add(
-                "RI2712", $"Aliases has \"{alias}\"",
-                alias == name ? "that is the name of the deployment" : "that is no name of a Service",
-                "Write name or namespace/name. A deployment that takes over a Service needs another name than that");
-        }
-
+        foreach (var alias in args.Aliases)
+            CheckAlias(alias, name, found);
         if (args.TakeOver is not { } source)
             return;
-        object?[] ways =
-            [source.Service, source.Nodes is [] ? null : source.Nodes, source.NutcrackerFile, source.Deployment];
-        if (ways.Count(way => way is not null) is not 1 and var count)
-        {
-            found.Add(
-                "RI2713", $"TakeOver has {count} of Service, Nodes, NutcrackerFile and Deployment", "it needs one",
-                "Set exactly one of them");
-        }
-
+        CheckOneSource(source, found);
         foreach (var node in source.Nodes.Where(node => ServerPlace.Parse(node) is null))
         {
             // A URL may contain a password.
-            found.Add(
-                "RI2713", $"TakeOver.Nodes has \"{node.Split('@')[^1]}\"", "that is no address", "Write host:port");
+            found.AddMalformed("TakeOver.Nodes", node.Split('@')[^1], "an address", "Write host:port.");
         }
 
         if (source.Namespace is { } place)
             ValueRules.Namespace("TakeOver.Namespace", place, found);
-        if (source.MaxPause < s_shortest || source.MaxPause > s_longest)
-        {
-            found.Add(
-                "RI2713", $"TakeOver.MaxPause = {source.MaxPause}", "it must be from 1 s to 60 s",
-                "Set it to less than the timeout of the clients");
-        }
-
+        found.RequireRange(
+            "TakeOver.MaxPause", source.MaxPause, s_shortest, s_longest,
+            "The pause must be shorter than the timeout of the clients.");
         if (servers is not [{ Restore: null }])
         {
-            found.Add(
-                "RI2714", $"TakeOver is set, and there is {(servers.Count > 1 ? "another pool" : "a restore")}",
-                "a takeover fills a whole deployment", "Remove one of them. More pools can follow afterwards");
+            found.AddConflict(
+                "TakeOver", servers.Count > 1 ? "there are several pools" : "a restore is declared",
+                "A takeover fills a whole deployment.",
+                "Declare only one of the two. More pools can follow afterwards.");
         }
+    }
+
+    private static void CheckAlias(string alias, string deployment, Violations found)
+    {
+        if (alias == deployment)
+        {
+            found.AddInvalidName(
+                "Aliases", alias, "An alias can't have the name of its deployment.",
+                "To take over a Service, give the deployment another name than that Service.");
+        }
+        else if (!IsAlias(alias))
+        {
+            found.AddInvalidName(
+                "Aliases", alias, "An alias is the name of a Service.", "Write name or namespace/name.");
+        }
+    }
+
+    private static void CheckOneSource(RedisTakeOverArgs source, Violations found)
+    {
+        const string Remedy = "Set exactly one of `Service`, `Nodes`, `NutcrackerFile` and `Deployment`.";
+        object?[] sources =
+            [source.Service, source.Nodes is [] ? null : source.Nodes, source.NutcrackerFile, source.Deployment];
+        var count = sources.Count(declared => declared is not null);
+        if (count == 0)
+            found.Add(ArgumentErrors.Missing, "TakeOver", "The takeover has no source.", remedy: Remedy);
+        if (count > 1)
+            found.Add(ArgumentErrors.Conflict, "TakeOver", $"The takeover has {count} sources.", remedy: Remedy);
     }
 
     private static bool IsAlias(string alias) => AliasRoutes.PlaceOf(alias, "default") is var (place, service)

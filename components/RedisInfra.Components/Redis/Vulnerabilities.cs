@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
 
@@ -37,9 +38,10 @@ internal static partial class Vulnerabilities
         if (next is null || (version == minor ? newestPatch : version) >= next)
             return;
         found.Add(
-            "RI2070", $"{field} = \"{image}\"",
-            $"{known.Product} {version} has known vulnerabilities, such as {known.Id}: {known.Harm}",
-            $"Use {next} or newer, unless the maker of this image has added the fixes");
+            ArgumentErrors.VulnerableImage, field,
+            $"The image \"{image}\" has {known.Product} {version}, which has known vulnerabilities.",
+            $"With {known.Id}, for example, {known.Harm}.",
+            $"Use {next} or newer, unless the maker of this image has added the fixes.");
     }
 
     /// <summary>The version in the tag of an image of a known product; null for other images.</summary>

@@ -1,8 +1,13 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Components;
 
 /// <summary>The rules for <see cref="RedisServiceArgs"/>.</summary>
 internal static class ServiceRules
 {
+    /// <summary>The ports that Kubernetes gives to Services, unless the API server has another range.</summary>
+    private const int MinNodePort = 30000, MaxNodePort = 32767;
+
     /// <param name="field">The name of the argument.</param>
     /// <param name="service">Its value.</param>
     /// <param name="found">Receives the findings.</param>
@@ -11,15 +16,8 @@ internal static class ServiceRules
         InternalLoadBalancer(field, service.InternalLoadBalancer, service.Type, found);
         ChoicesAttribute.Check<RedisServiceArgs>($"{field}.IpFamilyPolicy", service.IpFamilyPolicy, found);
         found.Check(service.NodePort, value => NodePort(field, value, service.Type, found));
-        found.Check(service.ClientAffinity, value =>
-        {
-            if (!ServerDefaults.IsAffinity(value))
-            {
-                found.Add(
-                    "RI2025", FormattableString.Invariant($"{field}.ClientAffinity = {value.TotalSeconds:0.###} s"),
-                    "Kubernetes needs whole seconds from 1 s to 24 h", "Set it to a value such as 3 h");
-            }
-        });
+        found.Check(service.ClientAffinity, time => found.RequireWholeSeconds(
+            $"{field}.ClientAffinity", time, ServerDefaults.OneSecond, ServerDefaults.MaxAffinity));
     }
 
     /// <param name="external">The access from outside of the Kubernetes cluster; null for none.</param>
@@ -33,17 +31,19 @@ internal static class ServiceRules
         if (external.Type == RedisServiceType.ClusterIP)
         {
             found.Add(
-                "RI2077", "External.Type = ClusterIP", "clients outside of the Kubernetes cluster can't reach it",
-                "Set it to LoadBalancer or NodePort");
+                ArgumentErrors.UnknownChoice, "External.Type",
+                "Clients outside of the Kubernetes cluster can't reach a Service of type ClusterIP.",
+                remedy: "Use LoadBalancer or NodePort.");
         }
 
         if (external.Type != RedisServiceType.NodePort)
         {
             if (external.Host is not null || external.FirstNodePort is not null)
             {
-                found.Add(
-                    "RI2040", $"External.Type = {external.Type}, and External.Host or External.FirstNodePort is set",
-                    "only node ports need them", "Remove them, or set External.Type to NodePort");
+                found.AddConflict(
+                    external.Host is null ? "External.FirstNodePort" : "External.Host",
+                    $"`External.Type` is {external.Type}", "Only node ports need a host and a first port.",
+                    "Remove `External.Host` and `External.FirstNodePort`, or set `External.Type` to NodePort.");
             }
 
             return;
@@ -51,9 +51,10 @@ internal static class ServiceRules
 
         if (external.Host is null || external.FirstNodePort is not { } first)
         {
-            found.Add(
-                "RI2041", "External.Type = NodePort without External.Host or External.FirstNodePort",
-                "clients connect to this address", "Set both, for example to \"nodes.example.com\" and 30400");
+            found.AddMissing(
+                external.Host is null ? "External.Host" : "External.FirstNodePort",
+                "With node ports, clients connect to this address.",
+                "Set `External.Host` and `External.FirstNodePort`, for example to nodes.example.com and 30400.");
             return;
         }
 
@@ -61,17 +62,17 @@ internal static class ServiceRules
         {
             if (Uri.CheckHostName(host) is not (UriHostNameType.Dns or UriHostNameType.IPv4))
             {
-                found.Add(
-                    "RI2042", $"External.Host = \"{host}\"", "Redis only accepts DNS names and IPv4 addresses",
-                    "Set it to a name that resolves to all nodes");
+                found.AddMalformed(
+                    "External.Host", host, "a DNS name or an IPv4 address", "Use a name that resolves to all nodes.");
             }
         });
         var last = lastNodePort(first);
         if (!IsNodePort(first) || !IsNodePort(last))
         {
             found.Add(
-                "RI2019", $"External.FirstNodePort = {first}, so the last one is {last}",
-                "node ports are 30000 to 32767", "Choose a smaller or larger one");
+                ArgumentErrors.OutOfRange, "External.FirstNodePort",
+                $"The deployment needs the ports {first} to {last}.",
+                remedy: $"Choose the first port so that all ports are from {MinNodePort} to {MaxNodePort}.");
         }
     }
 
@@ -84,29 +85,25 @@ internal static class ServiceRules
     {
         if (who == RedisInternalLoadBalancer.None || type == RedisServiceType.LoadBalancer)
             return;
-        found.Add(
-            "RI2301", $"{field}.InternalLoadBalancer = {who} and {field}.Type = {type}",
-            "only a Service of type LoadBalancer has a load balancer",
-            $"Set {field}.Type to LoadBalancer, or remove {field}.InternalLoadBalancer");
+        found.AddConflict(
+            $"{field}.InternalLoadBalancer", $"`{field}.Type` is {type}",
+            "Only a Service of type LoadBalancer has a load balancer.",
+            $"Set `{field}.Type` to LoadBalancer, or remove `{field}.InternalLoadBalancer`.");
     }
 
-    /// <summary>Whether Kubernetes gives this port to Services, unless the API server has another range.</summary>
-    public static bool IsNodePort(int port) => port is >= 30000 and <= 32767;
+    public static void RequireNodePort(string argument, int port, Violations found) => found.RequireRange(
+        argument, port, MinNodePort, MaxNodePort, "Kubernetes has a range for node ports, and chooses one by default.");
+
+    private static bool IsNodePort(int port) => port is >= MinNodePort and <= MaxNodePort;
 
     private static void NodePort(string field, int value, RedisServiceType type, Violations found)
     {
-        if (!IsNodePort(value))
-        {
-            found.Add(
-                "RI2019", $"{field}.NodePort = {value}", "node ports are 30000 to 32767",
-                "Choose one of these, or leave it out");
-        }
-
+        RequireNodePort($"{field}.NodePort", value, found);
         if (type == RedisServiceType.ClusterIP)
         {
-            found.Add(
-                "RI2020", $"{field}.NodePort = {value} and {field}.Type = ClusterIP",
-                "a ClusterIP Service has no node port", $"Set {field}.Type to NodePort, or remove {field}.NodePort");
+            found.AddConflict(
+                $"{field}.NodePort", $"`{field}.Type` is ClusterIP", "Such a Service has no node port.",
+                $"Set `{field}.Type` to NodePort, or remove `{field}.NodePort`.");
         }
     }
 }

@@ -20,10 +20,10 @@ internal static class RedisStandaloneValidation
         if (args.Workload == RedisStandaloneWorkload.Deployment
             && args.Storage is RedisStorage.Nfs { ExportPerMember: true })
         {
-            found.Add(
-                "RI2606", "Storage.ExportPerMember is set and Workload = Deployment",
-                "the names of a Deployment's pods change, so an export can't have them",
-                "Set Workload to StatefulSet, or Storage.ExportPerMember to false");
+            found.AddConflict(
+                "Storage.ExportPerMember", "`Workload` is `Deployment`",
+                "The names of a Deployment's pods change, so exports can't be named after them.",
+                "Set `Workload` to `StatefulSet`, or `Storage.ExportPerMember` to false.");
         }
 
         return found;
@@ -32,25 +32,18 @@ internal static class RedisStandaloneValidation
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static Violations Warn(RedisStandaloneSpec spec)
     {
-        var found = new Violations(Where(spec.Name), Severity.Warning);
+        var found = new Violations(Where(spec.Name));
         ServerRules.WarnOfSlowSync("", spec.Storage, spec.Persistence, found);
         if (spec.Storage is RedisStorage.Ephemeral && !spec.Persistence.IsNone)
         {
             found.Add(
-                "RI2251", "Storage is ephemeral and Persistence isn't None",
-                "the data is lost with the pod",
-                "Use claims or NFS, or set Persistence to None for a cache");
+                ArgumentErrors.DataOnlyInPods, "Storage", "The server saves its data to ephemeral storage.",
+                "The data is lost with the pod.", "Use PVCs or NFS, or turn persistence off for a cache.");
         }
 
         if (spec.Storage is not RedisStorage.Ephemeral && spec.Persistence.IsNone)
-        {
-            found.Add(
-                "RI2252", "Persistence is None and Storage isn't ephemeral",
-                "nothing is written to the volume, and an old snapshot on it is loaded at every start",
-                "Use ephemeral storage for a cache, or another Persistence");
-        }
+            found.Add(ArgumentErrors.UnusedVolume, "Persistence");
 
         return found;
     }
-
 }

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Components;
 
 /// <summary>The rules for <see cref="RedisStorage"/>.</summary>
@@ -13,8 +15,8 @@ internal static class StorageRules
             if (size.CompareTo(Quantity.Mebibytes(16)) < 0)
             {
                 found.Add(
-                    "RI2017", $"{prefix}Storage.Size = {size}", "the data needs at least 16Mi",
-                    "Set it to a size such as 8Gi");
+                    ArgumentErrors.OutOfRange, $"{prefix}Storage.Size", $"The size {size} is too small.",
+                    remedy: "Use 16Mi or more, for example 8Gi.");
             }
         });
         ChoicesAttribute.Check<RedisStorage.Claims>(
@@ -52,15 +54,14 @@ internal static class StorageRules
     {
         if (string.IsNullOrWhiteSpace(server))
         {
-            found.Add(
-                "RI2021", $"{prefix}Storage.Server is empty", "the volumes need a server",
-                "Give its host name or address");
+            found.AddMissing(
+                $"{prefix}Storage.Server", "The volumes need an NFS server.", "Set its host name or address.");
         }
         else if (!IsServer(server))
         {
-            found.Add(
-                "RI2601", $"{prefix}Storage.Server = \"{server}\"", "it must be only a host name or an address",
-                $"Put the exported folder into {prefix}Storage.Path");
+            found.AddMalformed(
+                $"{prefix}Storage.Server", server, "a host name or an address",
+                $"Put the exported folder into `{prefix}Storage.Path`.");
         }
     }
 
@@ -68,39 +69,31 @@ internal static class StorageRules
     {
         if (!path.StartsWith('/'))
         {
-            found.Add(
-                "RI2022", $"{prefix}Storage.Path = \"{path}\"", "it must be an absolute path",
-                "Start it with a slash");
+            found.AddMalformed($"{prefix}Storage.Path", path, "an absolute path", "Start the path with a slash.");
         }
         else if (!IsPath(path))
         {
-            found.Add(
-                "RI2602", $"{prefix}Storage.Path = \"{path}\"",
-                "it must not contain \"..\", outer spaces or invisible characters, which hide the real path",
-                "Write the path as the server exports it");
+            found.AddMalformed(
+                $"{prefix}Storage.Path", path, "a plain path",
+                "Write the path as the server exports it, without \"..\", outer spaces or invisible characters.");
         }
     }
 
     private static void CheckOption(string prefix, string option, Violations found)
     {
+        var argument = $"{prefix}Storage.MountOptions";
         if (IsSoft(option))
         {
-            found.Add(
-                "RI2603", $"{prefix}Storage.MountOptions has \"{option}\"",
-                "it loses writes that Redis has acknowledged when the server is slow for a minute",
-                "Use hard, which waits for the server");
+            found.Add(NfsErrors.SoftMount, argument, $"The option \"{option}\" isn't safe.");
         }
         else if (option == "ro")
         {
-            found.Add(
-                "RI2604", $"{prefix}Storage.MountOptions has \"ro\"", "Redis must write to the volume",
-                "Remove it");
+            found.AddMalformed(
+                argument, option, "allowed", "Remove this option, because the server must write to its volume.");
         }
         else if (!IsOption(option))
         {
-            found.Add(
-                "RI2605", $"{prefix}Storage.MountOptions has \"{option}\"", "an option is a single word",
-                "Write each option of mount.nfs as a separate item");
+            found.AddMalformed(argument, option, "a single option", "Write each option as a separate item.");
         }
     }
 }

@@ -13,9 +13,9 @@ internal static class TlsRules
         {
             foreach (var name in names.Where(name => !IsHost(name)))
             {
-                found.Add(
-                    "RI2043", $"Tls.Names has \"{name}\"", "it is neither a DNS name nor an IP address",
-                    "Write it like redis.example.com, *.example.com or 10.1.2.3");
+                found.AddMalformed(
+                    "Tls.Names", name, "a DNS name or an IP address",
+                    "Write it like redis.example.com, *.example.com or 10.1.2.3.");
             }
 
             if (tls.Secret is not null && names.Length > 0)
@@ -23,15 +23,7 @@ internal static class TlsRules
         });
         if (tls.ValidityDays is { } validity)
         {
-            found.Check(validity, days =>
-            {
-                if (days is < 1 or > MaxDays)
-                {
-                    found.Add(
-                        "RI2044", $"Tls.ValidityDays = {days}", "a certificate can't be valid for this time",
-                        $"Set it to 1 to {MaxDays}");
-                }
-            });
+            found.RequireRange("Tls.ValidityDays", validity, 1, MaxDays);
             if (tls.Secret is not null)
                 AddIdle("ValidityDays", "Tls.Secret", found);
         }
@@ -40,21 +32,17 @@ internal static class TlsRules
             AddIdle("Revision", tls.Secret is null ? "Tls.Issuer" : "Tls.Secret", found);
         if (tls is { ClientCertificates: true, Secret: null, Issuer: null })
         {
-            found.Add(
-                "RI2029", "Tls.ClientCertificates is set without Tls.Secret or Tls.Issuer",
-                "the component's own authority signs no certificates for clients",
-                "Use a Secret or an issuer whose authority also signs those of your applications");
+            found.AddConflict(
+                "Tls.ClientCertificates", "neither `Tls.Secret` nor `Tls.Issuer` is set",
+                "The component's own CA signs no certificates for clients.",
+                "Use a Secret or an issuer whose CA also signs the certificates of your applications.");
         }
 
         if (tls is { Issuer: not null, Secret: not null })
-        {
-            found.Add(
-                "RI2027", "Tls.Secret and Tls.Issuer are both set", "there can only be one certificate",
-                "Remove one of them");
-        }
+            found.AddConflict("Tls.Secret", "`Tls.Issuer` is set", "There can only be one certificate.");
 
         if (tls.Issuer is null && (tls.IssuerKind ?? tls.IssuerGroup) is not null)
-            found.Add("RI2028", "Tls.Issuer isn't set", "cert-manager needs the name of an issuer", "Set it");
+            found.AddMissing("Tls.Issuer", "The issuer has a kind or a group, but cert-manager also needs its name.");
     }
 
     private static bool IsHost(string name) =>
@@ -62,7 +50,7 @@ internal static class TlsRules
         && Uri.CheckHostName(name.StartsWith("*.", StringComparison.Ordinal) ? name[2..] : name)
             != UriHostNameType.Unknown;
 
-    private static void AddIdle(string name, string by, Violations found) => found.Add(
-        "RI2045", $"Tls.{name} and {by} are set", "the certificate isn't created here, so this has no effect",
-        $"Remove Tls.{name}");
+    private static void AddIdle(string name, string by, Violations found) => found.AddConflict(
+        $"Tls.{name}", $"`{by}` is set", "The component doesn't create the certificate, so the setting has no effect.",
+        $"Remove `Tls.{name}`.");
 }

@@ -1,4 +1,4 @@
-using System.Globalization;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
 
@@ -23,37 +23,22 @@ internal static class RingValidation
         var prefix = Prefix(pool.Name);
         if (!IsPoolName(pool.Name))
         {
-            found.Add(
-                "RI2102", $"Pools has \"{pool.Name}\"",
-                $"a name has 1 to {TwemproxyDefaults.MaxPoolNameLength} lower-case letters and digits, starts with a "
-                + $"letter, and isn't {TwemproxyLayout.ReservedPoolName} or {ProxyServices.StatsPortName}",
-                "Choose such a name");
+            found.AddInvalidName(
+                "Pools", pool.Name,
+                $"The name of a pool has 1 to {TwemproxyDefaults.MaxPoolNameLength} lower-case letters and digits, "
+                + $"starts with a letter, and isn't {TwemproxyLayout.ReservedPoolName} or "
+                + $"{ProxyServices.StatsPortName}.");
         }
 
-        if (pool.Shards is < 1 or > TwemproxyDefaults.MaxShards)
-        {
-            found.Add(
-                "RI2106", $"{prefix}Shards = {pool.Shards}", $"a pool can have 1 to {TwemproxyDefaults.MaxShards}",
-                $"Set it to 1 to {TwemproxyDefaults.MaxShards}");
-        }
-        else
-        {
+        found.RequireRange($"{prefix}Shards", pool.Shards, 1, TwemproxyDefaults.MaxShards);
+        if (pool.Shards is >= 1 and <= TwemproxyDefaults.MaxShards)
             CheckWeights(prefix, pool, found);
-        }
-
-        if (pool.ReplicasPerShard is < 0 or > TwemproxyDefaults.MaxReplicas)
-        {
-            found.Add(
-                "RI2116", $"{prefix}ReplicasPerShard = {pool.ReplicasPerShard}",
-                $"a shard has 0 to {TwemproxyDefaults.MaxReplicas}",
-                $"Set it to 0 to {TwemproxyDefaults.MaxReplicas}");
-        }
-
+        found.RequireRange($"{prefix}ReplicasPerShard", pool.ReplicasPerShard, 0, TwemproxyDefaults.MaxReplicas);
         if (pool.HashTag is { } tag && !IsHashTag(tag))
         {
-            found.Add(
-                "RI2108", $"{prefix}HashTag = \"{tag}\"", "it must be the two characters around a part of the key",
-                "Set it to two characters such as {}, or leave it out");
+            found.AddMalformed(
+                $"{prefix}HashTag", tag, "a hash tag",
+                "Write the two characters that enclose the hashed part of a key, such as {}, or leave the tag out.");
         }
 
         CheckTimes(prefix, pool, found);
@@ -67,34 +52,24 @@ internal static class RingValidation
         var keepsData = RingSpec.From(pool).KeepsData;
         ServerRules.WarnOfSlowSync(prefix, pool.Storage, pool.Persistence, found);
         if (pool.Timeout is null)
-        {
-            found.Add(
-                "RI2151", $"{prefix}Timeout isn't set",
-                "a shard that doesn't answer then blocks its clients forever",
-                $"Set it, for example to {Milliseconds(TwemproxyDefaults.Timeout)}");
-        }
+            found.Add(ArgumentErrors.PoolWithoutTimeout, $"{prefix}Timeout");
 
         if (pool.Ejection is not null && keepsData)
-        {
-            found.Add(
-                "RI2152", $"{prefix}EjectAfterFailures is set (auto_eject_hosts), and the pool keeps data",
-                "writes go to another shard while one is ejected, and aren't found afterwards",
-                "Remove EjectAfterFailures, or use ephemeral storage for a cache");
-        }
+            found.Add(ArgumentErrors.EjectionLosesWrites, $"{prefix}EjectAfterFailures");
 
         if (pool.Distribution == TwemproxyDistribution.Random && (keepsData || pool.Shards > 1))
         {
             found.Add(
-                "RI2153", $"{prefix}Distribution = Random", "each request goes to a random shard",
-                "Use Ketama");
+                ArgumentErrors.PoorDistribution, $"{prefix}Distribution", "The distribution is `Random`.",
+                "Each request goes to a random shard, so written keys aren't found.", "Use `Ketama`.");
         }
 
         if (pool is { Hash: TwemproxyHash.Crc32, Distribution: TwemproxyDistribution.Ketama, Shards: > 1 })
         {
             found.Add(
-                "RI2155", $"{prefix}Hash = Crc32 with Ketama",
-                "its values are only in a small part of the ring, so nearly all keys are on one shard",
-                "Use Murmur or Crc32a for a new pool");
+                ArgumentErrors.PoorDistribution, $"{prefix}Hash", "The pool uses `Crc32` with `Ketama`.",
+                "The values of this hash cover only a small part of the ring, so nearly all keys are on one shard.",
+                "For a new pool, use `Murmur` or `Crc32a`.");
         }
 
         var impossible = pool.ClientCommands.Select(ProxyCommands.Normal).Distinct()
@@ -102,9 +77,8 @@ internal static class RingValidation
         if (impossible.Count > 0)
         {
             found.Add(
-                "RI2154", $"{prefix}ClientCommands has {string.Join(", ", impossible)}",
-                "twemproxy doesn't support them and closes the connection",
-                "Don't use them, or use a RedisCluster");
+                ArgumentErrors.UnsupportedCommands, $"{prefix}ClientCommands",
+                $"Clients use commands that twemproxy doesn't support: {string.Join(", ", impossible)}.");
         }
     }
 
@@ -116,48 +90,29 @@ internal static class RingValidation
             if (shard < 0 || shard >= pool.Shards)
             {
                 found.Add(
-                    "RI2107", $"{prefix}Weights names shard {shard}", $"the shards are 0 to {pool.Shards - 1}",
-                    "Use one of these");
+                    ArgumentErrors.OutOfRange, $"{prefix}Weights", $"There is no shard {shard}.",
+                    remedy: $"Name shards from 0 to {pool.Shards - 1}.");
             }
 
-            if (weight is < 1 or > TwemproxyDefaults.MaxWeight)
-            {
-                found.Add(
-                    "RI2107", $"{prefix}Weights[{shard}] = {weight}", $"a weight is 1 to {TwemproxyDefaults.MaxWeight}",
-                    $"Set it to 1 to {TwemproxyDefaults.MaxWeight}");
-            }
+            found.RequireRange($"{prefix}Weights[{shard}]", weight, 1, TwemproxyDefaults.MaxWeight);
         }
     }
 
     private static void CheckTimes(
         string prefix, TwemproxyRingArgs pool, Violations found)
     {
-        if (pool.Timeout is { } timeout
-            && (timeout < TwemproxyDefaults.MinTimeout || timeout > TwemproxyDefaults.MaxTimeout))
+        if (pool.Timeout is { } timeout)
         {
-            found.Add(
-                "RI2112", $"{prefix}Timeout = {Milliseconds(timeout)}",
-                "with 0 all requests fail, and clients don't wait longer than a minute", "Set it to 1 ms to 60000 ms");
+            found.RequireRange(
+                $"{prefix}Timeout", timeout, TwemproxyDefaults.MinTimeout, TwemproxyDefaults.MaxTimeout,
+                "With a timeout of 0, all requests fail, and clients don't wait longer than a minute.");
         }
 
         if (pool.Ejection is not { } ejection)
             return;
-        if (ejection.FailureLimit is < 1 or > 1000)
-        {
-            found.Add(
-                "RI2114", $"{prefix}EjectAfterFailures = {ejection.FailureLimit}",
-                "a shard is ejected after 1 to 1000 consecutive failures", "Set it to 1 to 1000");
-        }
-
-        if (ejection.RetryTimeout < TwemproxyDefaults.MinRetryTimeout
-            || ejection.RetryTimeout > TwemproxyDefaults.MaxRetryTimeout)
-        {
-            found.Add(
-                "RI2114", $"{prefix}EjectFor = {Milliseconds(ejection.RetryTimeout)}",
-                "a shard can be ejected for 1 s to 1 h", "Set it to 1 s to 1 h");
-        }
+        found.RequireRange($"{prefix}EjectAfterFailures", ejection.FailureLimit, 1, 1000);
+        found.RequireRange(
+            $"{prefix}EjectFor", ejection.RetryTimeout, TwemproxyDefaults.MinRetryTimeout,
+            TwemproxyDefaults.MaxRetryTimeout);
     }
-
-    private static string Milliseconds(TimeSpan time) =>
-        time.TotalMilliseconds.ToString("0.###", CultureInfo.InvariantCulture) + " ms";
 }

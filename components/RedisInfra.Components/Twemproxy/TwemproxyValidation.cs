@@ -14,16 +14,10 @@ internal static class TwemproxyValidation
         var found = new Violations(Where(name));
         CheckName(name, args, found);
         if (args.Pools.Count == 0)
-            found.Add("RI2101", "Pools is empty", "the proxies need at least one pool", "Add one");
+            found.AddMissing("Pools", "The proxies need at least one pool.", "Add a pool.");
         foreach (var pool in args.Pools)
             RingValidation.Check(pool, found);
-        foreach (var twice in args.Pools.GroupBy(pool => pool.Name).Where(group => group.Count() > 1))
-        {
-            found.Add(
-                "RI2103", $"Pools has \"{twice.Key}\" {twice.Count()} times", "each pool needs a different name",
-                "Rename one of them");
-        }
-
+        found.RequireUnique("Pools", args.Pools.Select(pool => pool.Name));
         CheckPorts(args, found);
         CheckProxy(args.Proxy, found);
         PodRules.Check(args, found);
@@ -36,9 +30,9 @@ internal static class TwemproxyValidation
         ServiceRules.Check("Service", args.Service, found);
         if (args.Service.NodePort is not null && args.Pools.Count > 1)
         {
-            found.Add(
-                "RI2109", $"Service.NodePort is set and there are {args.Pools.Count} pools",
-                "a node port only leads to one pool", "Remove it, and Kubernetes chooses a port for each pool");
+            found.AddConflict(
+                "Service.NodePort", $"there are {args.Pools.Count} pools", "A node port only leads to one pool.",
+                "Remove `Service.NodePort`, and Kubernetes chooses a port for each pool.");
         }
 
         MonitoringRules.Check(args.Monitoring, found);
@@ -52,7 +46,7 @@ internal static class TwemproxyValidation
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static Violations Warn(string name, TwemproxyPoolArgs args)
     {
-        var found = new Violations(Where(name), Severity.Warning);
+        var found = new Violations(Where(name));
         foreach (var pool in args.Pools)
         {
             RingValidation.Warn(pool, found);
@@ -65,12 +59,7 @@ internal static class TwemproxyValidation
         SecurityWarnings.OfImage("Image", args.Image, found);
         SecurityWarnings.OfImage("Proxy.Image", args.Proxy.Image, found);
         if (args.Tls is not null)
-        {
-            found.Add(
-                "RI2156", "Tls encrypts connections from clients to proxies",
-                "twemproxy doesn't support TLS, so connections from proxies to shards aren't encrypted",
-                "Use a RedisCluster if all connections must be encrypted");
-        }
+            found.Add(ArgumentErrors.ShardsWithoutTls, "Tls");
 
         return found;
     }
@@ -90,54 +79,45 @@ internal static class TwemproxyValidation
 
     private static void CheckPorts(TwemproxyPoolArgs args, Violations found)
     {
-        var ports = args.Pools.Select(pool => (Who: RingValidation.Prefix(pool.Name) + "Port", pool.Port))
-            .Append((Who: "Proxy.StatsPort", Port: args.Proxy.StatsPort))
-            .Append((Who: "the port of the kubelet's probes", Port: PodLayout.ProbePort))
-            .Append((Who: "the port of the agent", Port: PodLayout.CallPort)).ToList();
-        foreach (var (who, port) in ports)
+        var owners = new Dictionary<int, string>
         {
-            if (port is < TwemproxyDefaults.MinPort or > TwemproxyDefaults.MaxPort)
-            {
-                found.Add(
-                    "RI2104", $"{who} = {port}",
-                    $"only root can use ports below {TwemproxyDefaults.MinPort}, and the proxies don't run as root",
-                    $"Set it to {TwemproxyDefaults.MinPort} to {TwemproxyDefaults.MaxPort}");
-            }
-        }
+            [PodLayout.ProbePort] = "the kubelet's probes",
+            [PodLayout.CallPort] = "the agent",
+        };
+        foreach (var pool in args.Pools)
+            CheckPort($"{RingValidation.Prefix(pool.Name)}Port", pool.Port);
+        CheckPort("Proxy.StatsPort", args.Proxy.StatsPort);
 
-        foreach (var same in ports.GroupBy(entry => entry.Port).Where(group => group.Count() > 1))
+        void CheckPort(string argument, int port)
         {
+            found.RequireRange(
+                argument, port, TwemproxyDefaults.MinPort, TwemproxyDefaults.MaxPort,
+                $"Only root can use ports below {TwemproxyDefaults.MinPort}, and the proxies don't run as root.");
+            if (owners.TryAdd(port, $"`{argument}`"))
+                return;
             found.Add(
-                "RI2105", $"{string.Join(" and ", same.Select(entry => entry.Who))} are {same.Key}",
-                "each needs its own port", "Change one of them");
+                ArgumentErrors.Duplicate, argument, $"The port {port} is already used by {owners[port]}.",
+                remedy: "Choose another port.");
         }
     }
 
     private static void CheckProxy(TwemproxyProxyArgs proxy, Violations found)
     {
-        if (proxy.Replicas is < TwemproxyDefaults.MinProxies or > TwemproxyDefaults.MaxProxies)
-        {
-            found.Add(
-                "RI2110", $"Proxy.Replicas = {proxy.Replicas}",
-                "a single proxy is a single point of failure for all shards",
-                $"Set it to {TwemproxyDefaults.MinProxies} to {TwemproxyDefaults.MaxProxies}");
-        }
-
+        found.RequireRange(
+            "Proxy.Replicas", proxy.Replicas, TwemproxyDefaults.MinProxies, TwemproxyDefaults.MaxProxies,
+            "A single proxy is a single point of failure for all shards.");
         ValueRules.Image("Proxy.Image", proxy.Image, found);
         ValueRules.Memory(
             "Proxy.Resources.Memory", "nutcracker", TwemproxyDefaults.MinProxyMebibytes, proxy.Resources.Memory, found);
         if (proxy.Image is null)
         {
-            found.Add(
-                "RI2115", "Proxy.Image isn't set", "no suitable image of twemproxy is published",
-                "Build one from infra/images/twemproxy/Dockerfile, and set it here");
+            found.AddMissing(
+                "Proxy.Image", "No suitable image of twemproxy is published.",
+                "Build an image from infra/images/twemproxy/Dockerfile. Set it here, or in redis-infra:images for all "
+                + "deployments of a stack file.");
         }
 
-        if (proxy.MbufBytes is < TwemproxyDefaults.MinMbufBytes or > TwemproxyDefaults.MaxMbufBytes)
-        {
-            found.Add(
-                "RI2111", $"Proxy.MbufBytes = {proxy.MbufBytes}", "nutcracker doesn't start with this size",
-                $"Set it to {TwemproxyDefaults.MinMbufBytes} to {TwemproxyDefaults.MaxMbufBytes}");
-        }
+        found.RequireRange(
+            "Proxy.MbufBytes", proxy.MbufBytes, TwemproxyDefaults.MinMbufBytes, TwemproxyDefaults.MaxMbufBytes);
     }
 }

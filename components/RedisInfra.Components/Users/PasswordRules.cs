@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Components;
 
@@ -8,7 +9,6 @@ namespace RedisInfra.Components;
 internal sealed class PasswordRules(bool? allowsWeak, Violations found)
 {
     private const int MinLength = ServerDefaults.MinPasswordLength;
-    private const string Guessable = "Redis answers a million guesses a second";
 
     /// <summary>Checks the password of a default user, which needs no login if it is empty.</summary>
     public void OfDefaultUser(string field, Input<string>? password) => found.CheckSource(password, (value, isInUse) =>
@@ -21,8 +21,10 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
         else if (allowsWeak is not true)
         {
             found.Add(
-                "RI2072", $"{field} is empty", "every client could then connect without a password",
-                "Leave it out to generate one. If your clients can't log in, set AllowWeakPasswords to true");
+                ArgumentErrors.WeakPassword, field, "The password is empty.",
+                "Every client could connect without a password.",
+                "Leave the password out to generate one. If your clients can't log in, set `AllowWeakPasswords` to "
+                + "true.");
         }
     });
 
@@ -33,11 +35,15 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
             if (value.Length > 0)
             {
                 Check("PreviousPassword", value, isInUse);
-                found.Check(password, current => RefuseBoth(current.Length == 0, "is set and Password is empty"));
+                found.Check(password, current =>
+                {
+                    if (current.Length == 0)
+                        RefusePrevious("A previous password is set, but `Password` is empty.");
+                });
             }
-            else
+            else if (!isInUse)
             {
-                RefuseBoth(!isInUse, "is empty");
+                RefusePrevious("The previous password is empty.");
             }
         });
 
@@ -69,42 +75,40 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
             if (value.Length == 0 && ifEmpty is not null)
             {
                 found.Add(
-                    "RI2396", $"{field} is empty", $"everybody who reaches the port can {ifEmpty}",
-                    "Limit who can connect with Clients, and set a password as soon as they can log in");
+                    ArgumentErrors.NoPassword, field, "The password is empty.",
+                    $"Everybody who reaches the port can {ifEmpty}.");
             }
             else if (value.Length is > 0 and < MinLength && !isInUse)
             {
-                found.Add(
-                    "RI2395", $"{field} has {value.Length} characters", Guessable,
-                    $"Use one of {MinLength} or more as soon as your clients can");
+                found.Add(ArgumentErrors.ShortPassword, field, $"The password has only {Length(value)}.");
             }
         });
 
-    private void RefuseBoth(bool isSo, string what)
-    {
-        if (isSo)
-        {
-            found.Add(
-                "RI2069", $"PreviousPassword {what}", "a user can't have a password and none at the same time",
-                "Leave it out. To change without a gap, see docs/how-to/existing-passwords.md");
-        }
-    }
+    private static string Length(string password) => Amounts.Count(password.Length, "character");
+
+    private void RefusePrevious(string text) => found.Add(
+        ArgumentErrors.Conflict, "PreviousPassword", text, "A user can't have a password and none at the same time.",
+        "Leave `PreviousPassword` out. To change the password without a gap, see "
+        + "docs/how-to/existing-passwords.md#change-it-later.");
 
     private void Check(string field, string value, bool isInUse)
     {
-        if (!isInUse && value.Length < MinLength && (allowsWeak is not true || value.Length == 0))
+        var isShort = !isInUse && value.Length < MinLength;
+        var isAllowed = allowsWeak is true && value.Length > 0;
+        if (isShort && !isAllowed)
         {
-            found.Add(
-                "RI2011", $"{field} has {value.Length} characters", $"{Guessable}, so it needs {MinLength} or more",
-                "Use a longer password, or leave it out to generate one of 32 characters"
-                + (allowsWeak is false && value.Length > 0 ? ". To keep it, set AllowWeakPasswords to true" : ""));
+            var remedy = $"Use {MinLength} or more characters, or leave the password out to generate one.";
+            if (allowsWeak is false && value.Length > 0)
+                remedy += " To keep this password, set `AllowWeakPasswords` to true.";
+            found.Add(ArgumentErrors.WeakPassword, field, $"The password has {Length(value)}.", remedy: remedy);
         }
 
         if (value.Any(c => c is <= ' ' or > '~' or ','))
         {
             found.Add(
-                "RI2012", $"{field} contains a space, a comma or a character outside printable ASCII",
-                "connection strings and redis.conf can't contain these", "Use other characters");
+                ArgumentErrors.Malformed, field,
+                "The password contains a space, a comma or a character outside printable ASCII.",
+                "Connection strings and redis.conf can't contain these characters.", "Use other characters.");
         }
     }
 }

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Components;
 
 /// <summary>The rules for <see cref="RedisUserArgs"/>.</summary>
@@ -41,31 +43,23 @@ internal static class UserRules
         {
             if (!IsName(user.Name))
             {
-                found.Add(
-                    "RI2311", $"{field} has the name \"{user.Name}\"",
-                    "a name has only letters, digits, hyphens, dots and underscores, and starts with a letter or digit,"
-                    + $" with at most {Naming.MaxLabelLength} characters", "Choose such a name");
+                found.AddInvalidName(
+                    field, user.Name,
+                    $"The name of a user has up to {Naming.MaxLabelLength} letters, digits, hyphens, dots and "
+                    + "underscores, and starts with a letter or a digit.");
             }
             else if (user.Name == "default" || user.Name.StartsWith(SystemUser.Prefix, StringComparison.Ordinal))
             {
-                found.Add(
-                    "RI2312", $"{field} has \"{user.Name}\"", "the component itself declares this user",
-                    "Choose another name");
+                found.AddReservedName(field, user.Name);
             }
         }
 
-        foreach (var twice in users.GroupBy(user => user.Name, StringComparer.Ordinal).Where(same => same.Count() > 1))
-        {
-            found.Add(
-                "RI2313", $"{field} has \"{twice.Key}\" {twice.Count()} times", "each user needs a different name",
-                "Keep one of them");
-        }
-
+        found.RequireUnique(field, users.Select(user => user.Name));
         if (users.Count > MaxUsers)
         {
             found.Add(
-                "RI2314", $"{field} has {users.Count} users", $"pods only have memory for {MaxUsers}",
-                "Use one user for several applications");
+                ArgumentErrors.OutOfRange, field, $"There are {users.Count} users.",
+                $"The pods only have memory for {MaxUsers}.", "Use one user for several applications.");
         }
     }
 
@@ -74,14 +68,15 @@ internal static class UserRules
         if (rules.Length > MaxRulesLength || rules.Any(c => char.IsControl(c) || c is '"' or '\''))
         {
             found.Add(
-                "RI2315", $"{place} is longer than {MaxRulesLength} characters, or has a line break or a quote",
-                "Redis reads the rules from one line", "Write them on one line without quotes");
+                ArgumentErrors.InvalidAclRules, place,
+                $"The rules have more than {MaxRulesLength} characters, a line break or a quote.",
+                remedy: "Write the rules on one line, without quotes.");
             return;
         }
 
         var words = UserLines.Words(rules);
         if (words.Length == 0)
-            found.Add("RI2316", $"{place} is empty", "a user without rules has no permissions", "Add rules");
+            found.AddMissing(place, "A user without ACL rules has no permissions.", "Add rules.");
         CheckWords(place, words, syntax, found);
     }
 
@@ -112,35 +107,33 @@ internal static class UserRules
         if (open.Count > 0)
         {
             found.Add(
-                "RI2317", $"{place} has {string.Join(", ", open.Distinct(StringComparer.Ordinal))}",
-                "every user needs a password, which is only stored in Secrets",
-                "Remove it, and set Password or leave it out to generate one");
+                ArgumentErrors.PasswordInAclRules, place,
+                $"The rules contain {string.Join(", ", open.Distinct(StringComparer.Ordinal))}.");
         }
 
         if (wrong.Count > 0)
         {
             found.Add(
-                "RI2318", $"{place} has {Quoted(wrong)}",
-                $"{syntax.Server} has no such ACL rule, or it permits nothing",
-                "Write rules such as +ping, -@dangerous, +client|setname, ~key:*, %R~key:*, &channel:* or"
-                + " (+@read ~other:*)");
+                ArgumentErrors.InvalidAclRules, place,
+                $"{syntax.Server} doesn't know these ACL rules, or they permit nothing: {Quoted(wrong)}.");
         }
 
         if (late.Count > 0)
         {
             found.Add(
-                "RI2318", $"{place} has {Quoted(late)} after a rule for all keys or channels",
-                $"{syntax.Server} doesn't accept it there", "Remove one of the two rules");
+                ArgumentErrors.InvalidAclRules, place,
+                $"{syntax.Server} doesn't accept {Quoted(late)} after a rule for all keys or channels.",
+                remedy: "Remove one of the two rules.");
         }
 
         if (isInSelector)
-            found.Add("RI2318", $"{place} has a selector without \")\"", "Redis doesn't accept it", "Add the \")\"");
+            found.Add(ArgumentErrors.InvalidAclRules, place, "A selector isn't closed.", remedy: "Add the \")\".");
     }
 
     private static void AddMisspelled(string place, string word, string near, AclSyntax syntax, Violations found) =>
         found.Add(
-            "RI2318", $"{place} has \"{word}\"", $"{syntax.Server} has no such ACL rule",
-            $"Did you mean \"{near}\"? If not, remove it");
+            ArgumentErrors.InvalidAclRules, place, $"{syntax.Server} has no ACL rule \"{word}\".",
+            remedy: $"Did you mean \"{near}\"?");
 
     private static string Quoted(IEnumerable<string> words) =>
         $"\"{string.Join("\", \"", words.Distinct(StringComparer.Ordinal))}\"";

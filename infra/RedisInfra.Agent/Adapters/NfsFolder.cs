@@ -1,6 +1,8 @@
+using RedisInfra.Model.Diagnostics;
+
 namespace RedisInfra.Agent;
 
-/// <summary>Creates a server's folder on an NFS export, and says in one sentence why it isn't writable.</summary>
+/// <summary>Creates a server's folder on an NFS export, and says why it isn't writable.</summary>
 internal static class NfsFolder
 {
     /// <param name="mount">Where the export is mounted.</param>
@@ -21,18 +23,30 @@ internal static class NfsFolder
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             place = folder == "" ? place : $"{place.TrimEnd('/')}/{folder}";
-            var (code, message) = exception.HResult switch
+            if (ErrorNumbers.IsVolumeFull(exception))
             {
-                ErrorNumbers.ReadOnlyFileSystem =>
-                    (1, $"RI2612 {place} is read-only. Export it with rw on the NFS server."),
+                Console.Error.WriteLine(NfsErrors.ExportFull.At(place, $"The export is full ({exception.Message})."));
+
                 // The server starts anyway, so that the data can be read.
-                _ when ErrorNumbers.IsVolumeFull(exception) =>
-                    (0, $"RI2613 {place} is full ({exception.Message}). Free some space on the NFS server."),
-                _ => (1, $"RI2611 user {SystemCalls.UserId} cannot write to {place} ({exception.Message}). Make that"
-                    + " user its owner on the NFS server, or let the export squash all users to its owner."),
-            };
-            Console.Error.WriteLine(message);
-            return code;
+                return 0;
+            }
+
+            Console.Error.WriteLine(NotWritable(place, exception));
+            return 1;
         }
+    }
+
+    private static Diagnostic NotWritable(string place, Exception exception)
+    {
+        if (exception.HResult == ErrorNumbers.ReadOnlyFileSystem)
+        {
+            return NfsErrors.NotWritable.At(
+                place, "The export is read-only.", remedy: "Export the folder with rw on the NFS server.");
+        }
+
+        return NfsErrors.NotWritable.At(
+            place, $"User {SystemCalls.UserId} can't write to this folder ({exception.Message}).",
+            remedy: "On the NFS server, make this user the owner of the folder, or let the export squash all users to "
+                + "its owner.");
     }
 }

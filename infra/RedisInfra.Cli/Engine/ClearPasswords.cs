@@ -6,13 +6,16 @@ namespace RedisInfra.Cli.Engine;
 /// <summary>Finds passwords in a stack file that aren't encrypted. A program can't tell them from the others.</summary>
 internal static class ClearPasswords
 {
-    public static Diagnostic? In(YamlFile file) =>
-        Paths("", file.At("config")).ToList() is [var first, ..] all
-            ? new(
-                "RI1015", file.Path, $"{all.Count} of its passwords aren't encrypted",
-                "Pulumi also writes them to the stack's history, and to the output of --json",
-                $"Encrypt them: redisinfra config set --secret --path '{first.TrimStart('.')}'", Severity.Warning)
-            : null;
+    public static Diagnostic? In(YamlFile file)
+    {
+        var paths = Paths("", file.At("config")).ToList();
+        if (paths.Count == 0)
+            return null;
+        return StackFileErrors.UnencryptedPasswords.At(
+            file.Path, $"The file has {Amounts.Count(paths.Count, "password")} in clear text.",
+            remedy: "Encrypt each password, starting with `redisinfra config set --secret --path "
+                + $"'{paths[0].TrimStart('.')}'`.");
+    }
 
     private static IEnumerable<string> Paths(string path, YamlNode? node) => node switch
     {

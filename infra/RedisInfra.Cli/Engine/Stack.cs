@@ -27,11 +27,7 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
     {
         var project = new Project(folder);
         if (!File.Exists(project.File.Path))
-        {
-            throw new DiagnosticException(new Diagnostic(
-                "RI1001", folder, "it should be a project", "it has no Pulumi.yaml",
-                "Run the command in the project's folder"));
-        }
+            throw new DiagnosticException(StackFileErrors.NoProject.At(folder));
 
         var cli = await PulumiCli.OpenAsync(project, cancellationToken);
         name ??= Environment.GetEnvironmentVariable("PULUMI_STACK") is { Length: > 0 } named ? named : null;

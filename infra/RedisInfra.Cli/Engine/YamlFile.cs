@@ -18,9 +18,8 @@ internal sealed record YamlFile(string Path, YamlMappingNode Root)
         catch (Exception invalid) when (invalid is YamlException or InvalidOperationException)
         {
             // The parser's message may quote a password.
-            throw new DiagnosticException(new Diagnostic(
-                "RI1003", invalid is YamlException { Start: var at } ? $"{path}, line {at.Line}" : path, "it is read",
-                "it isn't valid YAML, or has a key twice", "Correct that line or one before it"));
+            var place = invalid is YamlException yaml ? $"{path}, line {yaml.Start.Line}" : path;
+            throw new DiagnosticException(StackFileErrors.InvalidYaml.At(place));
         }
 
         return new(path, stream.Documents is [{ RootNode: YamlMappingNode root }, ..] ? root : []);

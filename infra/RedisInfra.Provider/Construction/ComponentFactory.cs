@@ -46,33 +46,25 @@ internal static class ComponentFactory
         Component component, ConstructRequest request, ComponentInputs inputs)
     {
         var subject = $"{component.Type.Name} \"{request.Name}\"";
-        var findings = new Findings(subject);
-        var keys = new ObjectReader(findings, Root, inputs.Json);
+        var found = new Violations(subject);
+        var keys = new ObjectReader(found, Root, inputs.Json);
         var reader = new DeploymentReader(keys, SiteSettings.None) { ReadInput = inputs.Read };
         var args = (ComponentArgs)component.Topology.Args();
         reader.Fill(args);
         reader.Fill(args.Kubernetes, ClusterKey);
         StackFile.CheckIdleKeys(args, keys);
         keys.Finish();
-        var broken = (await component.Topology.Check(request.Name, args).AllAsync()).Select(reader.InFile);
-        findings.AddRange([.. broken.Where(rule => !findings.Has(rule.Where))]);
+        reader.Report(await component.Topology.Check(request.Name, args).AllAsync());
         if (!keys.Has(ClusterKey) && await HasKubernetesProviderAsync(request.Options))
-        {
-            findings.Add(
-                "RI2060", Root, "it has a Kubernetes provider of its own",
-                $"{ClusterKey} isn't set, so passwords and commands could go to another cluster than its objects",
-                $"Set {ClusterKey} to the kubeconfig and the context of that provider");
-        }
+            found.Add(reader.InFile(ArgumentErrors.ProviderWithoutCluster.At(subject)));
 
-        var errors = inputs.Review(findings.All.Select(found => found with
-        {
-            Where = found.Where[$"{subject}: ".Length..],
-        }));
-        return errors.Count == 0 ? args : throw new DiagnosticException([.. errors.Select(found => found with
-        {
-            Where = found.Where == Root ? subject : $"{subject}: {found.Where[(Root.Length + 1)..]}",
-        })]);
+        var errors = inputs.Review(subject, found);
+        return errors.Count == 0 ? args : throw new DiagnosticException(errors.ConvertAll(WithoutRoot));
     }
+
+    /// <summary>The reader needs a name for the group of all inputs, but users don't know that name.</summary>
+    private static Diagnostic WithoutRoot(Diagnostic error) =>
+        error with { Argument = error.Argument == Root ? null : error.Argument![$"{Root}.".Length..] };
 
     /// <summary>Of another program's provider, only the URN is known.</summary>
     private static async Task<bool> HasKubernetesProviderAsync(ComponentResourceOptions options) =>

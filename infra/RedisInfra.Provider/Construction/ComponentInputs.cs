@@ -14,8 +14,6 @@ namespace RedisInfra.Provider.Construction;
 /// </summary>
 internal sealed class ComponentInputs
 {
-    private const string UnknownKey = "RI1101";
-
     /// <summary>The innermost values that are unknown, secret or from a resource, until an input takes them.</summary>
     private readonly Dictionary<string, PropertyValue> _marked = [];
     private readonly List<string> _secrets = [];
@@ -52,33 +50,39 @@ internal sealed class ComponentInputs
         [.. await OutputUtilities.GetDependenciesAsync(OutputValues.Like(_marked.Values))];
 
     /// <summary>Adds errors for plain arguments that are unknown or secret, and hides secrets.</summary>
-    /// <param name="found">The reader's errors, with paths as their places.</param>
-    public List<Diagnostic> Review(IEnumerable<Diagnostic> found)
+    /// <param name="subject">The component in messages.</param>
+    /// <param name="found">The reader's errors. Each has a path as its argument.</param>
+    public List<Diagnostic> Review(string subject, IEnumerable<Diagnostic> found)
     {
         var errors = found.ToList();
         foreach (var (path, value) in _marked.OrderBy(entry => entry.Key, StringComparer.Ordinal))
         {
-            if (errors.Exists(error => error.Code == UnknownKey && IsIn(path, error.Where)))
+            if (errors.Exists(error => error.Is(StackFileErrors.UnknownKey) && IsIn(path, error.Argument!)))
                 continue;
             if (value.IsComputed)
             {
                 // The reader has seen null there.
-                errors.RemoveAll(error => error.Where == path || path.StartsWith($"{error.Where}[")
-                    && !path[error.Where.Length..].Contains('.'));
-                errors.Add(new(
-                    "RI1150", path, "it isn't known before the deployment", "it decides which resources there are",
-                    "Give it a plain value, not the output of a resource"));
+                errors.RemoveAll(error => error.Argument == path || IsItemOf(path, error.Argument!));
+                var unknown = StackFileErrors.InputNotPlain.At(
+                    subject, "The value isn't known before the deployment.", "It decides which resources exist.",
+                    "Pass a plain value, not the output of a resource.");
+                errors.Add(unknown with { Argument = path });
             }
             else if (value.IsSecret)
             {
-                errors.Add(new(
-                    "RI1151", path, "it is a secret", "it would be stored and shown in clear text",
-                    "Give it a plain value. In a group or a list, make only the secret keys secrets"));
+                var secret = StackFileErrors.InputNotPlain.At(
+                    subject, "The value is a secret.", "It would be stored and shown in clear text.",
+                    "Pass a plain value. In a group or a list, mark only the secret values as secrets.");
+                errors.Add(secret with { Argument = path });
             }
         }
 
-        return errors.ConvertAll(error => error with { What = Hide(error.What), Fix = Hide(error.Fix) });
+        return errors.ConvertAll(
+            error => error with { What = Hide(error.What), Why = Hide(error.Why), Fix = Hide(error.Fix) });
     }
+
+    private static bool IsItemOf(string path, string list) =>
+        path.StartsWith($"{list}[", StringComparison.Ordinal) && !path[list.Length..].Contains('.');
 
     private static bool IsIn(string inner, string outer) =>
         inner.StartsWith(outer, StringComparison.Ordinal) && inner.AsSpan(outer.Length) is [] or ['.' or '[', ..];

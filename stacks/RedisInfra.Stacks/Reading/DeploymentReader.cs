@@ -9,7 +9,7 @@ namespace RedisInfra.Stacks.Reading;
 /// <summary>
 /// Fills a component's arguments from an entry of <c>redis-infra:redis</c>: each argument by its type, from the key
 /// that <see cref="Keys"/> names. A new argument needs no line here, unless its type is new. Only the component decides
-/// which values are allowed; <see cref="InFile"/> translates its findings into the words of the stack file.
+/// which values are allowed; <see cref="Report"/> translates its findings into the words of the stack file.
 /// </summary>
 internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSettings site)
 {
@@ -56,29 +56,31 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     {
         Fill(args, deployment, "");
         if (args is ZookeeperEnsembleArgs && deployment.Keys.Contains(Backups) && deployment.Has(Backups))
-        {
-            deployment.Refuse(
-                "RI2708", Backups, "ZooKeeper should be backed up",
-                "its snapshots lack the latest changes, and a Job can't read its transaction log",
-                "Remove it, and take snapshots of its volumes");
-        }
+            deployment.Found.Add(ArgumentErrors.ZookeeperBackups, deployment.PathOf(Backups));
+    }
+
+    /// <summary>Adds the component's findings to the errors of the file, in the words of the file.</summary>
+    public void Report(IEnumerable<Diagnostic> findings)
+    {
+        // A value that couldn't be read was reported already.
+        var reported = deployment.Found.Select(finding => finding.Argument).ToHashSet();
+        foreach (var finding in findings.Select(InFile).Where(finding => !reported.Contains(finding.Argument)))
+            deployment.Found.Add(finding);
     }
 
     /// <summary>
-    /// Translates a component's finding: <c>RedisCluster "a": Resources.Memory = 1Mi</c> becomes
-    /// <c>redis-infra:redis.a.resources.memory: it is 1Mi</c>.
+    /// Translates a component's finding: the argument <c>Resources.Memory</c> becomes the key
+    /// <c>redis-infra:redis.a.resources.memory</c>, and the names in backticks become keys, too.
     /// </summary>
-    public Diagnostic InFile(Diagnostic found)
+    public Diagnostic InFile(Diagnostic finding)
     {
-        var name = Argument().Match(found.What);
-        if (name.Index > 0 || KeyOf(name.Value) is not { } key)
-            return found with { Where = deployment.Path, What = InKeys(found.What), Fix = InKeys(found.Fix) };
-        var rest = InKeys(found.What[name.Length..]);
-        return found with
+        var key = finding.Argument is null ? null : KeyOf(finding.Argument);
+        return finding with
         {
-            Where = deployment.PathOf(key),
-            What = rest.StartsWith(" = ", StringComparison.Ordinal) ? $"it is {rest[3..]}" : $"it{rest}",
-            Fix = InKeys(found.Fix),
+            Argument = key is null ? deployment.Path : deployment.PathOf(key),
+            What = InKeys(finding.What),
+            Why = InKeys(finding.Why),
+            Fix = InKeys(finding.Fix),
         };
     }
 
@@ -104,7 +106,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
             {
                 isWhole = false;
                 if (!isSet)
-                    keys.Missing(key, "it has no default", "Add it");
+                    keys.Missing(key);
             }
 
             value ??= site.ValueOf(args, argument.Name);
@@ -152,7 +154,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         if (type.IsEnum)
             return Choice(type, group, key);
         if (type.IsAbstract && !type.IsInterface)
-            return OneOf(type, group.Group(key), key, name);
+            return OneOf(type, group.Group(key), name);
         if (type.IsGenericType)
             return List(type.GetGenericArguments()[0], group, key, name);
         // A group with defaults is filled even without keys, because some of its arguments have theirs elsewhere.
@@ -226,7 +228,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     }
 
     /// <summary>Reads a storage or a target. Each of its kinds has a key, and only one may be there.</summary>
-    private object? OneOf(Type type, ObjectReader group, string key, string name)
+    private object? OneOf(Type type, ObjectReader group, string name)
     {
         if (!group.Exists)
             return null;
@@ -234,16 +236,18 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         var named = kinds.Keys.Where(group.Has).ToList();
         if (named.Count > 1)
         {
-            deployment.Refuse(
-                "RI1108", _keys[name], $"it has {string.Join(" and ", named)}", "data can only be in one place",
-                "Keep one of them");
+            group.Found.Add(
+                ArgumentErrors.Conflict, group.Path, $"The keys {string.Join(" and ", named)} exclude each other.",
+                "Data can only be in one place.", "Keep one of them.");
         }
 
         if (!group.Keys.Any())
         {
-            group.Missing(
-                kinds.Keys.First(), $"{key} is one of {string.Join(", ", kinds.Keys)}", "Add one of them");
+            group.Found.Add(
+                ArgumentErrors.Missing, group.Path, "The group is empty.",
+                remedy: $"Add one of the keys {string.Join(", ", kinds.Keys)}.");
         }
+
         // All are read, so that the errors of a second kind are reported, too.
         var storages = named.Select(kind => Create(kinds[kind], group.Group(kind), name)).ToList();
         // One rule checks the size of every storage, and names it Size.
@@ -263,19 +267,18 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
             : $"{outer}.{Keys.InCamelCase(name[(end + 1)..].TrimEnd(']').Trim('"'))}";
     }
 
-    /// <summary>The text with the stack file's words for arguments, and for values after "=" or "to".</summary>
-    private string InKeys(string text) => Argument().Replace(
-        text, match =>
-        {
-            var isValue = text.AsSpan(0, match.Index) is [.., '=' or 'o', ' '];
-            return isValue && _words.TryGetValue(match.Value, out var word)
-                ? word
-                : _keys.GetValueOrDefault(match.Value, match.Value);
-        });
+    /// <summary>The text with the stack file's words for the arguments and choices that it has in backticks.</summary>
+    private string InKeys(string text) => NameOrQuote().Replace(text, match =>
+    {
+        var name = match.Groups["name"];
+        return name.Success ? $"`{WordFor(name.Value)}`" : match.Value;
+    });
 
-    /// <summary>Skips texts in quotes: they are the user's.</summary>
+    private string WordFor(string name) => KeyOf(name) ?? _words.GetValueOrDefault(name) ?? Keys.InCamelCase(name);
+
+    /// <summary>Also matches strings in quotes, so that backticks in the user's values are left alone.</summary>
     [GeneratedRegex("""
-        "[^"]*"|\b[A-Z]\w*(?:\["[^"]*"\]|\[\d+\]|\.[A-Z]\w*)*
+        "[^"]*"|`(?<name>[A-Z][^`]*)`
         """)]
-    private static partial Regex Argument();
+    private static partial Regex NameOrQuote();
 }

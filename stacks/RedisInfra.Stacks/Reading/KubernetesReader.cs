@@ -65,7 +65,7 @@ internal sealed class KubernetesReader(
                 property.SetValue(created, value);
             // Components have defaults for these two.
             else if (isNeeded && group.Exists && !isSet && key is not ("maxSkew" or "whenUnsatisfiable"))
-                group.Missing(key, "it has no default", "Add it");
+                group.Missing(key);
         }
 
         return created;

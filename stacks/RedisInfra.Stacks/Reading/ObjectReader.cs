@@ -12,24 +12,29 @@ namespace RedisInfra.Stacks.Reading;
 /// </summary>
 internal sealed class ObjectReader
 {
+    private const int MaxShownLength = 40;
+
     private static readonly JsonElement s_nothing = JsonSerializer.SerializeToElement(new { });
 
-    private readonly Findings _findings;
     private readonly JsonElement _element;
     private readonly List<string> _known = [];
     private readonly Dictionary<string, ObjectReader> _groups = [];
 
-    /// <param name="findings">Receives the errors.</param>
+    /// <param name="found">Receives the errors.</param>
     /// <param name="path">The place in the stack file.</param>
     /// <param name="element">Its value; null: there is none, and every key is missing.</param>
-    public ObjectReader(Findings findings, string path, JsonElement? element)
+    public ObjectReader(Violations found, string path, JsonElement? element)
     {
-        (_findings, Path) = (findings, path);
+        Found = found;
+        Path = path;
         Exists = element is { ValueKind: JsonValueKind.Object };
         _element = Exists ? element!.Value : s_nothing;
         if (!Exists && element is { } other)
-            findings.WrongType(path, other, "a group of keys", "Put its keys below it, each with its value");
+            WrongType(path, other, "a group of keys", "Put its keys below it, each with its value.");
     }
+
+    /// <summary>The errors of the whole file.</summary>
+    public Violations Found { get; }
 
     /// <summary>The place in the stack file.</summary>
     public string Path { get; }
@@ -43,24 +48,21 @@ internal sealed class ObjectReader
 
     public bool Has(string key) => Find(key, out _);
 
-    public void Missing(string key, string why, string fix) =>
-        _findings.Add("RI1107", Path, $"\"{key}\" is missing", why, fix);
-
-    public void Refuse(string code, string key, string what, string why, string fix) =>
-        _findings.Add(code, PathOf(key), what, why, fix);
+    public void Missing(string key, string? reason = null, string? remedy = null) =>
+        Found.Add(ArgumentErrors.Missing, Path, $"The key \"{key}\" is missing.", reason, remedy ?? "Add this key.");
 
     /// <summary>The keys below a key; none where it is missing.</summary>
     public ObjectReader Group(string key)
     {
         if (_groups.TryGetValue(key, out var group))
             return group;
-        return _groups[key] = new ObjectReader(_findings, PathOf(key), Find(key, out var value) ? value : null);
+        return _groups[key] = new ObjectReader(Found, PathOf(key), Find(key, out var value) ? value : null);
     }
 
     /// <summary>The groups in a list.</summary>
     public IReadOnlyList<ObjectReader> Groups(string key) =>
         [.. Entries(key, "a list").Select((entry, index) => _groups[$"{key}[{index}]"] =
-            new ObjectReader(_findings, $"{PathOf(key)}[{index}]", entry))];
+            new ObjectReader(Found, $"{PathOf(key)}[{index}]", entry))];
 
     public string? Text(string key)
     {
@@ -68,7 +70,7 @@ internal sealed class ObjectReader
             return null;
         if (value.ValueKind == JsonValueKind.String)
             return value.GetString();
-        _findings.NoText(PathOf(key), value);
+        NoString(PathOf(key), value);
         return null;
     }
 
@@ -88,7 +90,7 @@ internal sealed class ObjectReader
             return null;
         if (value.ValueKind is JsonValueKind.True or JsonValueKind.False)
             return value.GetBoolean();
-        _findings.WrongType(PathOf(key), value, "true or false", "Write true or false, without quotes");
+        WrongType(PathOf(key), value, "true or false", "Write true or false, without quotes.");
         return null;
     }
 
@@ -98,7 +100,7 @@ internal sealed class ObjectReader
             return null;
         if (IsNumber(value))
             return value.GetInt32();
-        _findings.WrongType(PathOf(key), value, "a whole number, 0 or more", "Write such a number, without quotes");
+        WrongType(PathOf(key), value, "a whole number, 0 or more", "Write such a number, without quotes.");
         return null;
     }
 
@@ -106,12 +108,11 @@ internal sealed class ObjectReader
     {
         if (!Find(key, out var value))
             return null;
-        var text = value.ValueKind == JsonValueKind.String ? value.GetString() : value.GetRawText();
-        if (Quantity.TryParse(text, out var quantity) && quantity.Value > 0)
+        if (Quantity.TryParse(Unquoted(value), out var quantity) && quantity.Value > 0)
             return quantity;
-        _findings.Add(
-            "RI1103", PathOf(key), $"it is {value.GetRawText()}", "it must be an amount with its unit",
-            "Write bytes like 512Mi or 1Gi, and cores like 250m or \"1.5\"");
+        Found.AddMalformed(
+            PathOf(key), Unquoted(value), "a positive amount with its unit",
+            "Write bytes like 512Mi or 1Gi, and cores like 250m or \"1.5\".");
         return null;
     }
 
@@ -121,9 +122,7 @@ internal sealed class ObjectReader
             return null;
         if (value.ValueKind == JsonValueKind.String && Durations.TryParse(value.GetString()!, out var duration))
             return duration;
-        _findings.Add(
-            "RI1104", PathOf(key), $"it is {value.GetRawText()}", "it must be a duration with its unit",
-            "Write it like 500ms, 15s or 2m");
+        Found.AddMalformed(PathOf(key), Unquoted(value), "a duration with its unit", "Write it like 500ms, 15s or 2m.");
         return null;
     }
 
@@ -132,10 +131,8 @@ internal sealed class ObjectReader
     {
         if (Text(key) is not { } word)
             return null;
-        if (words.Contains(word))
-            return word;
-        _findings.WrongChoice(PathOf(key), word, words);
-        return Spelling.Nearest(word, words);
+        Found.RequireOneOf(PathOf(key), word, words);
+        return words.Contains(word) ? word : Spelling.Nearest(word, words);
     }
 
     /// <summary>A password, which is never shown.</summary>
@@ -145,7 +142,9 @@ internal sealed class ObjectReader
             return null;
         if (value.ValueKind == JsonValueKind.String)
             return value.GetString();
-        Refuse("RI1110", key, "it is not text", "a password is text", "Set it with: config set --secret --path");
+        Found.Add(
+            StackFileErrors.WrongType, PathOf(key), "The password isn't a string.",
+            remedy: "Set it with `redisinfra config set --secret --path`.");
         return null;
     }
 
@@ -162,7 +161,7 @@ internal sealed class ObjectReader
             else if (value.ValueKind is JsonValueKind.Number)
                 texts = texts.SetItem(name, value.GetRawText());
             else
-                _findings.NoText(group.PathOf(name), value);
+                NoString(group.PathOf(name), value);
         }
 
         return texts;
@@ -180,14 +179,14 @@ internal sealed class ObjectReader
             else if (int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var index))
                 numbers[index] = number;
             else
-                group.Refuse("RI1102", name, $"the key is \"{name}\"", "it must be a number", "Count from 0");
+                Found.AddMalformed(group.PathOf(name), name, "a number", "Use numbers as keys, counting from 0.");
         }
 
         return numbers;
     }
 
     public ImmutableArray<string> TextList(string key) =>
-        [.. Entries(key, "a list of texts", entry => entry.ValueKind == JsonValueKind.String)
+        [.. Entries(key, "a list of strings", entry => entry.ValueKind == JsonValueKind.String)
             .Select(entry => entry.GetString()!)];
 
     public ImmutableArray<int> NumberList(string key) =>
@@ -197,7 +196,7 @@ internal sealed class ObjectReader
     public void Finish()
     {
         foreach (var key in Keys.Where(key => !_known.Contains(key)))
-            _findings.UnknownKey(PathOf(key), key, _known);
+            UnknownKey(key);
         foreach (var group in _groups.Values)
             group.Finish();
     }
@@ -205,13 +204,52 @@ internal sealed class ObjectReader
     private static bool IsNumber(JsonElement value) =>
         value.ValueKind == JsonValueKind.Number && value.TryGetInt32(out var number) && number >= 0;
 
+    private static string Unquoted(JsonElement value) =>
+        value.ValueKind == JsonValueKind.String ? value.GetString()! : value.GetRawText();
+
+    /// <summary>A value in words. A string that may be a misplaced password isn't shown.</summary>
+    private static string Describe(string path, JsonElement value)
+    {
+        var mayBePassword = path.Contains("password", StringComparison.OrdinalIgnoreCase)
+            || path.Contains("users", StringComparison.OrdinalIgnoreCase);
+        return value.ValueKind switch
+        {
+            JsonValueKind.String when mayBePassword => "a string",
+            JsonValueKind.String => $"the string \"{Shorten(value.GetString()!)}\"",
+            JsonValueKind.Number => $"the number {value.GetRawText()}",
+            JsonValueKind.True or JsonValueKind.False => value.GetRawText(),
+            JsonValueKind.Null => "empty",
+            JsonValueKind.Array => "a list",
+            _ => "a group of keys",
+        };
+    }
+
+    private static string Shorten(string text) => text.Length <= MaxShownLength ? text : text[..MaxShownLength] + "…";
+
+    private void UnknownKey(string key)
+    {
+        var remedy = Spelling.Nearest(key, _known) is { } nearest
+            ? $"Did you mean \"{nearest}\"?"
+            : $"Remove it. The keys here are {string.Join(", ", _known)}.";
+        Found.Add(StackFileErrors.UnknownKey, PathOf(key), $"The key \"{key}\" is unknown.", remedy: remedy);
+    }
+
+    private void WrongType(string path, JsonElement value, string expected, string remedy) => Found.Add(
+        StackFileErrors.WrongType, path, $"The value is {Describe(path, value)}.", $"It must be {expected}.", remedy);
+
+    private void NoString(string path, JsonElement value)
+    {
+        var isScalar = value.ValueKind is not (JsonValueKind.Object or JsonValueKind.Array);
+        WrongType(path, value, "a string", isScalar ? "Put it in quotes." : "Write a string in its place.");
+    }
+
     private JsonElement[] Entries(string key, string expected, Func<JsonElement, bool>? isRight = null)
     {
         if (!Find(key, out var value))
             return [];
         if (value.ValueKind == JsonValueKind.Array && value.EnumerateArray().All(isRight ?? (_ => true)))
             return [.. value.EnumerateArray()];
-        _findings.WrongType(PathOf(key), value, expected, "Start each entry with a hyphen");
+        WrongType(PathOf(key), value, expected, "Start each entry with a hyphen.");
         return [];
     }
 

@@ -14,9 +14,10 @@ public sealed class RefusalTests : ProjectFixture
         Project.Write("replicasPerShrad: 1\n      password: short12", shards: "2", claims: "size: 100Mx");
 
         var refusal = await RefusesAsync(
-            $"{At}.shards: it is 2, but a Redis Cluster needs at least 3 masters to elect one",
-            $"{At}.storage.claims.size: it is \"100Mx\", but it must be an amount with its unit", "512Mi or 1Gi",
-            $"{At}.password", "it has 7 characters", $"{At}.replicasPerShrad", "Did you mean \"replicasPerShard\"?");
+            "RI2003", $"{At}.shards: ", "3 masters",
+            "RI2022", $"{At}.storage.claims.size: ", "\"100Mx\"", "512Mi or 1Gi",
+            "RI2011", $"{At}.password: ", "7 characters",
+            "RI1101", $"{At}.replicasPerShrad", "Did you mean \"replicasPerShard\"?");
 
         Assert.DoesNotContain("short12", refusal.Output, StringComparison.Ordinal);
         Project.Write("config: [");

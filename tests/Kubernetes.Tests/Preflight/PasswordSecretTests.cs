@@ -30,7 +30,8 @@ public sealed class PasswordSecretTests(LabNamespace place) : IClassFixture<LabN
         var (exit, output) = await stack.RunAsync("up", "--yes");
 
         Assert.True(exit == 0, output);
-        Assert.Contains($"RI1141 redis-infra:redis.alone.passwordSecret: the password has {password.Length}", output);
+        Assert.Contains("RI2395 redis-infra:redis.alone.passwordSecret: ", output);
+        Assert.Contains($" {password.Length} characters", output);
         Assert.Equal("PONG", await place.KubectlAsync(
             "exec", "alone-0", "-c", "redis", "--", "redis-cli", "--no-auth-warning", "-a", password, "ping"));
     }

@@ -87,7 +87,7 @@ public sealed class AgentFaultTests : AgentTest
 
     [Theory]
     [InlineData("cache-0", 0, "")]
-    [InlineData("file", 1, "cannot write to nfs.example:/export/file")]
+    [InlineData("file", 1, "RI2611 nfs.example:/export/file: ")]
     public async Task Folder_OnAnExport_IsCreatedOrTheReasonIsSaid(string folder, int code, string output)
     {
         await StartAsync(RedisPersistence.None);

@@ -8,7 +8,7 @@ public sealed class NfsFolderTests
     [Theory]
     [InlineData("cache-0", "cache-0 other", "")]
     [InlineData("", "other", "")]
-    [InlineData("other", "other", "cannot write to nfs.example:/export/other")]
+    [InlineData("other", "other", "nfs.example:/export/other")]
     public async Task Folder_OnAnExport_IsCreatedWithoutLeftovers_OrTheReasonIsTold(
         string folder, string entries, string failure)
     {
@@ -20,7 +20,7 @@ public sealed class NfsFolderTests
         await agent.WaitForExitAsync();
 
         Assert.Equal(failure == "" ? 0 : 1, agent.ExitCode);
-        Assert.Matches(failure == "" ? "^$" : $"^RI2611 user \\d+ {failure}", pod.Log);
+        Assert.Matches(failure == "" ? "^$" : $"^RI2611 {failure}: User \\d+ ", pod.Log);
         var found = Directory.GetFileSystemEntries(pod.Store, "*", SearchOption.AllDirectories);
         Assert.Equal(entries.Split(' '), found.Select(Path.GetFileName).Order());
     }

@@ -101,7 +101,12 @@ public sealed class SecretTests : IDisposable
         Write(deployments);
         var output = await RunAsync(ExitCodes.Refused, "preview");
 
-        Assert.All(["RI1102", "RI1110", "RI2011", "RI2012", "RI2015", "RI2315"], code => Assert.Contains(code, output));
+        Assert.All(
+            [
+                @"RI1102 .*\.users: ", @"RI1102 .*\.password: ", @"RI2011 .*\.password: ", @"RI2022 .*\.password: ",
+                @"RI2015 .*\.config: ", @"RI2318 .*\.rules: ",
+            ],
+            finding => Assert.Matches(finding, output));
         _marks.AssertHidden();
     }
 

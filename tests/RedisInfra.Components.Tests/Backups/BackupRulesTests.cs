@@ -1,3 +1,4 @@
+using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Monitoring;
 
 namespace RedisInfra.Components.Tests.Backups;
@@ -22,8 +23,12 @@ public sealed class BackupRulesTests
         }).AllAsync();
 
         Assert.Equal(
-            "RI2007 RI2701 RI2702 RI2703 RI2704 RI2704 RI2704 RI2705 RI2706 RI2707",
-            string.Join(' ', found.Select(finding => finding.Code).Order()));
+            [
+                "RI2002 Backups", "RI2003 Backups.KeepLast", "RI2003 Backups.Timeout", "RI2007 Backups.Image",
+                "RI2015 Config", "RI2020 Backups.ScratchStorageClass", "RI2022 Backups.Schedule",
+                "RI2022 Backups.To.Bucket", "RI2022 Backups.To.Endpoint", "RI2022 Backups.To.Folder",
+            ],
+            found.Places().Order());
     }
 
     [Theory]

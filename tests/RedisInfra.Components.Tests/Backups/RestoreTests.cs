@@ -59,8 +59,12 @@ public sealed class RestoreTests
         }).AllAsync();
 
         Assert.Equal(
-            "RI2007 RI2703 RI2704 RI2709 RI2709 RI2710 RI2710 RI2710 RI2711",
-            string.Join(' ', found.Where(one => one.What.StartsWith("Restore")).Select(one => one.Code).Order()));
+            [
+                "RI2002 Restore", "RI2003 Restore.Timeout", "RI2007 Restore.ServerImage",
+                "RI2020 Restore.EncryptionSecret", "RI2020 Restore.Files", "RI2022 Restore.Backup",
+                "RI2022 Restore.Files", "RI2022 Restore.From.Folder", "RI2026 Restore.Files",
+            ],
+            found.Places().Order());
     }
 
     /// <summary>Each resource of the list waits for the one before it.</summary>

@@ -23,17 +23,17 @@ public sealed class ValidationTests
         var shown = await Assert.ThrowsAsync<RunException>(
             () => ClusterRun.OfAsync(new RedisClusterArgs { Shards = 2 }));
 
-        Assert.Equal(
-            "RI2003 RedisCluster \"cache\": Shards = 2, but a Redis Cluster needs at least 3 masters to elect one. Set "
-            + "Shards to 3 or more.", shown.Message);
+        var found = RedisClusterValidation.Check("cache", new RedisClusterArgs { Shards = 2 });
+        Assert.Equal(["RI2003 Shards"], found.Places());
+        Assert.Equal(found.Single().ToString(), shown.Message);
     }
 
     [Theory]
-    [InlineData("no-address", "RI2041")]
-    [InlineData("not-needed", "RI2040")]
-    [InlineData("no-name", "RI2042")]
-    [InlineData("too-high", "RI2019")]
-    public async Task Check_ExternalThatCannotWork_Refused(string mistake, string code)
+    [InlineData("no-address", "RI2021 External.Host")]
+    [InlineData("not-needed", "RI2020 External.Host")]
+    [InlineData("no-name", "RI2022 External.Host")]
+    [InlineData("too-high", "RI2003 External.FirstNodePort")]
+    public async Task Check_ExternalThatCannotWork_Refused(string mistake, string place)
     {
         var args = new RedisClusterArgs
         {
@@ -47,7 +47,7 @@ public sealed class ValidationTests
         };
 
         var found = await RedisClusterValidation.Check("cache", args).AllAsync();
-        Assert.Equal([code], found.Select(one => one.Code));
+        Assert.Equal([place], found.Places());
 
         static RedisExternalArgs OnNodes(string host, int first) =>
             new() { Type = RedisServiceType.NodePort, Host = host, FirstNodePort = first };
@@ -112,8 +112,8 @@ public sealed class ValidationTests
 
         Assert.IsType<RunException>(failure);
         Assert.DoesNotContain("unhandled", failure.Message);
-        Assert.Contains("RI2006 RedisCluster \"cache\": Namespace = \"No Namespace\"", failure.ToString());
-        Assert.Contains("RI2011 RedisCluster \"cache\": Password has 14 characters", failure.ToString());
+        Assert.Contains("RI2001 RedisCluster \"cache\": Namespace: ", failure.ToString());
+        Assert.Contains("RI2011 RedisCluster \"cache\": Password: ", failure.ToString());
         Assert.DoesNotContain("too-short-pass", failure.ToString());
         Assert.DoesNotContain(mocks.Requests, request => request.Type != RedisCluster.Token);
     }
@@ -134,16 +134,14 @@ public sealed class ValidationTests
     {
         var nfs = new RedisStorage.Nfs { Server = "nfs", Path = "/export" };
         Assert.Equal(
-            "RI2050 RedisCluster \"cache\": Storage is NFS and AppendOnly = Always, but every write "
-            + "waits for the NFS server. Use AofSync.EverySecond, or claims of a block storage class.",
-            Warning(new RedisClusterArgs { Storage = nfs, Persistence = new() { AppendOnly = AofSync.Always } }));
+            ["RI2621 Persistence.AppendOnly"],
+            Warnings(new RedisClusterArgs { Storage = nfs, Persistence = new() { AppendOnly = AofSync.Always } }));
         Assert.Equal(
-            "RI2051 RedisCluster \"cache\": Storage is ephemeral and ReplicasPerShard = 0, but keys of a shard "
-            + "are lost with its only pod. Set ReplicasPerShard to 1 or more, or use claims.",
-            Warning(new RedisClusterArgs { Storage = new RedisStorage.Ephemeral(), ReplicasPerShard = 0 }));
+            ["RI2342 Storage"],
+            Warnings(new RedisClusterArgs { Storage = new RedisStorage.Ephemeral(), ReplicasPerShard = 0 }));
         Assert.Empty(RedisClusterValidation.Warn(RedisClusterSpec.From("cache", new RedisClusterArgs())));
     }
 
-    private static string Warning(RedisClusterArgs args) =>
-        Assert.Single(RedisClusterValidation.Warn(RedisClusterSpec.From("cache", args))).ToString();
+    private static string[] Warnings(RedisClusterArgs args) =>
+        RedisClusterValidation.Warn(RedisClusterSpec.From("cache", args)).Places();
 }

@@ -24,10 +24,9 @@ public sealed class DeclaredObjectsTests
             },
             preview));
 
-        Assert.Equal(
-            "RI2030 RedisStandalone \"cache-read\": it creates Service \"cache-read\" in namespace \"default\", but "
-            + "RedisSentinel \"cache\" creates the same object. Give the component that isn't deployed yet another "
-            + "name or another namespace.", refused.Message);
+        Assert.StartsWith("RI2030 RedisStandalone \"cache-read\": ", refused.Message);
+        Assert.Contains("Service \"cache-read\" in namespace \"default\"", refused.Message);
+        Assert.Contains("RedisSentinel \"cache\"", refused.Message);
     }
 
     public static TheoryData<string, Action> Clashes { get; } = new()

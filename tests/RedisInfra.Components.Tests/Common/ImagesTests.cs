@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
+using RedisInfra.Components.Tests.Harness;
 
 namespace RedisInfra.Components.Tests.Common;
 
@@ -55,7 +56,7 @@ public sealed class ImagesTests
 
         Engines.CheckImage(new RedisClusterArgs { Engine = engine, Image = image }, found);
 
-        Assert.Equal(isRefused ? ["RI2071"] : [], (await found.AllAsync()).Select(one => one.Code));
+        Assert.Equal(isRefused ? ["RI2020 Image"] : [], (await found.AllAsync()).Places());
     }
 
     private static Violations Warnings(string image)

@@ -28,13 +28,9 @@ public sealed class ClientRulesTests
     }
 
     [Fact]
-    public void Warn_ServiceForClientsThatAreNotDeclared_SaysWhatToAdd()
+    public void Warn_ServiceForClientsThatAreNotDeclared_Warns()
     {
-        Assert.Equal(
-            "RI2052 RedisCluster \"cache\": a Service has the type LoadBalancer and no entry of Clients has a Cidr, "
-            + "but clients outside of the Kubernetes cluster can't connect. Add their addresses and those of the "
-            + "nodes, or remove Clients.",
-            Assert.Single(Warnings(RedisServiceType.LoadBalancer, s_pods)).ToString());
+        Assert.Equal(["RI2052 Clients"], Warnings(RedisServiceType.LoadBalancer, s_pods).Places());
 
         Assert.Empty(Warnings(RedisServiceType.ClusterIP, s_pods));
         Assert.Empty(Warnings(RedisServiceType.NodePort));

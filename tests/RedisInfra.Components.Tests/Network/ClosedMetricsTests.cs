@@ -21,11 +21,9 @@ public sealed class ClosedMetricsTests
     [Fact]
     public void Warn_NoClientIsNamed_GivesTheLineToAdd()
     {
-        Assert.Equal(
-            "RI2380 RedisCluster \"cache\": it has metrics and MetricsClients is empty, but Prometheus can't scrape a "
-            + "closed port. Name the namespace of Prometheus, in a stack file: "
-            + "metricsClients: [ { namespace: monitoring } ].",
-            Assert.Single(Warnings(new RedisClusterArgs())).ToString());
+        var warning = Assert.Single(Warnings(new RedisClusterArgs()));
+        Assert.Equal("RI2380", warning.Code);
+        Assert.Contains("metricsClients: [ { namespace: monitoring } ]", warning.ToString());
 
         Assert.Empty(Warnings(new RedisClusterArgs { MetricsClients = [new RedisClientArgs()] }));
         Assert.Empty(Warnings(new RedisClusterArgs { NetworkPolicy = false }));

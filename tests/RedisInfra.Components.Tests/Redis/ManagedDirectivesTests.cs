@@ -6,24 +6,24 @@ namespace RedisInfra.Components.Tests.Redis;
 
 public sealed class ManagedDirectivesTests
 {
-    private const string LeaveOut = "Remove it";
+    private const string LeaveOut = ManagedDirectives.LeaveOut;
 
     [Theory]
     [InlineData("cluster", "databases", "a Redis Cluster only has database 0", LeaveOut)]
     [InlineData("twemproxy", "databases", "twemproxy only supports database 0", LeaveOut)]
-    [InlineData("cluster", "Cluster-Node-Timeout", "there is an argument for it", "Use NodeTimeout")]
+    [InlineData("cluster", "Cluster-Node-Timeout", "there is an argument for it", "`NodeTimeout`")]
     [InlineData("standalone", "cluster-node-timeout", "only a Redis Cluster uses it", LeaveOut)]
     [InlineData("standalone", "replicaof", "there is only one server", LeaveOut)]
     [InlineData("standalone", "min-slaves-to-write", "without these replicas, all writes would be refused", LeaveOut)]
-    [InlineData("sentinel", "min-replicas-to-write", "there is an argument for it", "Use MinReplicasToWrite")]
-    [InlineData("sentinel", "maxmemory", "it is a percentage of the memory limit", "Use MaxMemoryPercent")]
+    [InlineData("sentinel", "min-replicas-to-write", "there is an argument for it", "`MinReplicasToWrite`")]
+    [InlineData("sentinel", "maxmemory", "it is a percentage of the memory limit", "`MaxMemoryPercent`")]
     public async Task Config_WhatTheComponentSets_RefusedWithTheReasonAndTheArgument(
         string topology, string directive, string why, string fix)
     {
         var refused = await Assert.ThrowsAsync<RunException>(() => DeclareAsync(topology, directive));
 
         Assert.StartsWith("RI2015 ", refused.Message, StringComparison.Ordinal);
-        Assert.EndsWith($"Config sets \"{directive}\", but {why}. {fix}.", refused.Message);
+        Assert.All([$"\"{directive}\"", why, fix], part => Assert.Contains(part, refused.Message));
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class SecurityWarningsTests
 
     [Fact]
     public async Task Warnings_RiskyArguments_AreAllReported() => Assert.Equal(
-        ["RI2390", "RI2391", "RI2392", "RI2393", "RI2394"],
+        ["RI2390", "RI2391", "RI2392", "RI2393", "RI2391"],
         [
             .. await CodesAsync(new() { Config = { ["Enable-Debug-Command"] = "local" } }),
             .. await CodesAsync(new() { NetworkPolicy = false, Config = { ["enable-module-command"] = "no" } }),

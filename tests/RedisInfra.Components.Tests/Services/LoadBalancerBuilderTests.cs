@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using Pulumi.Utilities;
+using RedisInfra.Components.Tests.Harness;
 
 namespace RedisInfra.Components.Tests.Services;
 
@@ -50,6 +51,6 @@ public sealed class LoadBalancerBuilderTests
 
         ServiceRules.Check("Service", args, found);
 
-        Assert.Equal("RI2301", Assert.Single(found).Code);
+        Assert.Equal(["RI2020 Service.InternalLoadBalancer"], found.Places());
     }
 }

@@ -50,7 +50,12 @@ public sealed class TakeoverTests
             TakeOver = new() { Service = "old", Nodes = ["redis://:hidden@old:6379"], MaxPause = TimeSpan.Zero },
         }).AllAsync();
 
-        Assert.Equal("RI2712 RI2712 RI2713 RI2713 RI2713 RI2714", string.Join(' ', found.Select(one => one.Code)));
+        Assert.Equal(
+            [
+                "RI2001 Aliases", "RI2001 Aliases", "RI2020 TakeOver", "RI2022 TakeOver.Nodes",
+                "RI2003 TakeOver.MaxPause", "RI2020 TakeOver",
+            ],
+            found.Places());
         Assert.DoesNotContain("hidden", string.Concat(found));
     }
 

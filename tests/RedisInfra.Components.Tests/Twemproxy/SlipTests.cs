@@ -82,10 +82,7 @@ public sealed class SlipTests
     {
         var args = Variants.Default();
         args.Proxy.Replicas = 1;
-        Assert.Equal(
-            "RI2110 TwemproxyPool \"cache\": Proxy.Replicas = 1, but a single proxy is a single point of failure for "
-            + "all shards. Set it to 2 to 100.",
-            Assert.Single(TwemproxyValidation.Check("cache", args)).ToString());
+        Assert.Equal(["RI2003 Proxy.Replicas"], TwemproxyValidation.Check("cache", args).Places());
 
         var run = await ProxyRun.OfAsync(Variants.Default());
         var spec = ProxyRun.Map(run.Mocks.InputsOf("cache-proxy")["spec"]);

@@ -11,9 +11,8 @@ public sealed class ValidationTests
 
     [Fact]
     public void CheckShape_NoPools_SaysSo() => Assert.Equal(
-        "RI2101 TwemproxyPool \"cache\": Pools is empty, but the proxies need at least one pool. Add one.",
-        Assert.Single(TwemproxyValidation.Check(
-            "cache", new TwemproxyPoolArgs { Pools = [], Proxy = { Image = "a:1" } })).ToString());
+        ["RI2021 Pools"],
+        TwemproxyValidation.Check("cache", new TwemproxyPoolArgs { Pools = [], Proxy = { Image = "a:1" } }).Places());
 
     [Fact]
     public async Task Declare_ImpossibleShape_DeclaresNothing()
@@ -38,7 +37,7 @@ public sealed class ValidationTests
                 Proxy = { Image = "a:1" },
             })));
 
-        Assert.Contains("RI2006 TwemproxyPool \"cache\": Namespace = \"No Namespace\"", failure.ToString());
+        Assert.Contains("RI2001 TwemproxyPool \"cache\": Namespace: ", failure.ToString());
         Assert.DoesNotContain("too-short-pass", failure.ToString());
         Assert.DoesNotContain(mocks.Requests, request => request.Type != TwemproxyPool.Token);
     }

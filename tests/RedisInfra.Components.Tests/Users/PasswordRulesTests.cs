@@ -7,7 +7,7 @@ public sealed class PasswordRulesTests
 {
     [Theory]
     [InlineData("short", false, "RI2011", null)]
-    [InlineData("", false, "RI2072", null)]
+    [InlineData("", false, "RI2011", null)]
     [InlineData("short", true, null, "RI2395")]
     [InlineData("", true, null, "RI2396")]
     [InlineData("a-long-enough-password", true, null, null)]
@@ -42,7 +42,7 @@ public sealed class PasswordRulesTests
         var found = RedisStandaloneValidation.Check(
             "a", new() { Password = password, PreviousPassword = previous, AllowWeakPasswords = true });
 
-        Assert.Equal("RI2069", Assert.Single(await found.AllAsync()).Code);
+        Assert.Equal(["RI2020 PreviousPassword"], (await found.AllAsync()).Places());
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public sealed class PasswordRulesTests
             Users = [new() { Name = "app", Rules = "+get", Password = "" }],
         });
 
-        Assert.Equal(["RI2330", "RI2011"], (await found.AllAsync()).Select(one => one.Code));
+        Assert.Equal(["RI2001 MasterName", "RI2011 Users[\"app\"].Password"], (await found.AllAsync()).Places());
     }
 
     [Fact]

@@ -58,7 +58,7 @@ public sealed class ZookeeperEnsembleTests
     public async Task Declare_EvenOrTooMany_DeclaresNothing(int servers)
     {
         var run = await ClusterRun.OfAsync(() => Assert.Contains(
-            "RI2401", Assert.Throws<ResourceException>(
+            "RI2003 ZookeeperEnsemble \"zk\": Servers: ", Assert.Throws<ResourceException>(
                 () => new ZookeeperEnsemble("zk", new ZookeeperEnsembleArgs { Servers = servers })).Message));
 
         Assert.All(run.Mocks.Requests, request => Assert.Equal(ZookeeperEnsemble.Token, request.Type));
@@ -99,7 +99,7 @@ public sealed class ZookeeperEnsembleTests
     [Fact]
     public void Warn_RiskyShapes_SayWhatIsAtRisk()
     {
-        Assert.Equal(["RI2405", "RI2406"], Warnings(new()
+        Assert.Equal(["RI2341 Servers", "RI2342 LogStorage"], Warnings(new()
         {
             Servers = 1,
             LogStorage = new RedisStorage.Ephemeral(),
@@ -108,7 +108,7 @@ public sealed class ZookeeperEnsembleTests
     }
 
     private static IEnumerable<string> Warnings(ZookeeperEnsembleArgs args) =>
-        ZookeeperValidation.Warn(ZookeeperSpec.From("zk", args)).Select(warning => warning.Code);
+        ZookeeperValidation.Warn(ZookeeperSpec.From("zk", args)).Places();
 
     private static object? Template(ClusterRun run) =>
         ((IDictionary)run.Mocks.InputsOf("zk-server")["spec"]!)["template"];

@@ -74,11 +74,10 @@ public sealed class ComponentFactoryTests : IMocks
 
         Assert.Equal(
             [
-                "RI1101 pasword", "RI1103 resources.memory", "RI1150 replicasPerShard", "RI1150 tls",
-                "RI1151 users[0].name", "RI2003 shards", "RI2006 namespace",
+                "RI1101 pasword", "RI1150 replicasPerShard", "RI1150 tls", "RI1150 users[0].name",
+                "RI2001 namespace", "RI2003 shards", "RI2022 resources.memory",
             ],
-            refused.Diagnostics.Select(found => $"{found.Code} {found.Where["RedisCluster \"a\": ".Length..]}")
-                .Order());
+            refused.Diagnostics.Select(found => $"{found.Code} {found.Argument}").Order());
         Assert.DoesNotContain("never", refused.Message, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain(_created, resource => resource.Name != "parent");
     }
@@ -90,7 +89,8 @@ public sealed class ComponentFactoryTests : IMocks
             "RedisStandalone", Inputs($"{{{Storage}}}"),
             () => new() { Providers = { new ProviderResource("kubernetes", "other", ResourceArgs.Empty) } }));
 
-        Assert.StartsWith("RI2060 RedisStandalone \"a\": it has a Kubernetes provider", refused.Message);
+        Assert.StartsWith("RI2060 RedisStandalone \"a\": ", refused.Message);
+        Assert.Contains("`kubernetes`", refused.Message);
     }
 
     Task<(string? id, object state)> IMocks.NewResourceAsync(MockResourceArgs args)
