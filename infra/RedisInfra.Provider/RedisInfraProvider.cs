@@ -1,7 +1,6 @@
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Provider.Agents;
 using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Changes;
 using RedisInfra.Provider.Cluster;
@@ -50,14 +49,13 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         IResource[] resources =
         [
             new PreflightResource(environment, log, readFacts),
-            new SameClusterResource(environment),
+            new ClusterIdentityCheckResource(environment),
             new PodFilesResource(environment, log),
-            new AgentFilesResource(environment, log),
-            new PodSecretResource(environment, log),
+            new CredentialsResource(environment, log),
             new GeneratedPasswordResource(copies, log),
-            new ServerCertificateResource(environment, log, copies),
+            new GeneratedCertificateResource(environment, log, copies),
             new IssuedCertificateResource(environment, log),
-            new ServiceAddressesResource(environment, log),
+            new LoadBalancerAddressesResource(environment, log),
             new StableIpsResource(environment, log),
             new ClusterTopologyResource(environment, log),
             new ClusterDrainResource(environment, log),
@@ -76,8 +74,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new AliasesResource(environment, log),
             new DataCheckResource(environment, log),
             new RolloutResource(environment, log),
-            new ServerClaimResource(environment, log),
-            new VolumeExpansionResource(environment, log, (at, token) => openVolumes(pins.Pinned(at), token)),
+            new VolumesResource(environment, log, (at, token) => openVolumes(pins.Pinned(at), token)),
         ];
         _drift = new DriftCheck(environment, log);
         _guard = new IdentityGuard(environment, log, pins, readFacts);

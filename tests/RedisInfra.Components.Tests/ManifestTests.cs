@@ -1,6 +1,12 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
 using RedisInfra.Components.Tests.Twemproxy;
+using RedisInfra.Model.Agents;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Files;
+using RedisInfra.Provider.Changes;
 
 namespace RedisInfra.Components.Tests;
 
@@ -34,7 +40,7 @@ public sealed class ManifestTests
                 configs.UnionWith(run.Mocks.Requests
                     .Where(request => request.Name!.EndsWith("-config", StringComparison.Ordinal))
                     .Select(map => (
-                        (string)map.Inputs["name"],
+                        $"{run.Mocks.SpecOf<PodFilesSpec>(map.Name!).Name}-{map.Inputs["version"]}",
                         ManifestYaml.Write(map.Inputs["files"]))));
             }
         }
@@ -42,6 +48,24 @@ public sealed class ManifestTests
         Snapshots.CheckFolder(Path.Combine(Snapshots.TestFolder, "Manifests"), manifests.Files);
         // The files don't show digests: a Secret with other content has another name, so that its pods roll.
         Assert.Distinct(configs.Select(config => config.Name));
+    }
+
+    /// <summary>The data is compared with the record, and the servers then run with the template.</summary>
+    [Fact]
+    public async Task Declare_EveryVariant_DataCheckDescribesItsPodTemplate()
+    {
+        foreach (var (_, variants, runAsync) in s_topologies)
+        {
+            foreach (var variant in variants.Select(row => (string)row[0]))
+            {
+                var run = await runAsync(variant);
+                foreach (var check in run.Mocks.Requests.Where(request => request.Type!.EndsWith(":DataCheck")))
+                {
+                    var pod = JsonSerializer.SerializeToNode(check.Inputs["template"])!["spec"]!.AsObject();
+                    AssertDescribes(run.Mocks.SpecOf<DataCheckSpec>(check.Name!), pod);
+                }
+            }
+        }
     }
 
     /// <summary>Many users and tools may write ConfigMaps. They must not decide what runs beside the data.</summary>
@@ -58,5 +82,18 @@ public sealed class ManifestTests
                     workloads, workload => Assert.DoesNotContain("configMap", ManifestYaml.Write(workload.Inputs)));
             }
         }
+    }
+
+    private static void AssertDescribes(DataCheckSpec spec, JsonObject podSpec)
+    {
+        var pod = new DeclaredPod(new JsonObject(), new JsonObject(), podSpec);
+        var mounts = DeclaredPod.Items(DeclaredPod.ServerOf(podSpec)["volumeMounts"]).Select(item => $"{item["name"]}");
+        Assert.Equal(DeclaredPod.ImageOf(podSpec), spec.Image);
+        Assert.Equal(DeclaredPod.Amount(podSpec, "limits", "memory"), spec.MemoryLimit);
+        Assert.Equal(DeclaredPod.FolderOf(podSpec), spec.ToServers().Folder);
+        Assert.Equal((string?)pod.VolumeNamed(PodLayout.Assignment)?["secret"]!["secretName"], spec.FoldersSecret);
+        Assert.Equal(mounts.Where(name => name is "data" or "log"), spec.Volumes.Select(volume => volume.Name));
+        Assert.All(spec.Volumes, volume => Assert.Equal(
+            (string?)pod.VolumeNamed(volume.Name)?["persistentVolumeClaim"]?["claimName"], volume.SharedClaim));
     }
 }

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi.Experimental;
+using RedisInfra.Model.Preflight;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests;
 
@@ -27,9 +29,27 @@ internal static class Bags
     public static PropertyValue Deployment(string name = "cache") =>
         Map(("namespace", new PropertyValue("prod")), ("deployment", new PropertyValue(name)));
 
-    public static ImmutableDictionary<string, PropertyValue> Preflight(string name = "cache") => Of(
-        ("subject", new PropertyValue($"RedisCluster \"{name}\"")), ("kubernetes", Deployment(name)),
-        ("service", new PropertyValue(name)), ("pods", new PropertyValue($"app.kubernetes.io/instance={name}")));
+    public static ImmutableDictionary<string, PropertyValue> Preflight(string name = "cache") => Declare(
+        new PreflightSpec
+        {
+            Subject = $"RedisCluster \"{name}\"",
+            Service = name,
+            Pods = $"app.kubernetes.io/instance={name}",
+        },
+        Deployment(name));
+
+    /// <summary>The inputs of a resource with this record; by default in the namespace "prod".</summary>
+    public static ImmutableDictionary<string, PropertyValue> Declare<TSpec>(
+        TSpec spec, PropertyValue? kubernetes = null) => Of(
+        ("spec", InputValues.Write(spec)), ("kubernetes", kubernetes ?? Map(("namespace", new("prod")))));
+
+    /// <summary>The same inputs with another value of one property of the record.</summary>
+    public static ImmutableDictionary<string, PropertyValue> WithSpec(
+        this ImmutableDictionary<string, PropertyValue> inputs, string property, PropertyValue value)
+    {
+        Assert.True(inputs["spec"].TryGetMap(out var spec));
+        return inputs.SetItem("spec", new(spec.SetItem(property, value)));
+    }
 
     public static PropertyValue List(params PropertyValue[] items) => new([.. items]);
 

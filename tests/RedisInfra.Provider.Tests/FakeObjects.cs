@@ -5,6 +5,8 @@ using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Storage;
+using RedisInfra.Provider.Tests.Storage;
 
 namespace RedisInfra.Provider.Tests;
 
@@ -53,7 +55,8 @@ internal sealed class FakeObjects : IKubernetesObjects
         {
             OpenObjects = (at, _) => Task.FromResult<IKubernetesObjects>(Others.GetValueOrDefault(at.Namespace, this)),
         },
-        (_, _, _) => Task.FromResult(new PreflightFacts()));
+        (_, _, _) => Task.FromResult(new PreflightFacts()),
+        (_, _) => Task.FromResult<IVolumeClaims>(new FakeVolumes()));
 
     public Task<bool> IsServedAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         IsThere ? Task.FromResult(Served.Contains($"{apiVersion}/{kind}"))

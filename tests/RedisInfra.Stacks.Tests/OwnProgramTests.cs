@@ -44,7 +44,7 @@ public sealed class OwnProgramTests
         var seen = new List<Input<string>?>();
         ResourceTransformationResult? See(ResourceTransformationArgs one)
         {
-            if (one.Args is PreflightArgs needs)
+            if (one.Args is Preflight.Args needs)
                 seen.Add(needs.Kubernetes.Apply(target => target.Kubeconfig?.ToOutput() ?? Output.Create("")));
             return null;
         }

@@ -44,7 +44,7 @@ internal sealed record ClusterExternal(
     {
         var services = scope.Layout.Members.ToDictionary(
             member => member.Pod, member => Client(scope, args, member, PortsOf(scope).OfService()));
-        var addresses = ServiceAddresses.Of(scope, services);
+        var addresses = LoadBalancerAddresses.Of(scope, services);
         var port = PortsOf(scope).Of(ServerDefaults.Port);
         return new ClusterExternal(
             addresses.Apply(all => string.Concat(all.Select(one => $"{one.Service} {one.Host}\n"))),

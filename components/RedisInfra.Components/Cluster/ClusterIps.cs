@@ -1,7 +1,7 @@
-using System.Text.Json;
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Services;
 
 namespace RedisInfra.Components;
 
@@ -18,20 +18,11 @@ internal static class ClusterIps
     {
         if (scope.Spec.EndpointType == RedisEndpointType.PodIp)
             return [];
-        var args = new StableIpsArgs
-        {
-            Name = NameOf(scope),
-            Kubernetes = scope.Kubernetes,
-            Pods = scope.Layout.Members.Select(member => member.Pod).ToArray(),
-            Ports = JsonSerializer.Serialize(ServerDefaults.Ports.Concat(BusPorts).Select(port => new
-            {
-                name = $"tcp-{port}",
-                port,
-                targetPort = BusPorts.Contains(port) ? RedisClusterDefaults.BusPort : port,
-                protocol = "TCP",
-            })),
-            Labels = Inputs.Map(Labels.Of(scope.Name, Role)),
-        };
+        var ports = ServerDefaults.Ports.Select(port => new TcpPort(port, port))
+            .Concat(BusPorts.Select(port => new TcpPort(port, RedisClusterDefaults.BusPort)));
+        var pods = scope.Layout.Members.Select(member => member.Pod);
+        var spec = new StableIpsSpec(NameOf(scope), [.. pods], [.. ports], Labels.Of(scope.Name, Role));
+        var args = new SpecArgs<StableIpsSpec>(spec) { Kubernetes = scope.Kubernetes };
         // The Secret refuses a deployment with the same name that belongs to another state.
         return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Credentials.Secret))];
     }

@@ -1,6 +1,4 @@
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
 namespace RedisInfra.Components;
 
@@ -10,14 +8,9 @@ namespace RedisInfra.Components;
 /// </summary>
 internal static class ClusterMemberList
 {
-    public static Secret Of(ClusterScope scope, ClusterDrain drain) => new(
-        scope.ChildName("set"),
-        new SecretArgs
-        {
-            Metadata = scope.Meta(scope.Layout.SetName, "set"),
-            StringData = { ["members"] = Members(scope, drain) },
-        },
-        scope.Child());
+    public static PodFiles Of(ClusterScope scope, ClusterDrain drain) => PodFiles.DeclareMutable(
+        scope, "set", new(scope.Layout.SetName, Labels.Of(scope.Name, "set")),
+        new() { ["members"] = Members(scope, drain) });
 
     private static Output<string> Members(ClusterScope scope, ClusterDrain drain)
     {

@@ -45,7 +45,7 @@ public sealed class RedisCluster : RedisComponent
         var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
         Resource[] files = [config.Files, scope.Credentials.Secret, account, .. ClusterWorkloads.Exports(scope)];
         var check = DataCheck.Of(
-            "data-check", sets, ServerConfig.CheckOf(scope.Namespace, args, spec.Shards), [drain, .. files]);
+            "data-check", sets, ServerConfig.CheckOf(scope, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(
             scope, sets, drain, [check, headless, ClusterMemberList.Of(scope, drain), .. files]);
         var rollout = Rollout.Of(scope, "rollout", check, sets, [.. workloads], args.ShardsAtOnce);

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Model.Diagnostics;
@@ -16,10 +15,8 @@ internal sealed class DeclaredObjects
 {
     private static readonly ConditionalWeakTable<DeploymentInstance, DeclaredObjects> s_ofPrograms = [];
 
-    private readonly ConcurrentDictionary<(string Cluster, Id Object), Resource> _makers = new();
+    private readonly ConcurrentDictionary<(string Cluster, ObjectId Object), Resource> _makers = new();
     private readonly ConcurrentDictionary<(Resource, Resource), ResourceException> _refusals = new();
-
-    private sealed record Id(string Kind, string Namespace, string Name);
 
     /// <summary>Makes every object of <paramref name="scope"/> depend on this check.</summary>
     public static ResourceTransformation LookFor(ComponentScope scope)
@@ -39,29 +36,23 @@ internal sealed class DeclaredObjects
     }
 
     /// <summary>The Kubernetes objects that a resource creates; null if it creates none.</summary>
-    private static Output<ImmutableArray<Id>>? Read(Resource resource, ResourceArgs args)
+    private static Output<ImmutableArray<ObjectId>>? Read(Resource resource, ResourceArgs args)
     {
         if (args is IDeclaresObjects several)
-            return several.Objects.Apply(texts => texts.Select(Read).ToImmutableArray());
+            return several.Objects;
         // All kinds have this property, but they have no common type that declares it.
         return args.GetType().GetProperty("Metadata")?.GetValue(args) is not Input<ObjectMetaArgs> metadata
             ? null
             : metadata.Apply(meta => Output.Tuple(Inputs.Text(meta.Namespace), Inputs.Text(meta.Name))
-                .Apply(names => ImmutableArray.Create(new Id(resource.GetType().Name, names.Item1, names.Item2))));
-    }
-
-    private static Id Read(string json)
-    {
-        var item = JsonNode.Parse(json)!;
-        var metadata = item["metadata"]!;
-        return new Id((string)item["kind"]!, (string)metadata["namespace"]!, (string)metadata["name"]!);
+                .Apply(names => ImmutableArray.Create(
+                    new ObjectId(resource.GetType().Name, names.Item1, names.Item2))));
     }
 
     /// <exception cref="ResourceException">Another component creates one of them.</exception>
     private async Task<ImmutableArray<Resource>> LookAsync(
-        Resource component, Output<string> cluster, Output<ImmutableArray<Id>> objects)
+        Resource component, Output<string> cluster, Output<ImmutableArray<ObjectId>> objects)
     {
-        var known = await Inputs.KnownValueAsync<(string Cluster, ImmutableArray<Id> Objects)>(
+        var known = await Inputs.KnownValueAsync<(string Cluster, ImmutableArray<ObjectId> Objects)>(
             Output.Tuple(cluster, objects)).ConfigureAwait(false);
         foreach (var item in known?.Objects ?? [])
         {
@@ -74,7 +65,7 @@ internal sealed class DeclaredObjects
         return [];
     }
 
-    private static ResourceException Refuse(Resource maker, Resource component, Id item)
+    private static ResourceException Refuse(Resource maker, Resource component, ObjectId item)
     {
         var inNamespace = item.Namespace.Length == 0 ? "" : $" in namespace \"{item.Namespace}\"";
         var refusal = ArgumentErrors.SharedObject.At(

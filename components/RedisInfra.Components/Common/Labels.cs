@@ -169,7 +169,7 @@ internal static class Labels
         Format(new Dictionary<string, string>(selector) { [ManagedBy] = "redisinfra" });
 
     /// <summary>Exactly these labels, in the notation of <c>kubectl -l</c>.</summary>
-    internal static string Format(IReadOnlyDictionary<string, string> selector) => string.Join(
+    private static string Format(IReadOnlyDictionary<string, string> selector) => string.Join(
         ',', selector.OrderBy(label => label.Key, StringComparer.Ordinal)
             .Select(label => $"{label.Key}={label.Value}"));
 

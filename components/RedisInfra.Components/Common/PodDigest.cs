@@ -22,9 +22,8 @@ internal static class PodDigest
 
     /// <param name="workload">The name of the workload.</param>
     /// <param name="template">The template of its pods.</param>
-    /// <returns>"name@digest".</returns>
     public static Output<string> Of(string workload, PodTemplateSpecArgs template) =>
-        Text(template).Apply(text => $"{workload}@{Naming.Digest(text, Length)}");
+        Text(template).Apply(text => Naming.Digest($"{workload}\n{text}", Length));
 
     private static Output<string> Text(object? value) => value switch
     {

@@ -38,15 +38,7 @@ internal sealed record Exporter(
         // It changes after the StatefulSets: so it knows a server as long as that exists, also while its keys move.
         Resource[] before =
             [scope.Credentials.Secret, .. scope.Children.Where(child => child is StatefulSet or ServiceAccount)];
-        var files = new Secret(
-            name,
-            new SecretArgs
-            {
-                Metadata = scope.Meta(name, labels),
-                Type = "Opaque",
-                StringData = Output.CreateSecret(Files),
-            },
-            scope.Child(before));
+        var files = PodFiles.DeclareMutable(scope, Role, new(name, labels), Output.CreateSecret(Files), before);
         _ = new KubernetesDeployment(
             name,
             new DeploymentArgs

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Monitoring;
 
 namespace RedisInfra.Components;
 
@@ -36,24 +38,18 @@ internal static class MonitoringWatch
             AddDashboard(scope, args, watched);
         var place = Place(scope, args.Namespace);
         var targets = Output.All(watched.Sources.Select(source => source.Route?.Value ?? Output.Create("")));
-        var texts = Output.Tuple(scope.Namespace, place, args.Labels.ToOutput(), args.Interval.ToOutput(), targets)
-            .Apply(values => Texts(
+        var objects = Output.Tuple(scope.Namespace, place, args.Labels.ToOutput(), args.Interval.ToOutput(), targets)
+            .Apply(values => Manifests(
                 new MonitoringOwner(
                     scope.Name, values.Item1, values.Item2, values.Item3, watched.LabelsOf("monitoring")),
                 watched, args.Alerts, values.Item4, values.Item5));
+        var spec = objects.Apply(manifests => new MonitoringObjectsSpec(scope.Name, manifests, args.Required));
         _ = new MonitoringObjects(
-            scope.ChildName("monitoring"),
-            new MonitoringObjectsArgs
-            {
-                Component = scope.Name,
-                Kubernetes = scope.Kubernetes,
-                Objects = texts,
-                Required = args.Required,
-            },
+            scope.ChildName("monitoring"), new(spec) { Kubernetes = scope.Kubernetes },
             scope.Child([.. services, .. dependsOn]));
     }
 
-    private static ImmutableArray<string> Texts(
+    private static ImmutableArray<JsonObject> Manifests(
         MonitoringOwner owner, MonitoringSpec watched, bool hasAlerts, TimeSpan interval,
         ImmutableArray<string> targets)
     {
@@ -62,7 +58,7 @@ internal static class MonitoringWatch
             .ToList();
         if (hasAlerts)
             objects.Add(MonitoringManifests.PrometheusRule(owner, watched.Alerts(owner.Namespace)));
-        return [.. objects.Select(MonitoringJson.Compact)];
+        return [.. objects];
     }
 
     /// <summary>

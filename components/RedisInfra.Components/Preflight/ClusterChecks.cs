@@ -3,6 +3,7 @@ using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Components;
 
@@ -29,17 +30,18 @@ internal static class ClusterChecks
     /// <returns>The check, for which all other resources wait.</returns>
     public static Resource First(ComponentScope scope, PreflightArgs needs, ComponentResourceOptions? options)
     {
-        var preflight = new Preflight(scope.ChildName("preflight"), needs, scope.Child());
+        var args = new Preflight.Args { Spec = needs, Kubernetes = scope.Kubernetes };
+        var preflight = new Preflight(scope.ChildName("preflight"), args, scope.Child());
         var name = scope.ChildName("mark");
         var metadata = scope.Meta(name, Labels.Of(scope.Name, "mark"));
         metadata.Annotations.Add(ImmutableAnnotation.Key, needs.Immutable.Apply(ImmutableAnnotation.Format));
         if (options?.Protect is true)
             metadata.Annotations.Add(ProtectedAnnotation.Key, "true");
         var mark = new ConfigMap(name, new ConfigMapArgs { Metadata = metadata }, scope.Child(preflight));
-        var args = Args(scope);
         // Mocks of users' tests may return no metadata.
-        (args.Mark, args.MarkUid) = (name, mark.Metadata.Apply(made => made?.Uid ?? ""));
-        return new SameCluster(scope.ChildName("first-check"), args, scope.Child(preflight, mark));
+        var spec = mark.Metadata.Apply(created => SpecOf(scope) with { Mark = name, MarkUid = created?.Uid ?? "" });
+        return new ClusterIdentityCheck(
+            scope.ChildName("first-check"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child(preflight, mark));
     }
 
     /// <summary>
@@ -50,10 +52,13 @@ internal static class ClusterChecks
     public static void Last(ComponentScope scope)
     {
         // A component inside of another one is covered by the check of that one.
-        if (scope.Declared == scope.Parent)
-            _ = new SameCluster(scope.ChildName("last-check"), Args(scope), scope.Guard([.. scope.Children]));
+        if (scope.Declared != scope.Parent)
+            return;
+        _ = new ClusterIdentityCheck(
+            scope.ChildName("last-check"), new(SpecOf(scope)) { Kubernetes = scope.Kubernetes },
+            scope.Guard([.. scope.Children]));
     }
 
-    private static SameClusterArgs Args(ComponentScope scope) =>
-        new() { Subject = $"{scope.Parent.GetType().Name} \"{scope.Name}\"", Kubernetes = scope.Kubernetes };
+    private static ClusterIdentityCheckSpec SpecOf(ComponentScope scope) =>
+        new($"{scope.Parent.GetType().Name} \"{scope.Name}\"");
 }

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Resources;
 
 namespace RedisInfra.Components;
 
@@ -8,5 +9,23 @@ namespace RedisInfra.Components;
 /// <c>up</c> it creates the namespace if that is declared, and replaces pods that can't start. Every component declares
 /// one.
 /// </summary>
-internal sealed class Preflight(string name, PreflightArgs args, CustomResourceOptions? options = null)
-    : RedisInfraResource<Preflight, PreflightArgs>(name, args, options);
+internal sealed class Preflight(string name, Preflight.Args args, CustomResourceOptions options)
+    : RedisInfraResource<Preflight, Preflight.Args>(name, args, options)
+{
+    internal sealed class Args : ResourceArgs
+    {
+        [Input(SpecJson.InputName, required: true)]
+        public required Input<PreflightArgs> Spec { get; init; }
+
+        [Input("kubernetes", required: true)]
+        public required Input<KubernetesTargetArgs> Kubernetes { get; init; }
+
+        /// <summary>Set by the provider: the pods that aren't ready.</summary>
+        [Input("unready")]
+        public InputList<string>? Unready { get; }
+
+        /// <summary>Set by the provider: counts up while pods aren't ready.</summary>
+        [Input("forcedUpdate")]
+        public Input<int>? ForcedUpdate { get; }
+    }
+}

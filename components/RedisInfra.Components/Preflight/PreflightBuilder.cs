@@ -1,5 +1,7 @@
-using System.Collections.Immutable;
+using System.Text.Json;
 using Pulumi;
+using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Resources;
 using TolerationArgs = Pulumi.Kubernetes.Types.Inputs.Core.V1.TolerationArgs;
 
 namespace RedisInfra.Components;
@@ -23,11 +25,10 @@ internal static class PreflightBuilder
         var args = new PreflightArgs
         {
             Subject = subject,
-            Kubernetes = scope.Kubernetes,
             Service = scope.Name,
             Pods = $"{Labels.Instance}={scope.Name}",
             PodLabels = component.Pod.Labels,
-            NamespaceDeclared = IsDeclared(component.Namespace ?? "", options),
+            IsNamespaceDeclared = IsDeclared(component.Namespace ?? "", options),
             Immutable = { ["Name"] = scope.Name, ["Namespace"] = scope.Namespace },
         };
         if (service is not null)
@@ -51,10 +52,8 @@ internal static class PreflightBuilder
             args.Rules.Add(Made("networking.k8s.io", "networkpolicies"));
         if (!component.CreateNamespace)
             return args;
-        args.CreateNamespace = true;
-        var namespaces = Rule("", ["namespaces"], ["get", "create", "patch"]);
-        namespaces.ClusterWide = true;
-        args.Rules.Add(namespaces);
+        args.CreatesNamespace = true;
+        args.Rules.Add(MadeClusterWide("namespaces"));
         return args;
     }
 
@@ -75,10 +74,10 @@ internal static class PreflightBuilder
     /// <param name="port">The port.</param>
     /// <param name="service">The name of the Service.</param>
     public static void AddNodePort(PreflightArgs needs, string argument, Input<int> port, string service) =>
-        needs.NodePorts.Add(new PreflightNodePortArgs { Argument = argument, Port = port, Service = service });
+        needs.NodePorts.Add(port.Apply(number => SpecJson.Write(new NodePortNeed(argument, number, service))));
 
-    public static PreflightImageArgs Image(string argument, Input<string> name) =>
-        new() { Argument = argument, Name = name };
+    public static Input<JsonElement> Image(string argument, Input<string> name) =>
+        name.Apply(image => SpecJson.Write(new ImageNeed(argument, image ?? "")));
 
     /// <summary>Adds the storage, which can't change later, and the storage class of claims.</summary>
     /// <param name="needs">The preflight's arguments.</param>
@@ -91,22 +90,21 @@ internal static class PreflightBuilder
             return;
         // Needed to find out before a restart whether a PVC is being deleted.
         needs.Rules.Add(Rule("", ["persistentvolumeclaims"], ["get"]));
-        var claim = new PreflightClaimArgs { Argument = $"{prefix}Storage.StorageClass" };
-        if (claims.StorageClass is not null)
-            claim.StorageClass = claims.StorageClass;
-        needs.Claims.Add(claim);
+        var storageClass = Inputs.OrNull(claims.StorageClass?.ToOutput());
+        var argument = $"{prefix}Storage.StorageClass";
+        needs.Claims.Add(storageClass.Apply(name => SpecJson.Write(new ClaimNeed(argument, name))));
     }
 
     /// <summary>Adds kinds of pods, whose labels no object of others may have or select.</summary>
     public static void AddSelectors(PreflightArgs needs, params Dictionary<string, string>[] selectors)
     {
         foreach (var selector in selectors)
-            needs.Selectors.Add(Labels.Format(selector));
+            needs.Selectors.Add(SpecJson.Write(selector));
     }
 
     /// <summary>Adds a StatefulSet and the number of its pods.</summary>
     public static void AddSize(PreflightArgs needs, string statefulSet, int pods) =>
-        needs.Sizes.Add(statefulSet, $"{pods}");
+        needs.Sizes.Add(statefulSet, pods);
 
     /// <summary>Adds the number of nodes or zones that pods require to start.</summary>
     /// <param name="needs">The preflight's arguments.</param>
@@ -118,41 +116,38 @@ internal static class PreflightBuilder
         var pod = placement.Pod;
         if (placement.Spread == RedisSpread.Preferred && pod.TopologySpread.Count == 0)
             return;
-        needs.Places.AddRange(placement.Required.Apply(all => Array.ConvertAll(all, one => new PreflightPlacesArgs
-        {
-            Pods = pods,
-            Count = count,
-            TopologyKey = one.Key,
-            Even = one.IsEven ? (Input<bool>)true : null,
-            NodeSelector = pod.DeclaredNodeSelector,
-            Tolerations = pod.Tolerations.Count == 0 ? null
-                : (InputList<PreflightTolerationArgs>)pod.Tolerations.Select(Tolerated).ToArray(),
-        })));
+        var selector = (pod.DeclaredNodeSelector ?? new()).ToOutput();
+        var tolerations = Output.All(pod.Tolerations.Select(Tolerated));
+        needs.Places.AddRange(placement.Required.Apply(rules => Output.All(rules.Select(Need))));
+
+        Output<JsonElement> Need((Input<string> Key, bool IsEven) rule) => Output
+            .Tuple(rule.Key.ToOutput(), selector, tolerations)
+            .Apply(values => SpecJson.Write(new PlacesNeed(pods, count, values.Item1)
+            {
+                IsEven = rule.IsEven,
+                NodeSelector = values.Item2,
+                Tolerations = values.Item3,
+            }));
     }
 
-    public static PreflightRuleArgs Rule(string group, string[] resources, string[] verbs)
-    {
-        var rule = new PreflightRuleArgs { Resources = resources, Verbs = verbs };
-        if (group.Length > 0)
-            rule.Group = group;
-        return rule;
-    }
+    public static Input<JsonElement> Rule(string group, string[] resources, string[] verbs) =>
+        SpecJson.Write(new AccessRule(group, [.. resources], [.. verbs], IsClusterWide: false));
 
     /// <summary>The permissions to create objects by server-side apply.</summary>
-    public static PreflightRuleArgs Made(string group, params string[] resources) => Rule(group, resources, s_make);
+    public static Input<JsonElement> Made(string group, params string[] resources) => Rule(group, resources, s_make);
 
     /// <summary>The permissions to create objects and to wait until they are ready, which needs a watch.</summary>
-    public static PreflightRuleArgs Awaited(string group, params string[] resources) =>
+    public static Input<JsonElement> Awaited(string group, params string[] resources) =>
         Rule(group, resources, [.. s_make, "list", "watch"]);
 
     /// <summary>The permissions to read objects.</summary>
-    public static PreflightRuleArgs Seen(params string[] resources) => Rule("", resources, ["list", "watch"]);
+    public static Input<JsonElement> Seen(params string[] resources) => Rule("", resources, ["list", "watch"]);
 
     /// <summary>
     /// The permissions to open tunnels to pods. The API server treats their WebSocket as get, and from Kubernetes 1.35
     /// on also as create.
     /// </summary>
-    public static PreflightRuleArgs Streams(string subresource) =>
+    public static Input<JsonElement> Streams(string subresource) =>
         Rule("", [$"pods/{subresource}"], ["get", "create"]);
 
     /// <summary>Adds the Secret with the certificate, if one is declared.</summary>
@@ -171,25 +166,27 @@ internal static class PreflightBuilder
             return;
         var domain = Output.Tuple(scope.Namespace, clusterDomain.ToOutput())
             .Apply(parts => $"{parts.Item1}.svc.{parts.Item2}");
-        needs.Certificates.Add(new PreflightCertificateArgs
-        {
-            Argument = "Tls.Secret",
-            Secret = secret,
-            Hosts = domain.Apply(name => hosts.Select(host => $"{host}.{name}").ToImmutableArray()),
-        });
+        needs.Certificates.Add(Output.Tuple(secret.ToOutput(), domain).Apply(values => SpecJson.Write(
+            new CertificateNeed("Tls.Secret", values.Item1, [.. hosts.Select(host => $"{host}.{values.Item2}")]))));
     }
 
     /// <summary>Adds the permissions for static volumes and their claims. Volumes have no namespace.</summary>
     public static void AddVolumes(PreflightArgs needs)
     {
-        var volumes = Made("", "persistentvolumes");
-        volumes.ClusterWide = true;
-        needs.Rules.Add(volumes);
+        needs.Rules.Add(MadeClusterWide("persistentvolumes"));
         needs.Rules.Add(Awaited("", "persistentvolumeclaims"));
     }
 
-    private static PreflightTolerationArgs Tolerated(TolerationArgs toleration) =>
-        new() { Key = toleration.Key ?? "", Value = toleration.Value, Effect = toleration.Effect };
+    private static Input<JsonElement> MadeClusterWide(string resource) =>
+        SpecJson.Write(new AccessRule("", [resource], [.. s_make], IsClusterWide: true));
+
+    private static Output<PodToleration> Tolerated(TolerationArgs toleration)
+    {
+        var value = Inputs.OrNull(toleration.Value?.ToOutput());
+        var effect = Inputs.OrNull(toleration.Effect?.ToOutput());
+        return Output.Tuple(Inputs.Text(toleration.Key), value, effect)
+            .Apply(values => new PodToleration(values.Item1, values.Item2, values.Item3));
+    }
 
     private static Input<string> Words(RedisStorage storage) => storage switch
     {

@@ -10,6 +10,13 @@ internal sealed record ServerConfigValues(
     IReadOnlyList<RedisModule> Modules)
 {
     public MemoryBudget Budget => MemoryBudget.Of(Memory.Bytes, MaxMemoryPercent);
+
+    /// <summary>The number that the user has declared for a directive; null if there is none.</summary>
+    public long? AmountOf(string directive)
+    {
+        var declared = Extra.FirstOrDefault(entry => entry.Key.Equals(directive, StringComparison.OrdinalIgnoreCase));
+        return DeclaredServers.AmountOf(declared.Value ?? "");
+    }
 }
 
 /// <summary>The redis.conf of a server without replication.</summary>
@@ -34,17 +41,22 @@ internal static class ServerConfig
         ValuesOf(accepted, server).Apply(values => Render(server.Storage, server.Persistence, values));
 
     /// <summary>What the data of these servers is compared with before they restart.</summary>
-    public static DataCheckArgs CheckOf(Output<string> accepted, IRedisServer server, int masters = 1) => new()
-    {
-        Masters = masters,
-        Modules = server.Modules.Select(module => module.Path).ToArray(),
-        AllowDataLoss = server.AllowDataLoss ?? "",
-        Settings = Output.Tuple(ValuesOf(accepted, server), server.MaxMemoryPolicy.ToOutput()).Apply(
-            values => values.Item1.Extra
-                .Where(directive => directive.Key.ToLowerInvariant() is "databases" or "repl-backlog-size")
-                .ToImmutableDictionary(directive => directive.Key.ToLowerInvariant(), directive => directive.Value)
-                .Add("maxmemory", $"{values.Item1.Budget.Data}").Add("maxmemory-policy", values.Item2)),
-    };
+    public static Output<DataCheckSpec> CheckOf(RedisScope scope, IRedisServer server, int masters = 1) => Output
+        .Tuple(ValuesOf(scope.Namespace, server), server.MaxMemoryPolicy.ToOutput(), scope.Shared.Image.ToOutput())
+        .Apply(values =>
+        {
+            var (config, policy, image) = values;
+            return new DataCheckSpec(image, config.Memory.Bytes)
+            {
+                MaxMemory = config.Budget.Data,
+                Backlog = config.AmountOf("repl-backlog-size"),
+                Policy = policy,
+                Databases = (int?)config.AmountOf("databases") ?? DeclaredServers.UsualDatabases,
+                Masters = masters,
+                Modules = [.. server.Modules.Select(module => module.Path)],
+                AllowDataLoss = server.AllowDataLoss ?? "",
+            };
+        });
 
     /// <param name="accepted">Known when all inputs are accepted, so that refused inputs aren't used.</param>
     /// <param name="server">The server's arguments.</param>

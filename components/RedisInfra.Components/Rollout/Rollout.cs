@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 
@@ -6,8 +7,8 @@ namespace RedisInfra.Components;
 /// Restarts the pods of StatefulSets when their template has changed: replicas before their master, in rounds that
 /// begin only while all pods are ready. The StatefulSets have the update strategy OnDelete.
 /// </summary>
-internal sealed class Rollout(string name, RolloutArgs args, CustomResourceOptions? options = null)
-    : RedisInfraResource<Rollout, RolloutArgs>(name, args, options)
+internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOptions options)
+    : RedisInfraResource<Rollout, Rollout.Args>(name, args, options)
 {
     /// <param name="scope">The component's scope.</param>
     /// <param name="role">The role of the resource among the component's children.</param>
@@ -16,20 +17,27 @@ internal sealed class Rollout(string name, RolloutArgs args, CustomResourceOptio
     /// <param name="declared">The resources of these StatefulSets.</param>
     /// <param name="maxUnavailable">How many of them may restart a pod at the same time.</param>
     internal static Rollout Of(
-        ComponentScope scope, string role, DataCheck check, IEnumerable<ServerSet> sets, Resource[] declared,
+        ComponentScope scope, string role, DataCheck check, IReadOnlyList<ServerSet> sets, Resource[] declared,
         int maxUnavailable = 1)
     {
-        var args = new RolloutArgs
+        var pods = Labels.Text(new Dictionary<string, string> { [Labels.Instance] = scope.Name });
+        var args = new Args(new(scope.Name, pods, [.. sets.Select(set => set.Name)], maxUnavailable))
         {
-            Deployment = scope.Name,
             Kubernetes = scope.Kubernetes,
-            Pods = Labels.Text(new Dictionary<string, string> { [Labels.Instance] = scope.Name }),
+            Workloads = ServerSet.Digests(sets),
             AllowsLoss = check.AllowsLoss,
         };
-        if (maxUnavailable > 1)
-            args.MaxUnavailable = maxUnavailable;
-        foreach (var set in sets)
-            args.Workloads.Add(set.Digest);
         return new Rollout(scope.ChildName(role), args, scope.Guard(declared));
+    }
+
+    internal sealed class Args(RolloutSpec spec) : SpecArgs<RolloutSpec>(spec)
+    {
+        /// <summary>The digest of each StatefulSet's pod template, by the name of the StatefulSet.</summary>
+        [Input("workloads", required: true)]
+        public required InputMap<string> Workloads { get; init; }
+
+        /// <summary>Whether pods may be deleted with keys that no volume and no replica has.</summary>
+        [Input("allowsLoss")]
+        public required Input<bool> AllowsLoss { get; init; }
     }
 }

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
@@ -161,7 +160,7 @@ public sealed class RedisSentinel : RedisComponent
         Resource[] before = [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Credentials.Secret];
         var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
         var check = DataCheck.Of(
-            "data-check", [memberSet], ServerConfig.CheckOf(scope.Namespace, scope.Args),
+            "data-check", [memberSet], ServerConfig.CheckOf(scope, scope.Args),
             [drain, memberConfig.Files, .. exports, .. before]);
         var members = memberSet.Declare(
             memberSet.SizeOf(drain.MemberCount), drain,
@@ -177,18 +176,11 @@ public sealed class RedisSentinel : RedisComponent
             scope.Child(Rollout.Of(scope, "rollout", check, [memberSet, sentinelSet], [members, sentinels])));
     }
 
-    private static Secret Set(RedisSentinelScope scope)
+    private static PodFiles Set(RedisSentinelScope scope)
     {
         var data = new InputMap<string>();
         foreach (var (file, text) in SentinelConfigs.Set(scope))
             data.Add(file, text);
-        return new Secret(
-            scope.ChildName("set"),
-            new SecretArgs
-            {
-                Metadata = scope.Meta(scope.Layout.SetName, Labels.Of(scope.Name, "set")),
-                StringData = data,
-            },
-            scope.Child());
+        return PodFiles.DeclareMutable(scope, "set", new(scope.Layout.SetName, Labels.Of(scope.Name, "set")), data);
     }
 }

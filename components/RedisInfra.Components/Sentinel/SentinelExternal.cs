@@ -31,7 +31,7 @@ internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, in
             scope.Child());
         var hosts = args.Host is { } host
             ? scope.Namespace.Apply(_ => host.Apply(one => ImmutableArray.Create(one)))
-            : ServiceAddresses.Of(scope, new() { [name] = service })
+            : LoadBalancerAddresses.Of(scope, new() { [name] = service })
                 .Apply(all => all.Select(one => one.Host).ToImmutableArray());
         return new SentinelExternal(hosts, open.Of(number));
     }

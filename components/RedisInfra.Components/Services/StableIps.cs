@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Services;
 
 namespace RedisInfra.Components;
 
@@ -6,5 +7,5 @@ namespace RedisInfra.Components;
 /// An IP for each pod that never changes: that of the Service "POD-ip". The Services of removed pods are kept until
 /// this resource is deleted.
 /// </summary>
-internal sealed class StableIps(string name, StableIpsArgs args, CustomResourceOptions? options = null)
-    : RedisInfraResource<StableIps, StableIpsArgs>(name, args, options);
+internal sealed class StableIps(string name, SpecArgs<StableIpsSpec> args, CustomResourceOptions options)
+    : RedisInfraResource<StableIps, SpecArgs<StableIpsSpec>>(name, args, options);

@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Storage;
 
 namespace RedisInfra.Components;
 
@@ -36,22 +37,12 @@ internal static class RedisStandaloneVolumes
         return mount;
     }
 
-    private static ServerClaim Claim(
+    private static Volumes Claim(
         RedisStandaloneScope scope, RedisStorage.Claims claims, Dictionary<string, string> labels)
     {
-        var options = scope.Guard();
-        options.GrowBefore(
-            scope, "claim", scope.Name, pods: [], drain: null, (scope.Spec.ClaimName, claims));
-        return new ServerClaim(
-            scope.ChildName("claim"),
-            new ServerClaimArgs
-            {
-                Name = scope.Spec.ClaimName,
-                Kubernetes = VolumeBuilder.Access(scope, labels, claims),
-                Labels = Inputs.Map(labels),
-                Size = Inputs.Text(claims.Size)!,
-                StorageClass = claims.StorageClass,
-            },
-            options);
+        var spec = GrowingVolumes.Claim(scope.Spec.ClaimName, claims)
+            .Apply(claim => new VolumesSpec(scope.Name, Pods: [], [claim]) { Labels = labels });
+        var args = new SpecArgs<VolumesSpec>(spec) { Kubernetes = VolumeBuilder.Access(scope, labels, claims) };
+        return new Volumes(scope.ChildName("volumes"), args, scope.Guard());
     }
 }

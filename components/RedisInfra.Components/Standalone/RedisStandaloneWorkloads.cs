@@ -20,9 +20,12 @@ internal static class RedisStandaloneWorkloads
         var set = new ServerSet(
             scope, "server", scope.Name, spec.PodLabels, spec.Selector, spec.NodesName, [spec.Folder],
             Template(scope, config))
-        { Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone };
-        var check = ServerConfig.CheckOf(scope.Namespace, scope.Args);
-        check.Kind = $"{spec.Workload}";
+        {
+            Kind = $"{spec.Workload}",
+            Volumes = [new(spec.Storage, ClaimLabels: []) { SharedClaim = spec.ClaimName }],
+            Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone,
+        };
+        var check = ServerConfig.CheckOf(scope, scope.Args);
         Resource[] before = [config.Files, scope.Credentials.Secret, .. dependsOn];
         var options = scope.Guard([DataCheck.Of("data-check", [set], check, before), .. before]);
         return spec.Workload == RedisStandaloneWorkload.Deployment

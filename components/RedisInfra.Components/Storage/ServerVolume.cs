@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components;
 
@@ -11,7 +12,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     /// <summary>The name of the volume and of the claim template. The volume is mounted at /NAME.</summary>
     public string Name { get; init; } = VolumeBuilder.DataVolume;
 
-    /// <summary>The claim of the shared NFS export; null if each server has its own claim.</summary>
+    /// <summary>The PVC of a shared NFS export or of a single server; null if each pod has its own PVC.</summary>
     public string? SharedClaim { get; init; }
 
     /// <summary>The first part of the roles of its objects among the component's children.</summary>
@@ -53,6 +54,16 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
                 mount.SubPathExpr = Folder;
             return mount;
         }
+    }
+
+    /// <summary>The volume as the check of the data needs it.</summary>
+    public Output<DataVolume> Describe()
+    {
+        var volume = new DataVolume(Name);
+        if (Storage is not RedisStorage.Ephemeral ephemeral)
+            return Output.Create(volume with { IsOnNfs = Storage is RedisStorage.Nfs, SharedClaim = SharedClaim });
+        var folder = volume with { IsEphemeral = true };
+        return ephemeral.SizeLimit?.Apply(limit => folder with { SizeLimit = limit.Bytes }) ?? Output.Create(folder);
     }
 
     /// <summary>Declares the NFS volumes with their claims: one for all servers, or one for each server.</summary>

@@ -5,7 +5,7 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>Creates the Certificate for cert-manager, as JSON.</summary>
+/// <summary>Creates the Certificate for cert-manager.</summary>
 internal static class CertificateManifest
 {
     private const int HoursPerDay = 24;
@@ -14,7 +14,7 @@ internal static class CertificateManifest
     /// <param name="args">The declared TLS settings, which have an issuer.</param>
     /// <param name="name">The name of the Certificate and of its Secret.</param>
     /// <param name="names">The names and addresses of the servers.</param>
-    public static Output<string> Of(
+    public static Output<JsonObject> Of(
         ComponentScope scope, RedisTlsArgs args, string name, Output<ImmutableArray<string>> names)
     {
         return Output.Tuple(
@@ -51,7 +51,7 @@ internal static class CertificateManifest
                     ["labels"] = MonitoringJson.Texts(Labels.Of(scope.Name, "certificate")),
                 },
                 ["spec"] = spec,
-            }.ToJsonString();
+            };
         });
     }
 

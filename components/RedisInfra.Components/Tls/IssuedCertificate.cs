@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Tls;
 
 namespace RedisInfra.Components;
 
@@ -6,8 +7,9 @@ namespace RedisInfra.Components;
 /// A Certificate of cert-manager and its Secret. An update returns when the Secret contains a certificate that servers
 /// can use.
 /// </summary>
-internal sealed class IssuedCertificate(string name, IssuedCertificateArgs args, CustomResourceOptions? options = null)
-    : RedisInfraResource<IssuedCertificate, IssuedCertificateArgs>(name, args, options)
+internal sealed class IssuedCertificate(
+    string name, SpecArgs<IssuedCertificateSpec> args, CustomResourceOptions options)
+    : RedisInfraResource<IssuedCertificate, SpecArgs<IssuedCertificateSpec>>(name, args, options)
 {
     /// <summary>The certificate of the authority as PEM.</summary>
     [Output("caCertificate")]

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Tls;
 
 namespace RedisInfra.Components;
 
@@ -10,7 +11,7 @@ namespace RedisInfra.Components;
 /// <param name="Own">The component's own certificate; null if it is in a Secret.</param>
 /// <param name="CaCertificate">The certificate authority as PEM; null if only the Secret has it.</param>
 internal sealed record ServerTls(
-    ServerPorts Ports, Output<string>? Secret, ServerCertificate? Own, Output<string>? CaCertificate)
+    ServerPorts Ports, Output<string>? Secret, GeneratedCertificate? Own, Output<string>? CaCertificate)
 {
     /// <summary>The time until an own certificate expires.</summary>
     private const int ValidityDays = 3650;
@@ -49,17 +50,14 @@ internal sealed record ServerTls(
     /// <summary>A certificate of an own authority.</summary>
     private static ServerTls Signed(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
-        var declared = new ServerCertificateArgs
+        var days = args.ValidityDays?.ToOutput() ?? Output.Create(ValidityDays);
+        var spec = Output.Tuple(scope.Namespace, names, days, Inputs.OrNull(args.Revision?.ToOutput())).Apply(values =>
         {
-            // Waits for the namespace, and therefore until all inputs are accepted.
-            Name = scope.Namespace.Apply(ns => $"{ns}/{scope.Name}"),
-            Kubernetes = scope.Kubernetes,
-            Names = names,
-            ValidityDays = args.ValidityDays ?? ValidityDays,
-        };
-        if (args.Revision is not null)
-            declared.Revision = args.Revision;
-        var own = new ServerCertificate(scope.ChildName("certificate"), declared, scope.Child());
+            var (ns, allNames, validityDays, revision) = values;
+            return new GeneratedCertificateSpec($"{ns}/{scope.Name}", allNames, validityDays) { Revision = revision };
+        });
+        var own = new GeneratedCertificate(
+            scope.ChildName("certificate"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child());
         return new ServerTls(ServerPorts.With(args), null, own, own.CaCertificate);
     }
 
@@ -67,15 +65,10 @@ internal sealed record ServerTls(
     private static ServerTls Issued(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
         var name = $"{scope.Name}-certificate";
+        var spec = Output.Tuple(CertificateManifest.Of(scope, args, name, names), names)
+            .Apply(values => new IssuedCertificateSpec(values.Item1, values.Item2));
         var issued = new IssuedCertificate(
-            scope.ChildName("certificate"),
-            new IssuedCertificateArgs
-            {
-                Kubernetes = scope.Kubernetes,
-                Certificate = CertificateManifest.Of(scope, args, name, names),
-                Names = names,
-            },
-            scope.Child());
+            scope.ChildName("certificate"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child());
         // Pods that mount the Secret are declared after it.
         return new ServerTls(
             ServerPorts.With(args), issued.CaCertificate.Apply(_ => name), null, issued.CaCertificate);

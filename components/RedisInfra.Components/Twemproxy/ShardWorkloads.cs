@@ -25,7 +25,7 @@ internal static class ShardWorkloads
             scope, ring.Spec.Name, ring.WorkloadName, labels, Selector(scope, ring), scope.Layout.ShardsName,
             [.. ring.Shards.Select(shard => shard.Pod)],
             PodBuilder.Template(args.Pod, labels, config.Annotations(), spec))
-        { Volumes = [data], Persists = !ring.Spec.Persistence.IsNone };
+        { Guard = pod.Guard, Volumes = [data], Persists = !ring.Spec.Persistence.IsNone };
     }
 
     /// <param name="scope">The component's scope.</param>

@@ -119,7 +119,7 @@ public sealed class TwemproxyPool : RedisComponent
                 [config.Files, scope.Credentials.Secret, .. ofPods, .. ShardWorkloads.Exports(scope, ring, set)];
             var check = DataCheck.Of(
                 $"{ring.Spec.Name}-data-check", [set],
-                ServerConfig.CheckOf(scope.Namespace, scope.ArgsOf(ring), ring.Shards.Length),
+                ServerConfig.CheckOf(scope, scope.ArgsOf(ring), ring.Shards.Length),
                 [drain, .. mounted]);
             var servers = ShardWorkloads.Declare(scope, ring, set, drain, [check, .. mounted]);
             shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", check, [set], [servers])];

@@ -14,7 +14,7 @@ namespace RedisInfra.Components;
 /// <param name="Tls">The TLS settings of servers; null without TLS.</param>
 /// <param name="Proxies">What clients of twemproxy use; null without twemproxy.</param>
 internal sealed record PodCredentials(
-    SystemSeed Seed, Output<string> SecretName, PodSecret Secret, ServerTls? Tls, ProxyCredentials? Proxies)
+    SystemSeed Seed, Output<string> SecretName, Credentials Secret, ServerTls? Tls, ProxyCredentials? Proxies)
 {
     /// <summary>The folder of the files in a pod.</summary>
     public const string Folder = PodLayout.AccessFolder;
@@ -78,12 +78,10 @@ internal sealed record PodCredentials(
         var kubernetes = scope.Kubernetes;
         if (tls is not null)
             kubernetes.CaSecret = tls.Secret ?? name;
-        var args = new PodSecretArgs
+        var args = new Credentials.Args(new(pods, Labels.Of(scope.Name, "access")))
         {
             Name = name,
             Kubernetes = kubernetes,
-            Pods = pods,
-            Labels = Inputs.Map(Labels.Of(scope.Name, "access")),
             Users = { [Users] = Lines(users, seed, own.Select(user => (user, user.Rules))) },
         };
         if (sentinelUsers is not null)
@@ -108,11 +106,11 @@ internal sealed record PodCredentials(
         }
 
         return new PodCredentials(
-            seed, name, new PodSecret(scope.ChildName("access"), args, scope.Child()), tls, proxies);
+            seed, name, new Credentials(scope.ChildName("access"), args, scope.Child()), tls, proxies);
     }
 
     /// <summary>Adds the files with the open ports and the certificate.</summary>
-    private static void AddTransport(PodSecretArgs args, string prefix, string words, ServerTls? tls)
+    private static void AddTransport(Credentials.Args args, string prefix, string words, ServerTls? tls)
     {
         args.Files.Add(prefix + OpenPorts, words);
         // Without TLS these files are empty, so that TLS can be switched on and off without a restart.

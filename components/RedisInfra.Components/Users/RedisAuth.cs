@@ -60,7 +60,7 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
             scope.Child());
         return new GeneratedPassword(
             scope.ChildName($"{role}-password"),
-            new GeneratedPasswordArgs { Key = role, Initial = random.Result, Kubernetes = scope.Kubernetes },
+            new GeneratedPassword.Args(new(Key: role)) { Initial = random.Result, Kubernetes = scope.Kubernetes },
             scope.Child()).Result;
     }
 

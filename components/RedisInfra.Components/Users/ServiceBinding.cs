@@ -1,6 +1,5 @@
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Files;
 
 namespace RedisInfra.Components;
 
@@ -70,15 +69,9 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
             data.Add("certificates", authority);
         foreach (var (key, value) in More)
             data.Add(key, value);
-        var secret = new Secret(
-            name,
-            new SecretArgs
-            {
-                Metadata = scope.Meta(name, Labels.Of(scope.Name, "binding")),
-                Type = "servicebinding.io/redis",
-                StringData = data,
-            },
-            scope.Child([scope.Credentials.Secret, .. served]));
+        var spec = new PodFilesSpec(name, Labels.Of(scope.Name, "binding")) { Type = "servicebinding.io/redis" };
+        var secret = PodFiles.DeclareMutable(
+            scope, Role, spec, Output.CreateSecret(data.ToOutput()), [scope.Credentials.Secret, .. served]);
         return secret.Urn.Apply(_ => name);
     }
 }

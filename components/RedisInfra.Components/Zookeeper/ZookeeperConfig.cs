@@ -1,8 +1,7 @@
 using System.Globalization;
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Changes;
 
 namespace RedisInfra.Components;
 
@@ -24,28 +23,23 @@ internal static class ZookeeperConfig
     /// The Secret with the declared number of servers. Its name never changes, so that a different number restarts
     /// no pod.
     /// </summary>
-    public static Secret Ensemble(ZookeeperScope scope) => new(
-        scope.ChildName("ensemble"),
-        new SecretArgs
-        {
-            Metadata = scope.Meta(scope.Spec.EnsembleName, scope.LabelsOf("ensemble")),
-            StringData = { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) },
-        },
-        scope.Child());
+    public static PodFiles Ensemble(ZookeeperScope scope) => PodFiles.DeclareMutable(
+        scope, "ensemble", new(scope.Spec.EnsembleName, scope.LabelsOf("ensemble")),
+        new() { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) });
 
     /// <summary>
     /// The Secret that marks the ensemble as formed. From then on, a server with an empty volume has lost its data
     /// and copies it from the others. It never starts a new ensemble. The Secret has the number of servers that have
     /// been ready together, so a server with a higher id knows that it is joining, whatever its files say.
     /// </summary>
-    public static Secret Founded(ZookeeperScope scope, Resource servers) => new(
-        scope.ChildName("founded"),
-        new SecretArgs
-        {
-            Metadata = scope.Meta(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),
-            StringData = { [PodLayout.Founded] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) },
-        },
-        scope.Child(servers));
+    public static PodFiles Founded(ZookeeperScope scope, Resource servers) => PodFiles.DeclareMutable(
+        scope, "founded", new(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),
+        new() { [PodLayout.Founded] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) }, servers);
+
+    /// <summary>What the data of the servers is compared with before they restart.</summary>
+    public static Output<DataCheckSpec> CheckOf(ZookeeperEnsembleArgs args) => Output
+        .Tuple(args.Image.ToOutput(), args.Resources.Memory.ToOutput())
+        .Apply(pair => new DataCheckSpec(pair.Item1, pair.Item2.Bytes) { AllowDataLoss = args.AllowDataLoss ?? "" });
 
     /// <summary>The heap in MiB.</summary>
     public static Output<string> HeapMebibytes(ZookeeperEnsembleArgs args) => Output

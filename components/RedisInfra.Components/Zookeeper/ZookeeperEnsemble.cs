@@ -37,9 +37,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
             volume => volume.Exports(scope, scope.LabelsOf("volume"), scope.Name, set.Pods));
         Resource[] mounted =
             [config.Files, auth.Secret, PodBuilder.Account(scope, args.Pod, scope.LabelsOf("account")), .. exports];
-        var check = DataCheck.Of(
-            "data-check", [set], new() { AllowDataLoss = args.AllowDataLoss ?? "" },
-            [drain, .. mounted]);
+        var check = DataCheck.Of("data-check", [set], ZookeeperConfig.CheckOf(args), [drain, .. mounted]);
         var servers = set.Declare(
             set.SizeOf(drain.Size), drain,
             [check, .. mounted, ZookeeperServices.Servers(scope), ZookeeperConfig.Ensemble(scope)]);

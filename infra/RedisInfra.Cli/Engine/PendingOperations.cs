@@ -16,7 +16,7 @@ internal sealed record PendingOperations(JsonNode State, IReadOnlyList<string> N
     private const string Mark = "an earlier run was killed while it worked on this resource";
 
     /// <summary>The resource whose refresh fails in another cluster.</summary>
-    private const string Guard = "redisinfra:index:SameCluster";
+    private const string Guard = "redisinfra:index:ClusterIdentityCheck";
 
     /// <summary>Null if there is nothing to settle.</summary>
     /// <param name="exported">What <c>pulumi stack export</c> prints.</param>

@@ -11,7 +11,7 @@ namespace RedisInfra.Cli.Previews;
 internal static partial class PreviewEffects
 {
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet", Deployment = "kubernetes:apps/v1:Deployment";
-    private const string ConfigMap = "kubernetes:core/v1:ConfigMap", Secret = "kubernetes:core/v1:Secret";
+    private const string ConfigMap = "kubernetes:core/v1:ConfigMap";
 
     /// <summary>Finds the effects of a preview.</summary>
     public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview)
@@ -73,20 +73,14 @@ internal static partial class PreviewEffects
         select new PreviewEffect(
             EffectKind.Restart, deployment.Key, $"pods restart that an earlier change hasn't reached; {order}");
 
+    /// <summary>ConfigMaps don't count: ordinary changes replace a dashboard.</summary>
     private static IEnumerable<PreviewEffect> ReplacementsIn(IEnumerable<PlannedStep> steps) =>
         from step in steps
-        where step is { Replaces: true, OnlyGrowsClaims: false } && !IsOnlyText(step)
+        where step is { Replaces: true, OnlyGrowsClaims: false, Type: not ConfigMap }
         select new PreviewEffect(
             EffectKind.Replace, step.Deployment,
             $"{step.Type.Split(':')[^1]} {step.Name} is deleted and created again"
             + (step.Reasons.Count == 0 ? "" : $", because of {string.Join(", ", step.Reasons)}"));
-
-    /// <summary>Whether it is a ConfigMap or a list of members, which ordinary changes replace.</summary>
-    private static bool IsOnlyText(PlannedStep step)
-    {
-        var role = $"{Value(step.Old, "metadata", "labels", "app.kubernetes.io/component")}";
-        return step.Type == ConfigMap || (step.Type == Secret && role is "set" or "ensemble");
-    }
 
     /// <summary>The names of what changes in the pod template of an existing workload.</summary>
     private static List<string> TemplateChanges(PlannedStep step)

@@ -77,7 +77,7 @@ internal static class Removals
     private static bool DeletesClaims(PlannedStep step) => step.Type == Claim
         ? step is { IsRetained: false, Component.Length: > 0 }
             && PlannedStep.Text(step.Old, "spec", "volumeName") is null
-        : (step.Type == $"{Own}ServerClaim" || step.Type.EndsWith("Drain", StringComparison.Ordinal))
+        : (step.Type == $"{Own}Volumes" || step.Type.EndsWith("Drain", StringComparison.Ordinal))
             && PlannedStep.Text(step.Old, "kubernetes", "claimPolicy") == "delete";
 
     private static bool KeepsDataInPods(PlannedStep step) =>

@@ -7,7 +7,7 @@ internal sealed record PodGroup(PodPlace Place, string Selector)
 {
     /// <summary>Reads it from the resource that gives the pods their users; null for other resources.</summary>
     public static PodGroup? Of(StateResource resource) =>
-        resource.Type == "redisinfra:index:PodSecret" && PodPlace.Read(resource.Inputs["kubernetes"]) is { } place
-            ? new PodGroup(place, $"{resource.Inputs["pods"]}")
+        resource.Type == "redisinfra:index:Credentials" && PodPlace.Read(resource.Inputs["kubernetes"]) is { } place
+            ? new PodGroup(place, $"{resource.Inputs["spec"]?["pods"]}")
             : null;
 }

@@ -35,7 +35,7 @@ internal sealed record ServerRecord(string Name, PodPlace Pods, string Selector)
         var children = resources.Where(one => one.Parent == component.Urn).ToList();
         var workload = children.FirstOrDefault(one => s_workloads.Contains(one.Type))?.Inputs;
         var labels = workload?["spec"]?["selector"]?["matchLabels"] as JsonObject ?? [];
-        var secret = children.FirstOrDefault(one => one.Type == "redisinfra:index:PodSecret")?.Inputs;
+        var secret = children.FirstOrDefault(one => one.Type == "redisinfra:index:Credentials")?.Inputs;
         if (workload is null || PodPlace.Read(secret?["kubernetes"]) is not { } place)
             return null;
         return new ServerRecord(

@@ -5,7 +5,6 @@ using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Changes.DataCheckInputs;
 
 namespace RedisInfra.Provider.Changes;
 
@@ -14,14 +13,21 @@ namespace RedisInfra.Provider.Changes;
 /// data or wouldn't start (ADR 0024). The engine calls its check in a preview, and again in the update.
 /// </summary>
 internal sealed class DataCheckResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.DataCheck, DataCheckInputs>
+    : Resource<Components.DataCheck, Inputs<DataCheckSpec>>
 {
+    /// <summary>The input that the check sets.</summary>
+    private const string ChangeName = "change";
+
     protected override async Task<PropertyBag> CheckAsync(
-        CheckRequest request, DataCheckInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
+        CheckRequest request, Inputs<DataCheckSpec>? inputs, List<CheckFailure> failures,
+        CancellationToken cancellationToken)
     {
-        var bag = request.NewInputs.Remove(ForcedUpdate.Name).SetItem(ChangeName, ChangeOf(request, inputs));
-        var (urn, old) = (request.Urn, Read(request.OldInputs));
-        if (Read(bag) is not { } declared)
+        if (failures.Count > 0)
+            return request.NewInputs;
+        var bag = request.NewInputs.Remove(ForcedUpdate.Name).SetItem(ChangeName, ChangeOf(request));
+        var urn = request.Urn;
+        var old = DeclaredChange.From(request.OldInputs);
+        if (DeclaredChange.From(bag) is not { } declared)
         {
             if (old is not null)
                 await log.UncheckedAsync(urn, new Unchecked("the data", "some arguments aren't known yet"));
@@ -48,16 +54,18 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
     /// <summary>Only the update needs the consent. An unknown value would hide the order of restarts.</summary>
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
-        PropertyBag bag, DataCheckInputs? inputs) =>
-        [("allowsLoss", new(inputs?.Consent?.AllowsEmptyRestart ?? false))];
+        PropertyBag bag, Inputs<DataCheckSpec>? inputs) =>
+        [("allowsLoss", new(DeclaredChange.From(bag)?.Consent?.AllowsEmptyRestart ?? false))];
 
     /// <summary>Looks again, because a check goes on without an answer, and may not start a test pod.</summary>
-    protected override async Task RunAsync(Change<DataCheckInputs> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<Inputs<DataCheckSpec>> change, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         Action<string> report = text => log.Progress(change.Urn, $"test pod: {text}");
-        await using var review = await RestartReview.OpenAsync(environment, change.Inputs, either.Token);
-        var restart = await review.LookAsync(change.Old, either.Token);
+        var declared = DeclaredChange.From(change.Inputs.Bag)!;
+        var old = change.Old is null ? null : DeclaredChange.From(change.Old.Bag);
+        await using var review = await RestartReview.OpenAsync(environment, declared, either.Token);
+        var restart = await review.LookAsync(old, either.Token);
         Refuse(restart.Risks);
         if (restart.NeedsTestPod)
         {
@@ -72,11 +80,11 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         // The test pod and the rewrites can take minutes. For a single server this is the last look, because Kubernetes
         // itself deletes its pod.
         if (restart.Pods.Count > 0)
-            Refuse((await review.LookAtDataAsync(change.Old, either.Token)).Risks);
+            Refuse((await review.LookAtDataAsync(old, either.Token)).Risks);
 
         void Refuse(IEnumerable<Risk> risks)
         {
-            var refusals = risks.Select(change.Inputs.Consent!.Refusal).OfType<Diagnostic>()
+            var refusals = risks.Select(declared.Consent!.Refusal).OfType<Diagnostic>()
                 .Select(refusal => refusal with { Fix = $"No pod was restarted. {refusal.Fix}" }).ToList();
             if (refusals.Count > 0)
                 throw new DiagnosticException(refusals);
@@ -84,9 +92,10 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     }
 
     /// <summary>Its workloads are deleted before it, so no agent needs the assignment any more.</summary>
-    protected override async Task RemoveAsync(Urn urn, DataCheckInputs inputs, CancellationToken cancellationToken)
+    protected override async Task RemoveAsync(
+        Urn urn, Inputs<DataCheckSpec> inputs, CancellationToken cancellationToken)
     {
-        if (FolderReview.SecretOf(inputs) is not { } secret)
+        if (FolderReview.SecretOf(DeclaredChange.From(inputs.Bag)!) is not { } secret)
             return;
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         await objects.DeleteAsync(secret, cancellationToken);
@@ -165,9 +174,12 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
     /// <summary>The id stays while the workloads do, so an interrupted change continues with the same consent.
     /// </summary>
-    private static PropertyValue ChangeOf(CheckRequest request, DataCheckInputs? inputs) =>
-        inputs?.Digests is not { } digests ? PropertyValue.Computed
-        : request.OldInputs.Find(ChangeName) is { } last
-            && PropertyValues.Same(request.OldInputs.Find("workloads"), request.NewInputs.Find("workloads")) ? last
-        : new(Consent.Next(request.OldInputs.Text(ChangeName) ?? request.Urn, digests.Values.Order()));
+    private static PropertyValue ChangeOf(CheckRequest request)
+    {
+        if (DeclaredChange.From(request.NewInputs)?.Digests is not { } digests)
+            return PropertyValue.Computed;
+        var last = request.OldInputs.Text(ChangeName);
+        var isSame = PropertyValues.Same(request.OldInputs.Find("workloads"), request.NewInputs.Find("workloads"));
+        return new(last is not null && isSame ? last : Consent.Next(last ?? request.Urn, digests.Values.Order()));
+    }
 }

@@ -66,18 +66,6 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     public JsonObject? VolumeNamed(string name) =>
         Items(Spec["volumes"]).FirstOrDefault(volume => NameOf(volume) == name);
 
-    /// <summary>The PVCs with the data of a member, each with the name under which the pod mounts it.</summary>
-    public IEnumerable<(string Volume, string Claim)> ClaimsOf(string member)
-    {
-        foreach (var name in Mounts([ServerOf(Spec)]).Select(NameOf).Where(name => name is "data" or "log"))
-        {
-            if (VolumeNamed(name) is not { } volume)
-                yield return (name, $"{name}-{member}");
-            else if ((string?)volume["persistentVolumeClaim"]?["claimName"] is { } claim)
-                yield return (name, claim);
-        }
-    }
-
     /// <summary>The pod as its workload would create it, for a dry run.</summary>
     public JsonObject AsPod(string @namespace, string name) => Pod(
         @namespace, name, Items(Spec["volumes"]),

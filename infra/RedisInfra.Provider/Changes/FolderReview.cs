@@ -19,16 +19,16 @@ namespace RedisInfra.Provider.Changes;
 /// assignment that the agents mount (ADR 0031).
 /// </summary>
 internal sealed class FolderReview(
-    ProviderEnvironment environment, DataCheckInputs inputs, IKubernetesObjects objects, IKubernetesPods pods)
+    ProviderEnvironment environment, DeclaredChange inputs, IKubernetesObjects objects, IKubernetesPods pods)
 {
     private string Namespace => inputs.Kubernetes.Namespace;
 
     /// <summary>Whether allowDataLoss has a word that could apply to a folder.</summary>
-    public bool HasConsent => Consent.MayApplyToFolders(inputs.AllowDataLoss);
+    public bool HasConsent => Consent.MayApplyToFolders(inputs.Spec.AllowDataLoss);
 
     /// <summary>The Secret with the assignment; null if no folder outlives its pod.</summary>
-    public static ObjectText? SecretOf(DataCheckInputs inputs) =>
-        (string?)inputs.Pod.VolumeNamed(PodLayout.Assignment)?["secret"]?["secretName"] is { } name
+    public static ObjectText? SecretOf(DeclaredChange inputs) =>
+        inputs.Spec.FoldersSecret is { } name
             ? new("v1", "Secret", inputs.Kubernetes.Namespace, name, "")
             : null;
 
@@ -40,7 +40,7 @@ internal sealed class FolderReview(
     public async Task<FolderObservation> ObserveAsync(CancellationToken cancellationToken)
     {
         var current = await ReadAssignmentAsync(cancellationToken);
-        var existing = (await objects.ListAsync("v1", "Pod", inputs.Pods, cancellationToken))
+        var existing = (await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, cancellationToken))
             .Where(pod => pod["metadata"]?["deletionTimestamp"] is null && MemberOf(pod) is not null).ToList();
         // A ready pod has accepted its folders. It only has to say which installation that is if the Secret is gone.
         var asked = existing.Where(pod => current is null || !PodDiagnosis.IsReady(pod));
@@ -48,11 +48,11 @@ internal sealed class FolderReview(
         var answers = replies.Where(reply => reply.Folders is not null).Select(reply => (reply.Pod, reply.Folders!))
             .ToList();
 
-        var unseen = inputs.Members.Except(answers.Select(answer => MemberOf(answer.Pod)!));
+        var unseen = inputs.Spec.Members.Except(answers.Select(answer => MemberOf(answer.Pod)!));
         if (current is not null)
         {
             // The agents of members that exist guard their own folders, so a dead node holds up no update here.
-            var workloads = await objects.ListAsync("apps/v1", inputs.Kind, inputs.Pods, cancellationToken);
+            var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
             unseen = unseen.Except(existing.Select(pod => MemberOf(pod)!)).Except(workloads.SelectMany(MembersOf));
         }
 
@@ -81,11 +81,11 @@ internal sealed class FolderReview(
         var owner = new FolderOwner(cluster ?? "", Namespace, inputs.Kubernetes.Deployment ?? "");
         var survey = new FolderSurvey(owner, folders, NewInstallation())
         {
-            Members = inputs.Members,
+            Members = inputs.Spec.Members,
             Current = observation.Current,
             FormerClusters = [.. ClusterFate.Predecessors(owner.Cluster)],
         };
-        return FolderPlanner.Plan(inputs.Subject, survey, inputs.Servers, inputs.AllowDataLoss);
+        return FolderPlanner.Plan(inputs.Subject, survey, inputs.Servers, inputs.Spec.AllowDataLoss);
     }
 
     /// <summary>Writes the assignment, and has the kubelet pass it to the agents that wait for it.</summary>
@@ -125,25 +125,26 @@ internal sealed class FolderReview(
     }
 
     /// <summary>Null for a pod that isn't declared. The pod of a Deployment has a random name.</summary>
-    private string? MemberOf(JsonObject pod) => inputs.Kind == "Deployment"
-        ? inputs.Members.FirstOrDefault()
-        : inputs.Members.FirstOrDefault(member => member == pod.Name());
+    private string? MemberOf(JsonObject pod) => inputs.Spec.Kind == "Deployment"
+        ? inputs.Spec.Members.FirstOrDefault()
+        : inputs.Spec.Members.FirstOrDefault(member => member == pod.Name());
 
     private IEnumerable<string> MembersOf(JsonObject workload) => Enumerable
         .Range(0, (int?)workload["spec"]?["replicas"] ?? 1)
-        .Select(ordinal => inputs.Kind == "Deployment" ? workload.Name() : $"{workload.Name()}-{ordinal}");
+        .Select(ordinal => inputs.Spec.Kind == "Deployment" ? workload.Name() : $"{workload.Name()}-{ordinal}");
 
     /// <summary>The PVCs of a member that have a volume already, by the name under which its pod mounts them.</summary>
     private async Task<IReadOnlyDictionary<string, string>> FindClaimsAsync(
         string member, CancellationToken cancellationToken)
     {
         Dictionary<string, string> claims = [];
-        foreach (var (volume, name) in inputs.Pod.ClaimsOf(member))
+        foreach (var volume in inputs.Spec.Volumes.Where(volume => !volume.IsEphemeral))
         {
+            var name = volume.ClaimOf(member);
             var address = new ObjectText("v1", "PersistentVolumeClaim", Namespace, name, "");
             var claim = await objects.GetAsync(address, cancellationToken);
             if (claim?["spec"]?["volumeName"] is not null && claim["metadata"]?["deletionTimestamp"] is null)
-                claims[volume] = name;
+                claims[volume.Name] = name;
         }
 
         return claims;

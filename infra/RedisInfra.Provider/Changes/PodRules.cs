@@ -4,6 +4,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Storage;
 using static RedisInfra.Provider.Changes.DeclaredPod;

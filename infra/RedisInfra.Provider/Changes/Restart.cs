@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Changes;
 /// <param name="Inputs">What is declared.</param>
 /// <param name="Old">What was declared before; null if that isn't known.</param>
 /// <param name="Pods">The pods that restart.</param>
-internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IReadOnlyList<JsonObject> Pods)
+internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IReadOnlyList<JsonObject> Pods)
 {
     /// <summary>All servers that share the keys.</summary>
     public IReadOnlyList<RunningServer> Servers { get; init; } = [];
@@ -40,20 +40,28 @@ internal sealed record Restart(DataCheckInputs Inputs, DataCheckInputs? Old, IRe
     ];
 
     /// <summary>What only a test pod can tell; null for nothing.</summary>
-    public string? Open => !NeedsTestPod || !Inputs.Pod.IsRedis ? null
-        : HasNewImage && Inputs.Servers.Version is null ? "whether the new image can read the data, because its name "
-            + "doesn't tell its version"
-        : Old?.Modules.Except(Inputs.Modules).Any() is true ? "whether the data needs a module that is removed" : null;
+    public string? Open
+    {
+        get
+        {
+            if (!NeedsTestPod || !Inputs.Pod.IsRedis)
+                return null;
+            if (HasNewImage && Inputs.Servers.Version is null)
+                return "whether the new image can read the data, because its name doesn't tell its version";
+            var removesModule = Old is not null && Old.Spec.Modules.Except(Inputs.Spec.Modules).Any();
+            return removesModule ? "whether the data needs a module that is removed" : null;
+        }
+    }
 
     private bool HasNewImage => !Pods.Any(
-        pod => PodDiagnosis.IsReady(pod) && DeclaredPod.ImageOf(pod["spec"]) == DeclaredPod.ImageOf(Inputs.Pod.Spec));
+        pod => PodDiagnosis.IsReady(pod) && DeclaredPod.ImageOf(pod["spec"]) == Inputs.Spec.Image);
 
     private bool HasNewAgent => !Pods.Any(
         pod => PodDiagnosis.IsReady(pod) && Agent(pod["spec"]) == Agent(Inputs.Pod.Spec));
 
     private bool HasOtherPull => Old is not null && Pull(Old.Pod) != Pull(Inputs.Pod);
 
-    private bool HasOtherModules => Old is not null && !Old.Modules.SequenceEqual(Inputs.Modules);
+    private bool HasOtherModules => Old is not null && !Old.Spec.Modules.SequenceEqual(Inputs.Spec.Modules);
 
     private bool HasOtherFiles(JsonObject pod) => (string?)pod["metadata"]?["annotations"]?[TemplateAnnotation.FilesKey]
         != (string?)Inputs.Pod.Annotations[TemplateAnnotation.FilesKey];

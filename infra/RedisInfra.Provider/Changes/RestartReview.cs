@@ -16,7 +16,7 @@ namespace RedisInfra.Provider.Changes;
 /// cluster too, so it is also right after an interrupted update or a lost state.
 /// </summary>
 internal sealed class RestartReview(
-    ProviderEnvironment environment, DataCheckInputs inputs, IKubernetesObjects objects, IKubernetesPods pods)
+    ProviderEnvironment environment, DeclaredChange inputs, IKubernetesObjects objects, IKubernetesPods pods)
     : IAsyncDisposable
 {
     private string Namespace => inputs.Kubernetes.Namespace;
@@ -26,7 +26,7 @@ internal sealed class RestartReview(
         FolderReview.SecretOf(inputs) is null ? null : new FolderReview(environment, inputs, objects, pods);
 
     public static async Task<RestartReview> OpenAsync(
-        ProviderEnvironment environment, DataCheckInputs inputs, CancellationToken cancellationToken) => new(
+        ProviderEnvironment environment, DeclaredChange inputs, CancellationToken cancellationToken) => new(
         environment, inputs, await environment.OpenObjects(inputs.Kubernetes, cancellationToken),
         await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
 
@@ -37,7 +37,7 @@ internal sealed class RestartReview(
     }
 
     /// <summary>Finds what restarts, and what speaks against it. It creates nothing.</summary>
-    public async Task<Restart> LookAsync(DataCheckInputs? old, CancellationToken cancellationToken)
+    public async Task<Restart> LookAsync(DeclaredChange? old, CancellationToken cancellationToken)
     {
         var restart = await LookAtDataAsync(old, cancellationToken);
         var restarting = restart.Pods;
@@ -49,7 +49,7 @@ internal sealed class RestartReview(
         [
             .. restart.Risks, await DryRunAsync(gaps, cancellationToken),
             // A cluster that chooses the user chooses the same one again.
-            inputs.IsOnNfs && (inputs.Pod.User ?? old?.Pod.User) is not null
+            inputs.Spec.IsOnNfs && (inputs.Pod.User ?? old?.Pod.User) is not null
                 ? PodRules.OtherUser(inputs.Subject, inputs.Pod, restarting) : null,
             await WithAllAsync(
                 "ResourceQuota", quotas => PodRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas)),
@@ -73,10 +73,10 @@ internal sealed class RestartReview(
     }
 
     /// <summary>The part of <see cref="LookAsync"/> that is about the servers' data and volumes.</summary>
-    public async Task<Restart> LookAtDataAsync(DataCheckInputs? old, CancellationToken cancellationToken)
+    public async Task<Restart> LookAtDataAsync(DeclaredChange? old, CancellationToken cancellationToken)
     {
-        var all = await objects.ListAsync("v1", "Pod", inputs.Pods, cancellationToken);
-        var workloads = await objects.ListAsync("apps/v1", inputs.Kind, inputs.Pods, cancellationToken);
+        var all = await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, cancellationToken);
+        var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
         var restarting = all.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
         if (restarting.Count == 0)
             return new(inputs, old, []);

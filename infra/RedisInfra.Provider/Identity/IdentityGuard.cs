@@ -53,8 +53,7 @@ internal sealed class IdentityGuard(
         {
             var isCorrected = isPreflight && settings.Target != old.Target && await FailedCreation.IsProvedAsync(
                 environment, readFacts, old with { Identity = recorded },
-                PreflightInputs.Read(new InputReader(ObjectSchema.Of<Components.Preflight>(), request.OldOutputs, [])),
-                cancellationToken);
+                DeploymentNeeds.From(request.OldOutputs), cancellationToken);
             if (!isCorrected && !ClusterFate.IsGone(recorded))
                 found.Require(expected);
             pins.Clear(settings);

@@ -3,6 +3,8 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Monitoring;
+using RedisInfra.Model.Resources;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Monitoring;
@@ -13,42 +15,43 @@ namespace RedisInfra.Provider.Monitoring;
 /// change.
 /// </summary>
 internal sealed class MonitoringObjectsResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.MonitoringObjects, MonitoringInputs>
+    : Resource<Components.MonitoringObjects, Inputs<MonitoringObjectsSpec>>
 {
     private static readonly TimeSpan s_askTimeout = TimeSpan.FromSeconds(15);
 
     protected override async Task<PropertyBag> CheckAsync(
-        CheckRequest request, MonitoringInputs? inputs, List<CheckFailure> failures,
+        CheckRequest request, Inputs<MonitoringObjectsSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
-        var bag = request.NewInputs.Remove(MonitoringInputs.ServedName);
+        var bag = request.NewInputs.Remove(MonitoringManifests.ServedName);
         if (inputs is null)
             return bag;
         if (await AskAsync(request.Urn, inputs, !request.OldInputs.IsEmpty, cancellationToken) is not { } served)
         {
-            return request.OldInputs.Find(MonitoringInputs.ServedName) is { } before
-                ? bag.SetItem(MonitoringInputs.ServedName, before) : bag;
+            return request.OldInputs.Find(MonitoringManifests.ServedName) is { } before
+                ? bag.SetItem(MonitoringManifests.ServedName, before) : bag;
         }
 
         if (Missing(inputs, served) is { } missing)
         {
-            if (inputs.IsRequired)
+            if (inputs.Spec.IsRequired)
                 failures.Add(new CheckFailure("", missing.ToString()));
             else
                 await log.WarnAsync(request.Urn, missing.ToString());
         }
 
-        return bag.SetItem(MonitoringInputs.ServedName, PropertyValues.Texts(served));
+        return bag.SetItem(MonitoringManifests.ServedName, PropertyValues.Texts(served));
     }
 
     /// <summary>
     /// The outputs have the kinds that were served when the objects were created, the inputs only those that the check
     /// found.
     /// </summary>
-    protected override async Task RunAsync(Change<MonitoringInputs> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(
+        Change<Inputs<MonitoringObjectsSpec>> change, CancellationToken cancellationToken)
     {
         var made = await MakeAsync(change.Urn, change.Inputs, MadeIn(change.OldOutputs), cancellationToken);
-        change.Outputs[MonitoringInputs.ServedName] = PropertyValues.Texts(made);
+        change.Outputs[MonitoringManifests.ServedName] = PropertyValues.Texts(made);
     }
 
     /// <summary>Leaves missing objects out of the inputs, so that the next update creates them again.</summary>
@@ -74,12 +77,14 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             return unchanged;
         if (gone.Count == inputs.Objects.Length)
             return new ReadResponse { Id = "" };
-        var left = PropertyValues.Texts(inputs.Objects.Except(gone).Select(value => value.Text));
+        var existing = inputs.Spec.Objects.RemoveAll(manifest => gone.Any(ObjectText.FromManifest(manifest).IsSame));
+        var left = InputValues.Write(inputs.Spec with { Objects = existing })
+            .WithSecret(request.Outputs[SpecJson.InputName].IsSecret);
         return new ReadResponse
         {
             Id = request.Id,
-            Inputs = request.Inputs.SetItem("objects", left),
-            Outputs = new Dictionary<string, PropertyValue>(request.Outputs) { ["objects"] = left },
+            Inputs = request.Inputs.SetItem(SpecJson.InputName, left),
+            Outputs = new Dictionary<string, PropertyValue>(request.Outputs) { [SpecJson.InputName] = left },
         };
     }
 
@@ -94,7 +99,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private Task<ImmutableArray<string>?> AskAsync(
-        Urn urn, MonitoringInputs inputs, bool exists, CancellationToken cancellationToken) =>
+        Urn urn, Inputs<MonitoringObjectsSpec> inputs, bool exists, CancellationToken cancellationToken) =>
         environment.AskAsync<ImmutableArray<string>?>(
             s_askTimeout,
             async token =>
@@ -108,7 +113,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             cancellationToken);
 
     private static async Task<ImmutableArray<string>> ServedAsync(
-        IKubernetesObjects objects, MonitoringInputs inputs, CancellationToken cancellationToken)
+        IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, CancellationToken cancellationToken)
     {
         var served = ImmutableArray.CreateBuilder<string>();
         foreach (var kind in inputs.Kinds)
@@ -120,13 +125,13 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         return served.ToImmutable();
     }
 
-    private static Diagnostic? Missing(MonitoringInputs inputs, ImmutableArray<string> served)
+    private static Diagnostic? Missing(Inputs<MonitoringObjectsSpec> inputs, ImmutableArray<string> served)
     {
         var missing = inputs.Kinds.Select(kind => kind.ServedAs).Except(served).ToList();
         if (missing.Count == 0)
             return null;
         var text = $"The cluster has no {string.Join(" and no ", missing)}.";
-        if (!inputs.IsRequired)
+        if (!inputs.Spec.IsRequired)
             return KubernetesErrors.NoPrometheusOperator.At(inputs.Where, text);
         return KubernetesErrors.MissingFeature.At(
             inputs.Where, text, cause: "The setting monitoring.required asks for these kinds.",
@@ -134,11 +139,12 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private async Task<ImmutableArray<string>> MakeAsync(
-        Urn urn, MonitoringInputs inputs, ImmutableArray<ObjectText> old, CancellationToken cancellationToken)
+        Urn urn, Inputs<MonitoringObjectsSpec> inputs, ImmutableArray<ObjectText> old,
+        CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var served = await ServedAsync(objects, inputs, cancellationToken);
-        if (inputs.IsRequired && Missing(inputs, served) is { } missing)
+        if (inputs.Spec.IsRequired && Missing(inputs, served) is { } missing)
             throw new DiagnosticException(missing);
         var made = inputs.Objects.Where(value => served.Contains(value.ServedAs)).ToList();
         foreach (var value in made)
@@ -158,7 +164,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     /// Refuses to take over an object that something else created. Our own may exist already when a run was killed.
     /// </summary>
     private static async Task RefuseOtherAsync(
-        Urn urn, IKubernetesObjects objects, MonitoringInputs inputs, ObjectText value,
+        Urn urn, IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, ObjectText value,
         CancellationToken cancellationToken)
     {
         if (await objects.GetAsync(value, cancellationToken) is not { } found)
@@ -172,14 +178,15 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private static async Task RemoveAsync(
-        IKubernetesObjects objects, MonitoringInputs inputs, ObjectText value, CancellationToken cancellationToken)
+        IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, ObjectText value,
+        CancellationToken cancellationToken)
     {
         if (!await objects.IsServedAsync(value.ApiVersion, value.Kind, cancellationToken))
             return;
         await ActAsync(inputs, value, "deleted", () => objects.DeleteAsync(value, cancellationToken));
     }
 
-    private static Task ActAsync(MonitoringInputs inputs, ObjectText value, string verb, Func<Task> act) =>
+    private static Task ActAsync(Inputs<MonitoringObjectsSpec> inputs, ObjectText value, string verb, Func<Task> act) =>
         act.ExplainedAsync(why => KubernetesErrors.RequestFailed.At(
             inputs.Where, $"{value.Words} couldn't be {verb}: {why}."));
 

@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;
@@ -11,13 +12,13 @@ internal static class FailedCreation
     /// isn't proof enough: somebody may have deleted it. False if the cluster doesn't say.
     /// </summary>
     public static Task<bool> IsProvedAsync(
-        ProviderEnvironment environment, ReadFacts readFacts, KubernetesSettings settings, PreflightInputs recorded,
+        ProviderEnvironment environment, ReadFacts readFacts, KubernetesSettings settings, PreflightSpec recorded,
         CancellationToken cancellationToken) =>
         environment.AskAsync(
             Timeouts.Read,
             async token =>
             {
-                var facts = await readFacts(settings, new PreflightInputs { Service = recorded.Service }, token);
+                var facts = await readFacts(settings, new PreflightSpec { Service = recorded.Service }, token);
                 if (facts.Stands is not false || recorded.OwnPods is null)
                     return facts.Stands is false;
                 await using var objects = await environment.OpenObjects(settings, token);

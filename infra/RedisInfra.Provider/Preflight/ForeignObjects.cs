@@ -18,7 +18,7 @@ internal static class ForeignObjects
     /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="KubeException">Pods or Services can't be listed.</exception>
     public static async Task<IReadOnlyList<Diagnostic>> FindAsync(
-        ProviderEnvironment environment, PreflightInputs? old, PreflightInputs declared,
+        ProviderEnvironment environment, DeploymentNeeds? old, DeploymentNeeds declared,
         CancellationToken cancellationToken)
     {
         if (declared is not { Kubernetes: { Namespace.Length: > 0 } settings, Selectors.IsEmpty: false })
@@ -27,7 +27,7 @@ internal static class ForeignObjects
         await using var objects = await environment.OpenObjects(settings, cancellationToken);
         var found = new List<JsonObject>();
         // While the labels stay the same, only pods that have appeared since can do new harm.
-        if (old is null || !declared.HasSameLabelsAs(old))
+        if (old?.Kubernetes?.Namespace != settings.Namespace || !declared.HasSameLabelsAs(old!))
         {
             foreach (var kind in s_workloadKinds)
                 found.AddRange(await ListWorkloadsAsync(objects, kind, cancellationToken));
@@ -35,7 +35,7 @@ internal static class ForeignObjects
         }
 
         found.AddRange(await objects.ListAsync("v1", "Pod", declared.Pods, cancellationToken));
-        var conflicts = new LabelConflicts([.. declared.Selectors.Select(ParseSelector)], declared.PodLabels);
+        var conflicts = new LabelConflicts([.. declared.Selectors], declared.PodLabels);
         return [.. conflicts.Find(declared.Subject, found)];
     }
 
@@ -52,7 +52,4 @@ internal static class ForeignObjects
             return [];
         }
     }
-
-    private static Dictionary<string, string> ParseSelector(string selector) =>
-        selector.Split(',').Select(label => label.Split('=')).ToDictionary(parts => parts[0], parts => parts[1]);
 }

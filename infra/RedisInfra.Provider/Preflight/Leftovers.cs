@@ -21,7 +21,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
         [("cert-manager.io/v1", Certificate), ("v1", "Pod"), ("v1", "Service"), ("v1", "ConfigMap"), ("v1", "Secret")];
 
     /// <summary>What can't be deleted is a warning, so that a missing right doesn't keep a stack for ever.</summary>
-    public async Task DeleteAsync(Urn urn, PreflightInputs inputs, CancellationToken cancellationToken)
+    public async Task DeleteAsync(Urn urn, DeploymentNeeds inputs, CancellationToken cancellationToken)
     {
         if (inputs.Kubernetes is not { Deployment: { } name } settings)
             return;
@@ -69,7 +69,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
     /// or replaced, or another state has deployed the same name.
     /// </summary>
     private static async Task<string?> UserAsync(
-        IKubernetesObjects objects, PreflightInputs inputs, CancellationToken cancellationToken)
+        IKubernetesObjects objects, DeploymentNeeds inputs, CancellationToken cancellationToken)
     {
         var mark = inputs.Kubernetes!.Own("ConfigMap", "mark");
         if (await objects.GetAsync(mark, cancellationToken) is not null)

@@ -27,7 +27,7 @@ internal static class LostState
 
     /// <summary>The reason to refuse the deployment; null if it doesn't exist, or may be taken over.</summary>
     public static async Task<Diagnostic?> FindAsync(
-        ProviderEnvironment environment, PreflightInputs needs, CancellationToken cancellationToken)
+        ProviderEnvironment environment, DeploymentNeeds needs, CancellationToken cancellationToken)
     {
         try
         {
@@ -44,7 +44,7 @@ internal static class LostState
     }
 
     private static async Task<Diagnostic?> FindAsync(
-        IKubernetesObjects objects, PreflightInputs needs, CancellationToken cancellationToken)
+        IKubernetesObjects objects, DeploymentNeeds needs, CancellationToken cancellationToken)
     {
         var settings = needs.Kubernetes!;
         var (copies, mark) = (settings.Own("Secret", GeneratedValues.Role), settings.Own("ConfigMap", "mark"));
@@ -95,7 +95,7 @@ internal static class LostState
             remedy: "Nothing was changed. Declare what is deployed, adopt it, and change it in a later up.");
     }
 
-    private static IEnumerable<string> OtherArguments(PreflightInputs needs, JsonObject? mark) =>
+    private static IEnumerable<string> OtherArguments(DeploymentNeeds needs, JsonObject? mark) =>
         from deployed in ImmutableAnnotation.Parse((string?)mark?["metadata"]?["annotations"]?[ImmutableAnnotation.Key])
         let declared = needs.Immutable.GetValueOrDefault(deployed.Key, deployed.Value)
         where declared != deployed.Value
@@ -107,13 +107,13 @@ internal static class LostState
     /// if the first update never came as far as the Service.
     /// </summary>
     private static IEnumerable<string> OtherSizes(
-        PreflightInputs needs, IEnumerable<JsonObject> sets, bool isComplete)
+        DeploymentNeeds needs, IEnumerable<JsonObject> sets, bool isComplete)
     {
-        var deployed = sets.ToDictionary(set => set.Name(), set => $"{set["spec"]?["replicas"]}");
+        var deployed = sets.ToDictionary(set => set.Name(), set => (int?)set["spec"]?["replicas"]);
         return
             from name in deployed.Keys.Union(isComplete ? needs.Sizes.Keys : [])
             let has = deployed.GetValueOrDefault(name)
-            let declared = needs.Sizes.GetValueOrDefault(name)
+            let declared = needs.Sizes.TryGetValue(name, out var size) ? size : (int?)null
             where has != declared
             orderby name
             select $"StatefulSet {name} {(has is null ? "doesn't exist" : $"has the size {has}")} and "

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Provider.Preflight;
 

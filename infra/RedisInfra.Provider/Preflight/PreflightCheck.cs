@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;
@@ -17,12 +18,13 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
     {
         if (inputs.Find("kubernetes") is not { } access)
             return [];
-        var needs = Read(inputs);
-        var (subject, settings) = (needs.Subject, needs.Kubernetes);
-        var changed = await ChangedAsync(subject, old, needs, cancellationToken);
+        var allNeeds = DeploymentNeeds.From(inputs);
+        var recorded = old.IsEmpty ? null : DeploymentNeeds.From(old);
+        var subject = allNeeds.Subject;
+        var settings = allNeeds.Kubernetes;
+        var changed = await ChangedAsync(subject, old, allNeeds, cancellationToken);
         var isKnown = !old.IsEmpty && PropertyValues.SameNamespace(old, inputs);
-        if (isKnown)
-            needs = needs.Since(Read(old));
+        var needs = isKnown ? allNeeds.Since(recorded!) : allNeeds;
         var facts = new PreflightFacts();
         if (PropertyValues.HasUnknown(access) || settings is null or { Namespace: "" })
             await SkippedAsync(urn, subject, "the cluster", "its kubeconfig, context or namespace isn't known yet");
@@ -34,7 +36,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         // A cluster that can't be asked was reported above, or will be with the pods that aren't ready.
         var conflicts = await environment.AskAsync(
             Timeouts.Preview,
-            token => ForeignObjects.FindAsync(environment, old.IsEmpty ? null : Read(old), Read(inputs), token),
+            token => ForeignObjects.FindAsync(environment, recorded, allNeeds, token),
             _ => Task.CompletedTask, cancellationToken);
         all.AddRange(conflicts ?? []);
         if (KubernetesSettings.In(inputs) is not { } declared
@@ -45,7 +47,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
 
         // A cluster that can't be asked was reported above. The update insists on an answer.
         if (await environment.AskAsync(
-            Timeouts.Preview, token => LostState.FindAsync(environment, Read(inputs), token),
+            Timeouts.Preview, token => LostState.FindAsync(environment, allNeeds, token),
             _ => Task.CompletedTask, cancellationToken) is { } lost)
         {
             all.Add(lost);
@@ -66,9 +68,9 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
     /// data, so its arguments may still be corrected.
     /// </summary>
     private async Task<IReadOnlyList<Diagnostic>> ChangedAsync(
-        string subject, PropertyBag old, PreflightInputs needs, CancellationToken cancellationToken)
+        string subject, PropertyBag old, PreflightSpec needs, CancellationToken cancellationToken)
     {
-        var stood = Read(old);
+        var stood = DeploymentNeeds.From(old);
         var changed = PreflightRules.Changed(subject, stood, needs).ToList();
         if (changed.Count == 0 || stood.Kubernetes is not { } settings)
             return changed;
@@ -77,7 +79,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
     }
 
     private async Task<PreflightFacts> AskAsync(
-        Urn urn, string subject, KubernetesSettings settings, PreflightInputs needs, bool isKnown,
+        Urn urn, string subject, KubernetesSettings settings, PreflightSpec needs, bool isKnown,
         CancellationToken cancellationToken) =>
         await environment.AskAsync(
             Timeouts.Preview,
@@ -101,7 +103,4 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         var text = $"RedisInfra couldn't check {what} in advance: {why.TrimEnd('.')}.";
         return log.InfoAsync(urn, KubernetesErrors.NotCheckedYet.At(subject, text).ToString());
     }
-
-    private static PreflightInputs Read(PropertyBag bag) =>
-        PreflightInputs.Read(new InputReader(ObjectSchema.Of<Components.Preflight>(), bag, []));
 }

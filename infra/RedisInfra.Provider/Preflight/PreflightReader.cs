@@ -1,13 +1,14 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;
 
 /// <summary>Asks the cluster what a preflight needs to know.</summary>
 internal delegate Task<PreflightFacts> ReadFacts(
-    KubernetesSettings settings, PreflightInputs needs, CancellationToken cancellationToken);
+    KubernetesSettings settings, PreflightSpec needs, CancellationToken cancellationToken);
 
 /// <summary>Asks the cluster for everything that a preflight needs to know. Changes nothing.</summary>
 internal sealed class PreflightReader(KubeClient client, string @namespace)
@@ -15,13 +16,13 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
     /// <summary>Opens the Kubernetes API and asks.</summary>
     /// <exception cref="Model.Diagnostics.DiagnosticException">It can't be opened.</exception>
     public static async Task<PreflightFacts> ReadAsync(
-        KubernetesSettings settings, PreflightInputs needs, CancellationToken cancellationToken)
+        KubernetesSettings settings, PreflightSpec needs, CancellationToken cancellationToken)
     {
         await using var client = await KubeClient.ShareAsync(settings.Target, cancellationToken);
         return await new PreflightReader(client, settings.Namespace).ReadAsync(needs, cancellationToken);
     }
 
-    public async Task<PreflightFacts> ReadAsync(PreflightInputs needs, CancellationToken cancellationToken)
+    public async Task<PreflightFacts> ReadAsync(PreflightSpec needs, CancellationToken cancellationToken)
     {
         var asksClass = needs.Claims.Any(claim => claim.StorageClass is not "");
         var phase = AskAsync(true, () => PhaseAsync(cancellationToken));

@@ -3,6 +3,7 @@ using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;
@@ -14,8 +15,11 @@ namespace RedisInfra.Provider.Preflight;
 /// update: see <see cref="UnreadyPods"/>. It is deleted last, together with all <see cref="Leftovers"/>.
 /// </summary>
 internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
-    : Resource<Components.Preflight, PreflightInputs>
+    : Resource<Components.Preflight, Inputs<PreflightSpec>>
 {
+    /// <summary>The input in which the check lists the pods that weren't ready before the update.</summary>
+    private const string UnreadyName = "unready";
+
     private readonly UnreadyPods _unready = new(environment, log);
     private readonly PreflightCheck _check = new(environment, log, readFacts);
 
@@ -29,10 +33,11 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             ? throw new DiagnosticException([.. findings]) : await base.CreateAsync(request, cancellationToken);
 
     protected override async Task<PropertyBag> CheckAsync(
-        CheckRequest request, PreflightInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
+        CheckRequest request, Inputs<PreflightSpec>? inputs, List<CheckFailure> failures,
+        CancellationToken cancellationToken)
     {
-        var bag = request.NewInputs.Remove(PreflightInputs.UnreadyName).Remove(ForcedUpdate.Name);
-        if (request.OldInputs.IsEmpty)
+        var bag = request.NewInputs.Remove(UnreadyName).Remove(ForcedUpdate.Name);
+        if (request.OldInputs.IsEmpty || failures.Count > 0)
             return bag;
         // Findings name the component's argument, which users know, and no property of this resource: the engine prints
         // values of nested properties as nil.
@@ -40,13 +45,13 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         failures.AddRange(findings.Select(finding => new CheckFailure("", finding.ToString())));
         if (failures.Count > 0)
             return bag;
-        if (inputs is not { Kubernetes: { Namespace.Length: > 0 } settings, OwnPods: { } selector })
+        if (DeploymentNeeds.From(bag) is not { Kubernetes: { Namespace.Length: > 0 } settings, OwnPods: { } selector })
             return bag;
 
         var unready = await _unready.FindAsync(request.Urn, settings, selector, cancellationToken);
         if (unready.Count == 0)
             return bag;
-        bag = bag.SetItem(PreflightInputs.UnreadyName, PropertyValues.Texts(unready));
+        bag = bag.SetItem(UnreadyName, PropertyValues.Texts(unready));
         return ForcedUpdate.Request(bag, request.OldInputs);
     }
 
@@ -56,33 +61,34 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     public override DiffResponse Diff(DiffRequest request)
     {
         var changed = PropertyValues.Changes(BaselineOf(request), request.NewInputs);
-        changed.Remove(PreflightInputs.UnreadyName);
+        changed.Remove(UnreadyName);
         return new DiffResponse { Changes = changed.Count > 0, Diffs = changed };
     }
 
-    protected override async Task RunAsync(Change<PreflightInputs> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<Inputs<PreflightSpec>> change, CancellationToken cancellationToken)
     {
-        var needs = change.Inputs;
+        var needs = DeploymentNeeds.From(change.Inputs.Bag);
+        var old = change.Old is null ? null : DeploymentNeeds.From(change.Old.Bag);
         if (needs.Kubernetes is not { } settings)
             return;
         if (needs.CreatesNamespace)
             await MakeNamespaceAsync(needs.Subject, settings, cancellationToken);
-        if (LostState.IsPossible(change.Old?.Kubernetes, settings)
+        if (LostState.IsPossible(old?.Kubernetes, settings)
             && await LostState.FindAsync(environment, needs, cancellationToken) is { } lost)
         {
             throw new DiagnosticException(lost);
         }
 
         // The check goes on if the cluster doesn't answer, so the update asks again.
-        if (await ForeignObjects.FindAsync(environment, change.Old, needs, cancellationToken) is [_, ..] conflicts)
+        if (await ForeignObjects.FindAsync(environment, old, needs, cancellationToken) is [_, ..] conflicts)
             throw new DiagnosticException([.. conflicts]);
 
-        if (needs is { OwnPods: { } selector, Unready.Length: > 0 })
-            _ = _unready.WatchAsync(change.Urn, settings, selector, needs.Unready);
+        if (needs.OwnPods is { } selector && change.Inputs.Find<string[]>(UnreadyName) is [_, ..] unready)
+            _ = _unready.WatchAsync(change.Urn, settings, selector, [.. unready]);
     }
 
-    protected override Task RemoveAsync(Urn urn, PreflightInputs inputs, CancellationToken cancellationToken) =>
-        new Leftovers(environment, log).DeleteAsync(urn, inputs, cancellationToken);
+    protected override Task RemoveAsync(Urn urn, Inputs<PreflightSpec> inputs, CancellationToken cancellationToken) =>
+        new Leftovers(environment, log).DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
 
     private async Task MakeNamespaceAsync(
         string subject, KubernetesSettings settings, CancellationToken cancellationToken)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Provider.Preflight;
 
@@ -14,7 +15,7 @@ internal static class PreflightRules
     private const string Active = "Active";
 
     public static ImmutableArray<Diagnostic> Evaluate(
-        string subject, string @namespace, PreflightInputs needs, PreflightFacts facts) =>
+        string subject, string @namespace, PreflightSpec needs, PreflightFacts facts) =>
     [
         .. CheckNamespace(subject, @namespace, needs, facts),
         .. CheckRights(subject, @namespace, facts),
@@ -28,7 +29,7 @@ internal static class PreflightRules
     ];
 
     /// <summary>Findings about changes that would leave data behind.</summary>
-    public static IEnumerable<Diagnostic> Changed(string subject, PreflightInputs old, PreflightInputs needs)
+    public static IEnumerable<Diagnostic> Changed(string subject, PreflightSpec old, PreflightSpec needs)
     {
         foreach (var argument in needs.Immutable.Keys.Order(StringComparer.Ordinal))
         {
@@ -48,7 +49,7 @@ internal static class PreflightRules
     }
 
     /// <summary>Whether the cluster has the storage classes that are needed; null when that isn't known.</summary>
-    public static bool? HasStorageClasses(PreflightInputs needs, PreflightFacts facts)
+    public static bool? HasStorageClasses(PreflightSpec needs, PreflightFacts facts)
     {
         var answers = needs.Claims.Select(claim => HasStorageClass(claim.StorageClass, facts)).ToList();
         if (answers.Contains(false))
@@ -68,7 +69,7 @@ internal static class PreflightRules
     }
 
     private static IEnumerable<Diagnostic> CheckNamespace(
-        string subject, string @namespace, PreflightInputs needs, PreflightFacts facts)
+        string subject, string @namespace, PreflightSpec needs, PreflightFacts facts)
     {
         if (!facts.Namespace.TryGet(out var phase) || phase == Active)
             yield break;
@@ -111,7 +112,7 @@ internal static class PreflightRules
         }
     }
 
-    private static IEnumerable<Diagnostic> CheckImages(string subject, PreflightInputs needs)
+    private static IEnumerable<Diagnostic> CheckImages(string subject, PreflightSpec needs)
     {
         foreach (var image in needs.Images.GroupBy(image => image.Name, image => image.Argument))
         {
@@ -124,7 +125,7 @@ internal static class PreflightRules
     }
 
     private static IEnumerable<Diagnostic> CheckClusterDomain(
-        string subject, PreflightInputs needs, PreflightFacts facts)
+        string subject, PreflightSpec needs, PreflightFacts facts)
     {
         if (needs.ClusterDomain is not { } declared || !facts.ClusterDomain.TryGet(out var real))
             yield break;
@@ -157,7 +158,7 @@ internal static class PreflightRules
     }
 
     private static IEnumerable<Diagnostic> CheckStorageClasses(
-        string subject, PreflightInputs needs, PreflightFacts facts)
+        string subject, PreflightSpec needs, PreflightFacts facts)
     {
         foreach (var claims in needs.Claims.GroupBy(claim => claim.StorageClass, claim => claim.Argument))
         {
@@ -183,7 +184,7 @@ internal static class PreflightRules
     }
 
     private static IEnumerable<Diagnostic> CheckNodePorts(
-        string subject, string @namespace, PreflightInputs needs, PreflightFacts facts)
+        string subject, string @namespace, PreflightSpec needs, PreflightFacts facts)
     {
         if (!facts.NodePorts.TryGet(out var taken))
             yield break;
@@ -201,7 +202,7 @@ internal static class PreflightRules
     }
 
     private static IEnumerable<Diagnostic> CheckCertificates(
-        string subject, PreflightInputs needs, PreflightFacts facts)
+        string subject, PreflightSpec needs, PreflightFacts facts)
     {
         if (!facts.Certificates.TryGet(out var secrets))
             yield break;

@@ -26,14 +26,14 @@ internal sealed class RolloutPods : IAsyncDisposable
 
     /// <summary>Enough for a second election.</summary>
     private static readonly TimeSpan s_handedOverWithin = TimeSpan.FromSeconds(15);
-    private readonly RolloutInputs _inputs;
+    private readonly Inputs<RolloutSpec> _inputs;
     private readonly IKubernetesObjects _objects;
     private readonly IKubernetesPods _pods;
     private readonly ProviderEnvironment _environment;
     private readonly PodDeleter _deleter;
 
     private RolloutPods(
-        ProviderEnvironment environment, RolloutInputs inputs, IKubernetesObjects objects, IKubernetesPods pods)
+        ProviderEnvironment environment, Inputs<RolloutSpec> inputs, IKubernetesObjects objects, IKubernetesPods pods)
     {
         (_inputs, _objects, _pods, _environment) = (inputs, objects, pods, environment);
         _deleter = new PodDeleter(environment, objects, pods) { IsLossAllowed = inputs.AllowsLoss };
@@ -43,7 +43,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     public ConcurrentBag<(string Pod, string Why)> Unasked { get; } = [];
 
     public static async Task<RolloutPods> OpenAsync(
-        ProviderEnvironment environment, RolloutInputs inputs, CancellationToken cancellationToken) => new(
+        ProviderEnvironment environment, Inputs<RolloutSpec> inputs, CancellationToken cancellationToken) => new(
         environment, inputs, await environment.OpenObjects(inputs.Kubernetes, cancellationToken),
         await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
 
@@ -54,14 +54,16 @@ internal sealed class RolloutPods : IAsyncDisposable
         IReadOnlyCollection<string>? changed, CancellationToken cancellationToken)
     {
         var sets = await SetsAsync(cancellationToken);
-        var pods = (await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken)).ToLookup(StuckPods.SetOf);
+        var pods = (await _objects.ListAsync("v1", "Pod", _inputs.Spec.Pods, cancellationToken))
+            .ToLookup(StuckPods.SetOf);
+        var digests = _inputs.Digests;
         var outdated = new List<RolloutPod>();
         foreach (var (place, set) in sets.Index())
         {
             // An update that was interrupted may have applied a template that the state doesn't know.
             var applied = (string?)set["metadata"]?["annotations"]?[TemplateAnnotation.Key];
             var willChange = changed is not null
-                && (changed.Contains(set.Name()) || (applied is not null && !_inputs.Digests.Contains(applied)));
+                && (changed.Contains(set.Name()) || (applied is not null && applied != digests[set.Name()]));
             outdated.AddRange(
                 from pod in pods[set.Name()]
                 where willChange || StuckPods.IsOutdated(pod, set)
@@ -75,7 +77,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task<ImmutableArray<RolloutPod>> WithRolesAsync(
         IReadOnlyCollection<RolloutPod> outdated, CancellationToken cancellationToken)
     {
-        var states = (await _pods.PodsAsync(_inputs.Pods, cancellationToken)).ToDictionary(pod => pod.Name);
+        var states = (await _pods.PodsAsync(_inputs.Spec.Pods, cancellationToken)).ToDictionary(pod => pod.Name);
         return [.. await Concurrently.SelectAsync(outdated, AskAsync)];
 
         async Task<RolloutPod> AskAsync(RolloutPod pod)
@@ -98,7 +100,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     /// <summary>The names of the declared StatefulSets that don't exist.</summary>
     public async Task<IReadOnlyList<string>> MissingSetsAsync(CancellationToken cancellationToken)
     {
-        var found = await _objects.ListAsync("apps/v1", "StatefulSet", _inputs.Pods, cancellationToken);
+        var found = await _objects.ListAsync("apps/v1", "StatefulSet", _inputs.Spec.Pods, cancellationToken);
         return [.. _inputs.Workloads.Except(found.Select(set => set.Name()))];
     }
 
@@ -127,7 +129,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     {
         var wait = new Wait($"a successor of {master.Name}", s_handedOverWithin, s_askAgain, _environment.Time);
         var sets = await SetsAsync(cancellationToken);
-        var ready = (await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken))
+        var ready = (await _objects.ListAsync("v1", "Pod", _inputs.Spec.Pods, cancellationToken))
             .Where(PodDiagnosis.IsReady).ToDictionary(pod => pod.Name());
         if (!sets.Select(PodsOf).All(names => names.All(ready.ContainsKey) || names.Intersect(deleted).Any()))
             return false;
@@ -217,7 +219,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     private async Task<IEnumerable<JsonObject>> AllAsync(CancellationToken cancellationToken)
     {
         var names = (await SetsAsync(cancellationToken)).SelectMany(PodsOf).ToHashSet();
-        var pods = await _objects.ListAsync("v1", "Pod", _inputs.Pods, cancellationToken);
+        var pods = await _objects.ListAsync("v1", "Pod", _inputs.Spec.Pods, cancellationToken);
         return pods.Where(pod => names.Contains(pod.Name()));
     }
 
@@ -242,11 +244,11 @@ internal sealed class RolloutPods : IAsyncDisposable
     private async Task<IReadOnlyList<JsonObject>> SetsAsync(CancellationToken cancellationToken)
     {
         var wait = new Wait(
-            $"Kubernetes to process the StatefulSets of {_inputs.Deployment}", s_observedWithin, s_askAgain,
+            $"Kubernetes to process the StatefulSets of {_inputs.Spec.Deployment}", s_observedWithin, s_askAgain,
             _environment.Time);
         while (true)
         {
-            var found = await _objects.ListAsync("apps/v1", "StatefulSet", _inputs.Pods, cancellationToken);
+            var found = await _objects.ListAsync("apps/v1", "StatefulSet", _inputs.Spec.Pods, cancellationToken);
             var sets = _inputs.Workloads.Join(found, name => name, set => set.Name(), (_, set) => set).ToList();
             if (sets.All(ReadinessRules.IsObserved))
                 return sets;

@@ -11,10 +11,10 @@ namespace RedisInfra.Provider.Rollout;
 /// doesn't know which pod is a master, and updates all StatefulSets at the same time.
 /// </summary>
 internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.Rollout, RolloutInputs>
+    : Resource<Components.Rollout, Inputs<RolloutSpec>>
 {
     protected override async IAsyncEnumerable<Drift> WatchAsync(
-        RolloutInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+        Inputs<RolloutSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
         var outdated = await pods.OutdatedAsync(null, cancellationToken);
@@ -22,10 +22,10 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         yield return outdated.Length > 0 || missing.Count > 0 ? Drift.Work : Drift.None;
     }
 
-    protected override Task PreviewAsync(Change<RolloutInputs> change, CancellationToken cancellationToken)
+    protected override Task PreviewAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
     {
         string[] changed = change.Old is { } old
-            ? [.. change.Inputs.Digests.Except(old.Digests).Select(RolloutInputs.NameIn)] : [];
+            ? [.. change.Inputs.Digests.Except(old.Digests).Select(digest => digest.Key)] : [];
         return environment.TryAsync(
             change.IsNew ? Timeouts.Preview : Timeouts.Plan,
             async token =>
@@ -35,7 +35,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 if (outdated.Length == 0)
                     return;
                 var rounds = RolloutPlan.Rounds(
-                    await pods.WithRolesAsync(outdated, token), change.Inputs.MaxUnavailable);
+                    await pods.WithRolesAsync(outdated, token), change.Inputs.Spec.MaxUnavailable);
                 var names = Amounts.List(
                     rounds.SelectMany(round => round, (_, pod) => $"{pod}"), RolloutWork.MaxPodsInPlan);
                 await log.InfoAsync(change.Urn, EffectKind.Restart,
@@ -48,7 +48,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
             cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<RolloutInputs> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, either.Token);

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Rollout;
 /// and ends when its replacements are. A server that stops hands over by itself first.
 /// </summary>
 internal sealed class RolloutWork(
-    ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<RolloutInputs> change)
+    ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<Inputs<RolloutSpec>> change)
 {
     /// <summary>The most pods that a message names.</summary>
     public const int MaxPodsInPlan = 12;
@@ -46,7 +46,7 @@ internal sealed class RolloutWork(
         while (await pods.OutdatedAsync(null, cancellationToken) is [_, ..] left)
         {
             _deleted.Clear();
-            var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.MaxUnavailable;
+            var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.Spec.MaxUnavailable;
             var round = RolloutPlan.NextRound(
                 await pods.WithRolesAsync(RolloutPlan.Candidates(left, limit), cancellationToken), limit);
             var count = $"restart {_done.Count + round.Length} of {_done.Count + left.Length}";
@@ -113,7 +113,7 @@ internal sealed class RolloutWork(
 
     private DiagnosticException Stopped(string broken, IEnumerable<RolloutPod> left) => new(
         RolloutErrors.PodNotReady.At(
-            $"restart of \"{change.Inputs.Deployment}\"",
+            $"restart of \"{change.Inputs.Spec.Deployment}\"",
             $"The restart has stopped, because {broken} doesn't become ready. {State(left)}"));
 
     private string State(IEnumerable<RolloutPod> left) =>

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Services;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Services;
@@ -12,10 +13,10 @@ namespace RedisInfra.Provider.Services;
 /// manages, they keep their IP when a pod is removed and declared again, and when somebody has deleted them.
 /// </summary>
 internal sealed class StableIpsResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.StableIps, StableIpsInputs>
+    : Resource<Components.StableIps, Inputs<StableIpsSpec>>
 {
     protected override async IAsyncEnumerable<Drift> WatchAsync(
-        StableIpsInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+        Inputs<StableIpsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var ips = await ListedAsync(objects, inputs, cancellationToken);
@@ -23,7 +24,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         yield return inputs.Outdated(ips, services).IsEmpty ? Drift.None : Drift.Work;
     }
 
-    protected override async Task RunAsync(Change<StableIpsInputs> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<Inputs<StableIpsSpec>> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
@@ -31,13 +32,13 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         {
             var ips = await ListedAsync(objects, inputs, cancellationToken);
             var services = await ServicesAsync(objects, inputs, cancellationToken);
-            foreach (var pod in inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Pods)
+            foreach (var pod in inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Spec.Pods)
                 ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
             await objects.ApplyAsync(inputs.ListWith(ips), cancellationToken);
         });
     }
 
-    protected override Task RemoveAsync(Urn urn, StableIpsInputs inputs, CancellationToken cancellationToken) =>
+    protected override Task RemoveAsync(Urn urn, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
         environment.CleanUpAsync(
             inputs.Kubernetes,
             objects => ActAsync(inputs, "deleted", async () =>
@@ -48,7 +49,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             }),
             why => WarnLeftAsync(urn, inputs, why), cancellationToken);
 
-    private Task WarnLeftAsync(Urn urn, StableIpsInputs inputs, string why)
+    private Task WarnLeftAsync(Urn urn, Inputs<StableIpsSpec> inputs, string why)
     {
         var warning = KubernetesErrors.ObjectsLeftBehind.At(
             inputs.Where, $"The Services and the Secret with the label {inputs.Selector} weren't deleted: {why}.",
@@ -58,11 +59,11 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
     private async Task<string> ApplyAsync(
-        IKubernetesObjects objects, Change<StableIpsInputs> change, string pod, string? listed,
+        IKubernetesObjects objects, Change<Inputs<StableIpsSpec>> change, string pod, string? listed,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var place = inputs.Place("Service", StableIpsInputs.ServiceNameOf(pod));
+        var place = inputs.Place("Service", StableIpsObjects.ServiceNameOf(pod));
         var ip = IpOf(await OwnAsync(objects, inputs, place, cancellationToken)) ?? listed;
         try
         {
@@ -80,16 +81,16 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     }
 
     private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
-        IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken) =>
+        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
         objects.ListAsync("v1", "Service", inputs.Selector, cancellationToken);
 
     private static async Task<Dictionary<string, string>> ListedAsync(
-        IKubernetesObjects objects, StableIpsInputs inputs, CancellationToken cancellationToken) =>
+        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
         (await OwnAsync(objects, inputs, inputs.List, cancellationToken))?.SecretTexts().ToDictionary() ?? [];
 
     /// <summary>Reads an object; null if it doesn't exist. Refuses one that something else has created.</summary>
     private static async Task<JsonObject?> OwnAsync(
-        IKubernetesObjects objects, StableIpsInputs inputs, ObjectText place, CancellationToken cancellationToken)
+        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, ObjectText place, CancellationToken cancellationToken)
     {
         var found = await objects.GetAsync(place, cancellationToken);
         if (found is null || inputs.Owns(found))
@@ -101,9 +102,9 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
 
     private static string? IpOf(JsonObject? service) => (string?)service?["spec"]?["clusterIP"];
 
-    private static Task ActAsync(StableIpsInputs inputs, string verb, Func<Task> act) =>
+    private static Task ActAsync(Inputs<StableIpsSpec> inputs, string verb, Func<Task> act) =>
         act.ExplainedAsync(why => Failed(inputs, verb, why));
 
-    private static Diagnostic Failed(StableIpsInputs inputs, string verb, string why) =>
+    private static Diagnostic Failed(Inputs<StableIpsSpec> inputs, string verb, string why) =>
         KubernetesErrors.RequestFailed.At(inputs.Where, $"The Services of the members couldn't be {verb}: {why}.");
 }

@@ -24,6 +24,17 @@ internal static class InputValues
         return bag.Require<T>(name);
     }
 
+    /// <summary>
+    /// Reads as much of an input as is known: unknown entries of maps and unknown items of lists are left out. Returns
+    /// the default value if the input is absent or unknown as a whole.
+    /// </summary>
+    /// <exception cref="DiagnosticException">The value is malformed.</exception>
+    public static T? ReadKnown<T>(this PropertyBag bag, string name)
+    {
+        var key = JsonNamingPolicy.CamelCase.ConvertName(name);
+        return bag.Find(key) is { } value ? bag.SetItem(key, KnownPart(value)).Read<T>(key) : default;
+    }
+
     /// <summary>Reads one input or output that must be set and known.</summary>
     /// <exception cref="DiagnosticException">The value is absent or malformed.</exception>
     public static T Require<T>(this PropertyBag bag, string name)
@@ -45,6 +56,15 @@ internal static class InputValues
 
     public static DiagnosticException Invalid(string name, string reason) =>
         new(ProviderErrors.InvalidInput.At($"input \"{name}\"", $"The provider can't read this input. {reason}"));
+
+    private static PropertyValue KnownPart(PropertyValue value)
+    {
+        if (value.TryGetMap(out var map))
+            return new(map.ToImmutableDictionary(entry => entry.Key, entry => KnownPart(entry.Value)));
+        if (value.TryGetArray(out var items))
+            return PropertyValues.List(items.Where(item => !PropertyValues.HasUnknown(item)));
+        return value.IsComputed ? PropertyValue.Null : value;
+    }
 
     /// <summary>Keys are sorted, so that the same value gives the same string in every process.</summary>
     private static JsonNode? ToJson(PropertyValue value)

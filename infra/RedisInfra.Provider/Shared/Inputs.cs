@@ -8,6 +8,9 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="other">During an update, the old inputs for the new ones, and the new inputs for the old ones.</param>
 internal sealed class Inputs<TSpec>(PropertyBag bag, PropertyBag other) : IInputs<Inputs<TSpec>>
 {
+    /// <summary>The inputs as the engine sent them.</summary>
+    public PropertyBag Bag { get; } = bag;
+
     public TSpec Spec { get; } = bag.Require<TSpec>(SpecJson.InputName);
 
     /// <summary>The cluster and the namespace; null if servers are reached at their addresses, as in tests.</summary>
@@ -20,10 +23,10 @@ internal sealed class Inputs<TSpec>(PropertyBag bag, PropertyBag other) : IInput
 
     /// <summary>An input beside the record; the default value if it isn't set.</summary>
     /// <param name="name">Its property in the arguments: <c>nameof(XArgs.Password)</c>.</param>
-    public T? Find<T>(string name) => bag.Read<T>(name);
+    public T? Find<T>(string name) => Bag.Read<T>(name);
 
     /// <summary>An input beside the record that must be set.</summary>
-    public T Require<T>(string name) => bag.Require<T>(name);
+    public T Require<T>(string name) => Bag.Require<T>(name);
 
     /// <summary>The value of an input on the other side of an update; the default value if there is none.</summary>
     public T? FindOther<T>(string name) => other.Read<T>(name);

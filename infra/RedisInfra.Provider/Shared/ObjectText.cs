@@ -1,5 +1,5 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -21,25 +21,9 @@ internal sealed record ObjectText(string ApiVersion, string Kind, string Namespa
     public bool IsSame(ObjectText other) =>
         (ServedAs, Namespace, Name) == (other.ServedAs, other.Namespace, other.Name);
 
-    /// <summary>Null when it isn't an object of Kubernetes in a namespace.</summary>
-    public static ObjectText? Read(string text)
-    {
-        try
-        {
-            if (JsonNode.Parse(text) is not JsonObject value)
-                return null;
-            if (value["metadata"] is not JsonObject metadata)
-                return null;
-            var (version, kind) = ((string?)value["apiVersion"], (string?)value["kind"]);
-            var (place, name) = ((string?)metadata["namespace"], (string?)metadata["name"]);
-            return string.IsNullOrEmpty(version) || string.IsNullOrEmpty(kind) || string.IsNullOrEmpty(place)
-                || string.IsNullOrEmpty(name) ? null : new ObjectText(version, kind, place, name, text);
-        }
-        catch (Exception exception) when (exception is JsonException or InvalidOperationException or FormatException)
-        {
-            return null;
-        }
-    }
+    /// <summary>The object that a manifest with a name and a namespace declares.</summary>
+    public static ObjectText FromManifest(JsonObject manifest) => new(
+        $"{manifest["apiVersion"]}", manifest.Kind(), manifest.Namespace()!, manifest.Name(), manifest.ToJsonString());
 
     /// <summary>An object in this place that has these labels and one more field, such as its spec.</summary>
     public JsonObject With(JsonNode labels, string field, JsonNode content) => new()

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Storage;
 
 namespace RedisInfra.Provider.Storage;
 
@@ -20,7 +21,7 @@ internal sealed record ExpansionPlan(
     /// <param name="old">The inputs that were declared before; null when there were none. Then an existing StatefulSet
     /// may be somebody else's, and isn't replaced.</param>
     /// <param name="facts">The cluster's objects; none when it couldn't be asked.</param>
-    public static ExpansionPlan Of(VolumeExpansionInputs inputs, VolumeExpansionInputs? old, VolumeFacts facts)
+    public static ExpansionPlan Of(VolumesSpec inputs, VolumesSpec? old, VolumeFacts facts)
     {
         var small = inputs.Claims.SelectMany(claim => inputs.NamesOf(claim)
             .Select(facts.Find).OfType<VolumeClaim>().Where(one => !one.IsOf(claim.Size))
@@ -39,7 +40,7 @@ internal sealed record ExpansionPlan(
     }
 
     private static IEnumerable<Diagnostic> Changes(
-        VolumeExpansionInputs inputs, VolumeExpansionInputs old, VolumeFacts facts)
+        VolumesSpec inputs, VolumesSpec old, VolumeFacts facts)
     {
         foreach (var claim in inputs.Claims)
         {
@@ -68,7 +69,7 @@ internal sealed record ExpansionPlan(
     }
 
     /// <summary>An existing claim that has another class than the declared one.</summary>
-    private static VolumeClaim? OtherClass(VolumeExpansionInputs inputs, DeclaredClaim claim, VolumeFacts facts)
+    private static VolumeClaim? OtherClass(VolumesSpec inputs, DeclaredClaim claim, VolumeFacts facts)
     {
         var declared = claim.StorageClass ?? facts.Classes?.FirstOrDefault(item => item.IsDefault)?.Name;
         return inputs.NamesOf(claim).Select(facts.Find).FirstOrDefault(
@@ -76,7 +77,7 @@ internal sealed record ExpansionPlan(
     }
 
     private static Diagnostic Fixed(
-        VolumeExpansionInputs inputs, string storageClass,
+        VolumesSpec inputs, string storageClass,
         ImmutableArray<(VolumeClaim Claim, string Size)> grows)
     {
         var cause = storageClass.Length == 0

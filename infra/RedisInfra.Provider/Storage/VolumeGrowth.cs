@@ -3,6 +3,7 @@ using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Storage;
@@ -18,7 +19,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(500);
 
     public static async Task<ExpansionPlan> PlanAsync(
-        IVolumeClaims claims, VolumeExpansionInputs inputs, VolumeExpansionInputs? old,
+        IVolumeClaims claims, VolumesSpec inputs, VolumesSpec? old,
         CancellationToken cancellationToken)
     {
         var found = await claims.FindAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
@@ -30,7 +31,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     /// <summary>Reports what will be done.</summary>
-    public async Task TellAsync(Urn urn, VolumeExpansionInputs inputs, ExpansionPlan plan)
+    public async Task TellAsync(Urn urn, Inputs<VolumesSpec> inputs, ExpansionPlan plan)
     {
         foreach (var group in plan.Grows.GroupBy(pair => (pair.Claim.Asked, pair.Size)))
         {
@@ -43,7 +44,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         if (plan.LetsGo)
         {
             await log.InfoAsync(
-                urn, $"StatefulSet {inputs.Id} is replaced while its pods keep running: its claim template can't "
+                urn, $"StatefulSet {SetOf(inputs)} is replaced while its pods keep running: its claim template can't "
                 + "change");
         }
 
@@ -57,7 +58,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     /// <summary>Reports that the claims couldn't be read.</summary>
-    public Task UnaskedAsync(Urn urn, VolumeExpansionInputs inputs, string why)
+    public Task UnaskedAsync(Urn urn, VolumesSpec inputs, string why)
     {
         var finding = KubernetesErrors.NotCheckedYet.At(
             inputs.Where, $"RedisInfra couldn't check the existing PVCs: {why.TrimEnd('.')}.",
@@ -66,10 +67,11 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     public async Task RunAsync(
-        Change<VolumeExpansionInputs> change, IVolumeClaims claims, ExpansionPlan plan,
+        Change<Inputs<VolumesSpec>> change, IVolumeClaims claims, ExpansionPlan plan,
         CancellationToken cancellationToken)
     {
-        var (urn, inputs) = (change.Urn, change.Inputs);
+        var urn = change.Urn;
+        var inputs = change.Inputs.Spec;
         foreach (var (claim, size) in plan.Grows)
         {
             await ActAsync(
@@ -83,14 +85,14 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         if (plan.LetsGo)
         {
             await ActAsync(
-                inputs, $"StatefulSet {inputs.Id} couldn't be replaced while its pods keep running",
+                inputs, $"StatefulSet {SetOf(change.Inputs)} couldn't be replaced while its pods keep running",
                 () => claims.LetGoAsync(inputs.Workload, cancellationToken));
         }
     }
 
     /// <summary>Waits until all volumes have their size.</summary>
     private async Task WaitAsync(
-        Urn urn, IVolumeClaims claims, VolumeExpansionInputs inputs, ExpansionPlan plan, TimeSpan timeout,
+        Urn urn, IVolumeClaims claims, VolumesSpec inputs, ExpansionPlan plan, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
         var sizes = plan.Waits.ToDictionary(pair => pair.Claim.Name, pair => pair.Size);
@@ -119,10 +121,12 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         }
     }
 
+    private static string SetOf(Inputs<VolumesSpec> inputs) => $"{inputs.Kubernetes.Namespace}/{inputs.Spec.Workload}";
+
     private static string Says(List<VolumeClaim> left) => string.Join(", ", left.Select(claim => claim.Says.Length > 0
         ? $"{claim.Name} has {claim.Has} ({claim.Says})" : $"{claim.Name} has {claim.Has}"));
 
-    private static async Task ActAsync(VolumeExpansionInputs inputs, string what, Func<Task> act)
+    private static async Task ActAsync(VolumesSpec inputs, string what, Func<Task> act)
     {
         try
         {

@@ -6,6 +6,7 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Tls;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -16,7 +17,7 @@ namespace RedisInfra.Provider.Tls;
 /// until the Secret has a certificate that servers can use.
 /// </summary>
 internal sealed class IssuedCertificateResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.IssuedCertificate, IssuedCertificateInputs>
+    : Resource<Components.IssuedCertificate, Inputs<IssuedCertificateSpec>>
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
@@ -24,7 +25,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
 
     /// <summary>Refuses a cluster without cert-manager. A cluster that doesn't answer is asked again later.</summary>
     protected override async Task<PropertyBag> CheckAsync(
-        CheckRequest request, IssuedCertificateInputs? inputs, List<CheckFailure> failures,
+        CheckRequest request, Inputs<IssuedCertificateSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
         var isServed = inputs is null || await environment.AskAsync(
@@ -42,7 +43,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
 
     /// <summary>Finds a Certificate or a Secret that was deleted.</summary>
     protected override async IAsyncEnumerable<Drift> WatchAsync(
-        IssuedCertificateInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+        Inputs<IssuedCertificateSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var isThere = await IsServedAsync(objects, inputs, cancellationToken)
@@ -51,7 +52,8 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         yield return isThere ? Drift.None : Drift.Work;
     }
 
-    protected override Task RunAsync(Change<IssuedCertificateInputs> change, CancellationToken cancellationToken) =>
+    protected override Task RunAsync(
+        Change<Inputs<IssuedCertificateSpec>> change, CancellationToken cancellationToken) =>
         ActAsync(change.Inputs, "issued", async () =>
         {
             var inputs = change.Inputs;
@@ -65,7 +67,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
 
     /// <summary>cert-manager leaves the Secret, which has a private key.</summary>
     protected override Task RemoveAsync(
-        Urn urn, IssuedCertificateInputs inputs, CancellationToken cancellationToken) =>
+        Urn urn, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         ActAsync(inputs, "deleted", async () =>
         {
             await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
@@ -75,7 +77,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         });
 
     private async Task<CertificateFact> WaitAsync(
-        Change<IssuedCertificateInputs> change, IKubernetesObjects objects, CancellationToken cancellationToken)
+        Change<Inputs<IssuedCertificateSpec>> change, IKubernetesObjects objects, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var limit = change.TimeoutOr(s_limit);
@@ -84,7 +86,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         {
             var files = CertificateFact.Read(
                 inputs.Secret.Name, await objects.GetAsync(inputs.Secret, cancellationToken));
-            if (files.ProblemFor(inputs.Hosts, environment.Time.GetUtcNow()) is not var (why, _))
+            if (files.ProblemFor(inputs.Spec.Hosts, environment.Time.GetUtcNow()) is not var (why, _))
                 return files;
             log.Progress(change.Urn, $"{inputs.Certificate.Name}: waiting for cert-manager");
             if (!await wait.TryPauseAsync(cancellationToken))
@@ -105,14 +107,14 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
             .Select(condition => ((string?)condition?["message"])?.TrimEnd('.')).FirstOrDefault();
 
     private static Task<bool> IsServedAsync(
-        IKubernetesObjects objects, IssuedCertificateInputs inputs, CancellationToken cancellationToken) =>
+        IKubernetesObjects objects, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         objects.IsServedAsync(inputs.Certificate.ApiVersion, inputs.Certificate.Kind, cancellationToken);
 
-    private static Diagnostic NotServed(IssuedCertificateInputs inputs) => KubernetesErrors.MissingFeature.At(
+    private static Diagnostic NotServed(Inputs<IssuedCertificateSpec> inputs) => KubernetesErrors.MissingFeature.At(
         inputs.Where, $"The cluster has no {inputs.Certificate.ServedAs}, which tls.issuer needs.",
         remedy: "Install cert-manager, or remove tls.issuer: the deployment then has a CA of its own.");
 
-    private static async Task ActAsync(IssuedCertificateInputs inputs, string verb, Func<Task> act)
+    private static async Task ActAsync(Inputs<IssuedCertificateSpec> inputs, string verb, Func<Task> act)
     {
         try
         {

@@ -11,7 +11,8 @@ namespace RedisInfra.Provider.Users;
 /// Gives the users and passwords of a Secret to the running pods that mount it, all at the same time. Pods that
 /// start read the Secret by themselves.
 /// </summary>
-internal sealed class CredentialRotation(ProviderEnvironment environment, IKubernetesPods pods, PodSecretInputs inputs)
+internal sealed class CredentialRotation(
+    ProviderEnvironment environment, IKubernetesPods pods, Inputs<CredentialsSpec> inputs)
 {
     /// <summary>The time limit for the pods. A kubelet may take almost two minutes to write a new Secret.</summary>
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(2);
@@ -30,7 +31,7 @@ internal sealed class CredentialRotation(ProviderEnvironment environment, IKuber
     /// <param name="now">The current content of the Secret.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>A refusal, or the silence of a ready server if none answers; otherwise null.</returns>
-    public async Task<PodAnswer?> CheckAsync(PodSecretContent now, CancellationToken cancellationToken)
+    public async Task<PodAnswer?> CheckAsync(CredentialsContent now, CancellationToken cancellationToken)
     {
         var running = await RunningAsync(cancellationToken);
         foreach (var (file, lines) in inputs.Content.Users)
@@ -46,7 +47,7 @@ internal sealed class CredentialRotation(ProviderEnvironment environment, IKuber
             }
         }
 
-        foreach (var (file, lines) in inputs.Content.Files.Where(file => PodSecretContent.IsSettings(file.Key)))
+        foreach (var (file, lines) in inputs.Content.Files.Where(file => CredentialsContent.IsSettings(file.Key)))
         {
             var old = now.Files.GetValueOrDefault(file, "").Split('\n');
             var changed = string.Join('\n', lines.Split('\n').Except(old));
@@ -141,8 +142,8 @@ internal sealed class CredentialRotation(ProviderEnvironment environment, IKuber
     /// <summary>The running pods that mount the Secret.</summary>
     private async Task<List<PodState>> RunningAsync(CancellationToken cancellationToken) =>
     [
-        .. from pod in await pods.PodsAsync(inputs.Pods, cancellationToken)
-           where pod.IsRunning && pod.Secrets.Contains(inputs.Name) && !_silent.Contains(pod.Name)
+        .. from pod in await pods.PodsAsync(inputs.Spec.Pods, cancellationToken)
+           where pod.IsRunning && pod.Secrets.Contains(inputs.Secret.Name) && !_silent.Contains(pod.Name)
            select pod,
     ];
 }

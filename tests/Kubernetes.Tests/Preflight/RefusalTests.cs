@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -71,7 +72,7 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
     {
         var port = await TakePortAsync("other");
         var need = new NodePortNeed("Service.NodePort", int.Parse(port, CultureInfo.InvariantCulture), "cache");
-        var needs = new PreflightInputs { NodePorts = [need] };
+        var needs = new PreflightSpec { NodePorts = [need] };
         var settings = new KubernetesSettings(place.Name, Lab.Context, Lab.Kubeconfig, null, true);
 
         const string subject = "RedisCluster \"cache\"";

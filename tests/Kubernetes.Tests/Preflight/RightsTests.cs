@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -23,7 +24,7 @@ public sealed class RightsTests(LabNamespace place) : IClassFixture<LabNamespace
     /// <summary>The aim is 300 ms; this leaves room for a machine that does other things too.</summary>
     private static readonly TimeSpan s_fast = TimeSpan.FromMilliseconds(1500);
 
-    private static readonly PreflightInputs s_needs = new()
+    private static readonly PreflightSpec s_needs = new()
     {
         Service = "cache",
         Claims = [new("Storage.StorageClass", null)],

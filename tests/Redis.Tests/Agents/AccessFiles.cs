@@ -2,7 +2,7 @@ using RedisInfra.Components;
 
 namespace Redis.Tests.Agents;
 
-/// <summary>The files of a PodSecret, for pods that are processes here.</summary>
+/// <summary>The files of the resource Credentials, for pods that are processes here.</summary>
 internal static class AccessFiles
 {
     public static string PasswordOf(SystemUser user) => $"the-password-of-{user.Task}";

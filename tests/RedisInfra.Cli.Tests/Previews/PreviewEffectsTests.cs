@@ -77,8 +77,7 @@ public sealed class PreviewEffectsTests
     {
         foreach (var op in new[] { "create-replacement", "replace", "delete-replaced" })
             Add(op, "kubernetes:core/v1:Service", "orders", "{}", "{}", "spec.clusterIP");
-        const string List = """{ "metadata": { "labels": { "app.kubernetes.io/component": "set" } } }""";
-        Add("replace", "kubernetes:core/v1:Secret", "orders-set", List, List, "stringData");
+        Add("replace", "kubernetes:core/v1:ConfigMap", "orders-dashboard", "{}", "{}", "data");
         Add("replace", StatefulSet, "orders-0", "{}", "{}", "spec.volumeClaimTemplates[0].spec");
 
         Assert.Equal(

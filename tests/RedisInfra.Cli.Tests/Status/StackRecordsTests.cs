@@ -14,7 +14,7 @@ public class StackRecordsTests
         var records = StackRecords.Of(
         [
             new(Component, ServerRecord.ComponentType, "", []),
-            Child("redisinfra:index:PodSecret", "access", """
+            Child("redisinfra:index:Credentials", "access", """
                 {
                   "files": { "admin": "sesame" },
                   "kubernetes": { "namespace": "shop", "context": "lab", "kubeconfig": "/kube" }

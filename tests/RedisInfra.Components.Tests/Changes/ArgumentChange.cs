@@ -55,7 +55,7 @@ internal sealed record ArgumentChange(string Path, Func<ComponentArgs> Create, A
         return (owner!, owner?.GetType().GetProperty(names[^1])!);
     }
 
-    private static Task<ClusterRun> RunAsync(ComponentArgs args) => ClusterRun.OfAsync(() => _ = args switch
+    public static Task<ClusterRun> RunAsync(ComponentArgs args) => ClusterRun.OfAsync(() => _ = args switch
     {
         RedisClusterArgs cluster => new RedisCluster("cache", cluster, ClusterRun.OptionsFor(args)),
         RedisSentinelArgs set => new RedisSentinel("cache", set, ClusterRun.OptionsFor(args)),

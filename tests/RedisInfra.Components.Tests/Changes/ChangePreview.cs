@@ -18,7 +18,7 @@ internal static class ChangePreview
 {
     /// <summary>Resources that only check, or that act because of others.</summary>
     private static readonly string[] s_passive =
-        ["Preflight", "SameCluster", "BackupCheck", "DataCheck", "RingDrain", "RingTopology", "VolumeExpansion"];
+        ["Preflight", "ClusterIdentityCheck", "BackupCheck", "DataCheck", "RingDrain", "RingTopology"];
 
     public static async Task<ChangeKind> OfAsync(ClusterRun before, ClusterRun after)
     {
@@ -38,6 +38,44 @@ internal static class ChangePreview
         return heavy != 0 ? heavy : kinds.HasFlag(ChangeKind.Live) ? ChangeKind.Live : ChangeKind.Nothing;
     }
 
+    /// <summary>The resources that a preview shows as replaced.</summary>
+    public static async Task<List<string>> ReplacedAsync(ClusterRun before, ClusterRun after)
+    {
+        var now = after.Mocks.Requests.ToDictionary(request => (request.Type, request.Name));
+        var replaced = new List<string>();
+        foreach (var old in before.Mocks.Requests)
+        {
+            if (now.TryGetValue((old.Type, old.Name), out var desired) && await IsReplacedAsync(old, desired))
+                replaced.Add($"{KindOf(old)} {old.Name}");
+        }
+        return replaced;
+    }
+
+    /// <summary>Every change of a Kubernetes object counts, unless it is known to be an update.</summary>
+    private static async Task<bool> IsReplacedAsync(MockResourceArgs old, MockResourceArgs desired)
+    {
+        if (Same(old.Inputs, desired.Inputs))
+            return false;
+        if (old.Type!.StartsWith("redisinfra:", StringComparison.Ordinal))
+        {
+            var urn = new Urn($"urn:pulumi:dev::shop::{old.Type}::{old.Name}");
+            var request = new DiffRequest(urn, "id", Bag(old.Inputs), Bag(desired.Inputs), [], Bag(old.Inputs));
+            return (await Provider(old).Diff(request, default)).Replaces is { Count: > 0 };
+        }
+
+        string[]? mutable = KindOf(old) switch
+        {
+            "StatefulSet" or "Deployment" => ["replicas", "template"],
+            "NetworkPolicy" => ["ingress", "egress"],
+            "CronJob" => ["jobTemplate"],
+            _ => null,
+        };
+        return mutable is null || !Same(SpecOf(old).RemoveRange(mutable), SpecOf(desired).RemoveRange(mutable));
+
+        static ImmutableDictionary<string, object> SpecOf(MockResourceArgs resource) =>
+            (ImmutableDictionary<string, object>)resource.Inputs["spec"];
+    }
+
     private static ChangeKind Of(MockResourceArgs old, MockResourceArgs? desired) => (KindOf(old), desired) switch
     {
         ("RingDrain", null) => ChangeKind.LosesData,
@@ -48,7 +86,9 @@ internal static class ChangePreview
             At(desired, "onChange") is "remap" ? ChangeKind.LosesData : ChangeKind.MovesData,
         ("ClusterDrain", _) when Shards(old) != Shards(desired) => ChangeKind.MovesData,
         ("DataCheck", _) when MaxMemory(desired) < MaxMemory(old)
-            || (At(old, "persists"), At(desired, "persists")) is (true, false) => ChangeKind.LosesData,
+            || (At(old, "spec", "persists"), At(desired, "spec", "persists")) is (true, false) => ChangeKind.LosesData,
+        // The PVC templates of a StatefulSet are compared there.
+        ("Volumes", _) when At(old, "spec", "pods") is IEnumerable<object> pods && pods.Any() => ChangeKind.Nothing,
         // The input "kubernetes" only says how the provider gets there.
         _ => s_passive.Contains(KindOf(old))
             || Same(old.Inputs.Remove("kubernetes"), desired.Inputs.Remove("kubernetes"))
@@ -57,7 +97,7 @@ internal static class ChangePreview
 
     private static async Task<bool> IsRefusedAsync(MockResourceArgs old, MockResourceArgs desired)
     {
-        if (KindOf(old) is not ("Preflight" or "VolumeExpansion") && !KindOf(old).EndsWith("Drain"))
+        if (KindOf(old) is not ("Preflight" or "Volumes") && !KindOf(old).EndsWith("Drain"))
             return false;
         var urn = new Urn($"urn:pulumi:dev::shop::{old.Type}::{old.Name}");
         var answer =
@@ -68,7 +108,8 @@ internal static class ChangePreview
     /// <summary>A provider that only finds claims: those that <paramref name="old"/> has declared.</summary>
     private static RedisInfraProvider Provider(MockResourceArgs old)
     {
-        var storageClass = Items(old, "claims").Select(claim => At(claim, "storageClass")).FirstOrDefault() as string;
+        var declared = At(old, "spec", "claims") as IEnumerable<object> ?? [];
+        var storageClass = declared.Select(claim => At(claim, "storageClass")).FirstOrDefault() as string;
         var claims = new Mock<IVolumeClaims>();
         claims.Setup(all => all.FindAsync(It.IsAny<IReadOnlyCollection<string>>(), It.IsAny<CancellationToken>()))
             .ReturnsAsync((IReadOnlyCollection<string> names, CancellationToken _) =>
@@ -96,8 +137,7 @@ internal static class ChangePreview
 
     private static string KindOf(MockResourceArgs resource) => resource.Type!.Split(':')[^1];
 
-    private static long MaxMemory(MockResourceArgs check) =>
-        long.TryParse(At(check, "settings", "maxmemory") as string, out var bytes) ? bytes : 0;
+    private static long MaxMemory(MockResourceArgs check) => Convert.ToInt64(At(check, "spec", "maxMemory"), null);
 
     private static bool Same(object? one, object? other) => PropertyValues.Same(Value(one), Value(other));
 

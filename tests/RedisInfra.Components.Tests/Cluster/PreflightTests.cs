@@ -26,12 +26,12 @@ public sealed class PreflightTests
                     new ComponentResourceOptions { DependsOn = { place } });
         });
 
-        Assert.Contains("namespaceDeclared: true", NeedsOf(run));
+        Assert.Contains("isNamespaceDeclared: true", NeedsOf(run));
     }
 
     [Fact]
     public async Task Namespace_FromElsewhere_MustExist() => Assert.Contains(
-        "namespaceDeclared: false",
+        "isNamespaceDeclared: false",
         NeedsOf(await ClusterRun.OfAsync(new RedisClusterArgs { Namespace = Output.Create("data") })));
 
     /// <summary>One StatefulSet can't tell shards apart: all members keep away from one another.</summary>
@@ -64,7 +64,7 @@ public sealed class PreflightTests
                         var before = seen.Options.DependsOn.ToOutput();
                         before.Apply(resources =>
                         {
-                            if (!resources.Any(resource => resource is Preflight or SameCluster))
+                            if (!resources.Any(resource => resource is Preflight or ClusterIdentityCheck))
                                 early.Add(seen.Resource.GetResourceName());
                             return 0;
                         });

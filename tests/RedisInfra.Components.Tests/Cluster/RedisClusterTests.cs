@@ -36,8 +36,6 @@ public sealed class RedisClusterTests
                 "cache > kubernetes:apps/v1:StatefulSet cache-shard-2",
                 "cache > kubernetes:core/v1:ConfigMap cache-mark",
                 "cache > kubernetes:core/v1:Secret cache-auth",
-                "cache > kubernetes:core/v1:Secret cache-binding",
-                "cache > kubernetes:core/v1:Secret cache-set",
                 "cache > kubernetes:core/v1:Service cache-nodes",
                 "cache > kubernetes:core/v1:Service cache-service",
                 "cache > kubernetes:core/v1:ServiceAccount cache-account",
@@ -47,22 +45,24 @@ public sealed class RedisClusterTests
                 "cache > kubernetes:policy/v1:PodDisruptionBudget cache-shard-2-budget",
                 "cache > random:index/randomPassword:RandomPassword cache-auth-random",
                 "cache > random:index/randomPassword:RandomPassword cache-own-random",
-                "cache > redisinfra:index:AgentFiles cache-agent",
                 "cache > redisinfra:index:ClusterDrain cache-drain",
+                "cache > redisinfra:index:ClusterIdentityCheck cache-first-check",
+                "cache > redisinfra:index:ClusterIdentityCheck cache-last-check",
                 "cache > redisinfra:index:ClusterTopology cache-topology",
+                "cache > redisinfra:index:Credentials cache-access",
                 "cache > redisinfra:index:DataCheck cache-data-check",
                 "cache > redisinfra:index:GeneratedPassword cache-auth-password",
                 "cache > redisinfra:index:GeneratedPassword cache-own-password",
+                "cache > redisinfra:index:PodFiles cache-agent",
+                "cache > redisinfra:index:PodFiles cache-binding",
                 "cache > redisinfra:index:PodFiles cache-config",
-                "cache > redisinfra:index:PodSecret cache-access",
+                "cache > redisinfra:index:PodFiles cache-set",
                 "cache > redisinfra:index:Preflight cache-preflight",
                 "cache > redisinfra:index:Rollout cache-rollout",
-                "cache > redisinfra:index:SameCluster cache-first-check",
-                "cache > redisinfra:index:SameCluster cache-last-check",
                 "cache > redisinfra:index:StableIps cache-ips",
-                "cache > redisinfra:index:VolumeExpansion cache-shard-0-volumes",
-                "cache > redisinfra:index:VolumeExpansion cache-shard-1-volumes",
-                "cache > redisinfra:index:VolumeExpansion cache-shard-2-volumes",
+                "cache > redisinfra:index:Volumes cache-shard-0-volumes",
+                "cache > redisinfra:index:Volumes cache-shard-1-volumes",
+                "cache > redisinfra:index:Volumes cache-shard-2-volumes",
             ],
             tree.Order(StringComparer.Ordinal));
     }
@@ -114,8 +114,8 @@ public sealed class RedisClusterTests
             .Select(text => text.Path)
             .Order(StringComparer.Ordinal);
         Assert.Equal(
-            ["cache-auth.stringData.password", "cache-binding.stringData.password"],
-            places.Where(path => !path.EndsWith("-password.initial") && path != "cache-binding.stringData.uri"));
+            ["cache-auth.stringData.password", "cache-binding.files.password"],
+            places.Where(path => !path.EndsWith("-password.initial") && path != "cache-binding.files.uri"));
     }
 
     [Fact]
@@ -130,11 +130,12 @@ public sealed class RedisClusterTests
                 {
                     Input<string>? password = transformed.Args switch
                     {
-                        SecretArgs secret when transformed.Resource.GetResourceName() != "cache-set" =>
-                            secret.StringData.Apply(data => data["password"]),
+                        SecretArgs secret => secret.StringData.Apply(data => data["password"]),
+                        PodFiles.Args binding when transformed.Resource.GetResourceName() == "cache-binding" =>
+                            binding.Files!.Apply(files => files["password"]),
                         ClusterTopologyArgs topology => topology.Password,
                         ClusterDrainArgs drain => drain.Password,
-                        PodSecretArgs access => access.Users.Apply(users => users["users"]),
+                        Credentials.Args access => access.Users.Apply(users => users["users"]),
                         _ => null,
                     };
                     if (password is not null)

@@ -60,6 +60,6 @@ internal sealed partial class Manifests(params string[] passwords)
         (yaml, password) => yaml.Replace($"'{password}'", password).Replace(password, "(the password)"));
 
     /// <summary>They change with every script, and would show that again in all variants.</summary>
-    [GeneratedRegex("""(?<=-config-|config-digest: |@)"?[0-9a-f]{10,16}"?""")]
+    [GeneratedRegex("""(?<=-config-|config-digest: |version: )"?[0-9a-f]{10,16}"?|"?(?<![-\w])[0-9a-f]{16}\b"?""")]
     private static partial Regex Digest();
 }

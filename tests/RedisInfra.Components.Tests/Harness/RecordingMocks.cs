@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Text.Json;
 using Pulumi.Testing;
+using RedisInfra.Model.Resources;
 
 namespace RedisInfra.Components.Tests.Harness;
 
@@ -47,6 +49,10 @@ internal sealed class RecordingMocks : IMocks
 
     public Task<object> CallAsync(MockCallArgs args) =>
         throw new InvalidOperationException($"nothing here calls functions, and yet {args.Token} was");
+
+    /// <summary>The input record of the one resource called <paramref name="name"/>.</summary>
+    public TSpec SpecOf<TSpec>(string name) =>
+        SpecJson.Read<TSpec>(JsonSerializer.SerializeToNode(InputsOf(name)[SpecJson.InputName]));
 
     /// <summary>The inputs of the one resource called <paramref name="name"/>.</summary>
     public ImmutableDictionary<string, object> InputsOf(string name) => Requests.Single(r => r.Name == name).Inputs;

@@ -44,8 +44,8 @@ public sealed class ExporterTests
         var run = await RunAsync(topology, hasTls ? new RedisTlsArgs() : null);
 
         var secret = run.Mocks.Requests.Single(
-            request => request is { Name: "cache-exporter", Type: "kubernetes:core/v1:Secret" });
-        var passwords = JsonNode.Parse((string)Map(secret.Inputs, "stringData")["passwords.json"])!.AsObject();
+            request => request is { Name: "cache-exporter", Type: "redisinfra:index:PodFiles" });
+        var passwords = JsonNode.Parse((string)Map(secret.Inputs, "files")["passwords.json"])!.AsObject();
         Assert.Equal(count, passwords.Count);
         Assert.Contains(one, passwords.Select(entry => entry.Key));
         Assert.All(Workloads(run), workload => Assert.DoesNotContain((string)passwords[one]!, Yaml(workload)));

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Model.Monitoring;
 using static RedisInfra.Components.Tests.Harness.MonitoredTopologies;
 
 namespace RedisInfra.Components.Tests.Monitoring;
@@ -63,8 +64,5 @@ public sealed class MonitoringTests
     }
 
     private static List<JsonObject> ObjectsOf(ClusterRun run) =>
-    [
-        .. ((IEnumerable<object>)run.Mocks.InputsOf("cache-monitoring")["objects"])
-            .Select(text => JsonNode.Parse((string)text)!.AsObject()),
-    ];
+        [.. run.Mocks.SpecOf<MonitoringObjectsSpec>("cache-monitoring").Objects];
 }

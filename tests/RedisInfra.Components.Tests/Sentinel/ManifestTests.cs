@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi.Utilities;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Components.Tests.Sentinel;
 
@@ -91,19 +92,12 @@ public sealed class ManifestTests
         });
 
         Assert.Equal(
-            """
-            - argument: SentinelService.NodePort
-              port: 30003
-              service: cache-sentinel
-            - argument: Proxy.WriteService.NodePort
-              port: 30001
-              service: cache
-            - argument: Proxy.ReadService.NodePort
-              port: 30002
-              service: cache-read
-
-            """,
-            ManifestYaml.Write(run.Mocks.InputsOf("cache-preflight")["nodePorts"]));
+            [
+                new NodePortNeed("SentinelService.NodePort", 30003, "cache-sentinel"),
+                new NodePortNeed("Proxy.WriteService.NodePort", 30001, "cache"),
+                new NodePortNeed("Proxy.ReadService.NodePort", 30002, "cache-read"),
+            ],
+            run.Mocks.SpecOf<PreflightSpec>("cache-preflight").NodePorts.ToList());
 
         static RedisServiceArgs At(int port) => new() { Type = RedisServiceType.NodePort, NodePort = port };
     }

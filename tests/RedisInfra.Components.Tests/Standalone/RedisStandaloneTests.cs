@@ -91,7 +91,7 @@ public sealed class RedisStandaloneTests
     {
         var run = await ServerRun.OfAsync(new() { Storage = new RedisStorage.Claims { RetentionPolicy = onDelete } });
 
-        Assert.Equal(policy, ServerRun.Map(run.Mocks.InputsOf("cache-claim")["kubernetes"])["claimPolicy"]);
+        Assert.Equal(policy, ServerRun.Map(run.Mocks.InputsOf("cache-volumes")["kubernetes"])["claimPolicy"]);
     }
 
     [Fact]

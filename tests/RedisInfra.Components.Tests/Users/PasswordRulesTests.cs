@@ -66,7 +66,7 @@ public sealed class PasswordRulesTests
         var run = await ClusterRun.OfAsync(() => connection = new RedisSentinel(
             "a", new() { Password = "", AllowWeakPasswords = true, MasterName = "mymaster" }).SentinelConnectionString);
 
-        var secret = run.Mocks.Requests.Single(request => request.Type == "redisinfra:index:PodSecret");
+        var secret = run.Mocks.Requests.Single(request => request.Type == "redisinfra:index:Credentials");
         Assert.All(
             ((IReadOnlyDictionary<string, object>)secret.Inputs["users"]).Values,
             lines => Assert.StartsWith(

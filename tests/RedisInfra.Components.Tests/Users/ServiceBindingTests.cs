@@ -83,5 +83,5 @@ public sealed class ServiceBindingTests
     private static Task<T> ValueAsync<T>(Output<T> output) => OutputUtilities.GetValueAsync(output);
 
     private static IDictionary KeysOf(ClusterRun run, string secret) =>
-        (IDictionary)run.Mocks.InputsOf(secret)["stringData"];
+        (IDictionary)run.Mocks.InputsOf(secret)["files"];
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Files;
 using RedisInfra.Provider.Agents;
 using RedisInfra.Provider.Shared;
 
@@ -11,9 +12,12 @@ namespace RedisInfra.Provider.Tests.Agents;
 /// <summary>The agent reaches pods in an immutable Secret that is named by its content.</summary>
 public sealed class AgentFilesTests
 {
-    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:AgentFiles::cache-agent");
-    private static readonly ImmutableDictionary<string, PropertyValue> s_inputs = Bags.Of(
-        ("name", new("cache-agent")), ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))));
+    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:PodFiles::cache-agent");
+    private static readonly ImmutableDictionary<string, PropertyValue> s_declared =
+        Bags.Declare(new PodFilesSpec("cache-agent", new Dictionary<string, string>()) { IsAgent = true });
+
+    private static readonly ImmutableDictionary<string, PropertyValue> s_inputs =
+        s_declared.Add("version", new(AgentProgram.Digest));
 
     private readonly FakeObjects _cluster = new()
     {
@@ -38,30 +42,30 @@ public sealed class AgentFilesTests
     private JsonObject Secret => _cluster.Standing[$"Secret prod/{SecretName}"];
 
     [Fact]
-    public async Task Check_Always_PutsOnlyTheSecretsNameIntoTheState()
+    public async Task Check_Always_PutsOnlyTheVersionIntoTheState()
     {
-        var answer = await _provider.Check(new CheckRequest(s_urn, s_inputs, s_inputs, []), default);
+        var answer = await _provider.Check(new CheckRequest(s_urn, s_inputs, s_declared, []), default);
 
-        Assert.Equal(["secretName"], answer.Inputs!.Keys.Except(s_inputs.Keys));
+        Assert.Equal(["version"], answer.Inputs!.Keys.Except(s_declared.Keys));
     }
 
     /// <summary>Otherwise a preview couldn't say which pods restart, nor ask for consent.</summary>
     [Fact]
     public async Task Preview_ClusterIsUnknown_KnowsTheSecretsName()
     {
-        var unknown = s_inputs.SetItem("kubernetes", PropertyValue.Computed);
+        var unknown = s_declared.SetItem("kubernetes", PropertyValue.Computed);
         var inputs = (await _provider.Check(new CheckRequest(s_urn, unknown, unknown, []), default)).Inputs!;
 
         var answer = await _provider.Create(new(s_urn, inputs.ToImmutableDictionary(), TimeSpan.Zero, true), default);
 
-        Assert.Equal(SecretName, answer.Outputs!.ToImmutableDictionary().Text("secretName"));
+        Assert.Equal(AgentProgram.Digest, answer.Outputs!.ToImmutableDictionary().Text("version"));
     }
 
     [Fact]
     public async Task Create_AnotherAgentRuns_LeavesItsSecretAlone_AndDeletesUnusedOnes()
     {
         foreach (var name in (string[])["cache-agent-running", "cache-agent-unused"])
-            _cluster.Add("Secret", name)["metadata"]!["labels"]!["redisinfra.io/agent-of"] = "cache-agent";
+            _cluster.Add("Secret", name)["metadata"]!["labels"]!["redisinfra.io/files-of"] = "cache-agent";
         _cluster.Add("Pod", "cache-0")["spec"]!["secretName"] = "cache-agent-running";
 
         await CreateAsync();
@@ -77,10 +81,12 @@ public sealed class AgentFilesTests
     {
         var labels = PropertyValues.Map(("a", new PropertyValue("hidden").WithSecret(true)), ("b", new(true)));
 
-        var answer = await _provider.Check(new(s_urn, s_inputs, s_inputs.Add("labels", labels), []), default);
+        var answer = await _provider.Check(new(s_urn, s_inputs, s_inputs.WithSpec("labels", labels), []), default);
 
         var failure = Assert.Single(answer.Failures!);
-        Assert.Equal(("", "labels: RI3103 must be a map of strings"), (failure.Property, failure.Reason));
+        Assert.Equal("", failure.Property);
+        Assert.StartsWith("RI3103 ", failure.Reason);
+        Assert.DoesNotContain("hidden", failure.Reason);
     }
 
     [Fact]

@@ -95,7 +95,7 @@ public sealed class DataCheckTests
     {
         _cluster.Mount("cache-0", "cache-data");
         _cluster.Break("cache-data", kind);
-        var inputs = Inputs().SetItem("allowDataLoss", new("always")).SetItem("hasReplicas", new(true));
+        var inputs = Inputs().WithSpec("allowDataLoss", new("always")).WithSpec("hasReplicas", new(true));
 
         var refusal = Assert.Single(await RefusalsAsync(inputs));
 
@@ -193,13 +193,13 @@ public sealed class DataCheckTests
     }
 
     private void Runs(string digest) => _cluster.Add("StatefulSet", "cache")["metadata"]!["annotations"] =
-        new JsonObject { [TemplateAnnotation.Key] = $"cache@{digest}" };
+        new JsonObject { [TemplateAnnotation.Key] = digest };
 
     private async Task<ImmutableDictionary<string, PropertyValue>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> old, string allowed = "")
     {
         var answer = await _provider.Check(
-            new CheckRequest(s_urn, old, Inputs().SetItem("allowDataLoss", new(allowed)), []), default);
+            new CheckRequest(s_urn, old, Inputs().WithSpec("allowDataLoss", new(allowed)), []), default);
         Assert.Empty(answer.Failures!.Select(failure => failure.Reason));
         return answer.Inputs!.ToImmutableDictionary();
     }
@@ -209,8 +209,13 @@ public sealed class DataCheckTests
         (await _provider.Diff(new DiffRequest(s_urn, "cache", old, inputs, [], old), default)).Changes is true;
 
     private static ImmutableDictionary<string, PropertyValue> Inputs() => Bags.Of(
-        ("subject", new("cache")), ("kubernetes", Bags.Deployment()), ("pods", new("app.kubernetes.io/instance=cache")),
-        ("kind", new("StatefulSet")), ("workloads", Bags.List(new PropertyValue("cache@new"))), ("persists", new(true)),
+        ("spec", InputValues.Write(new DataCheckSpec("redis:8.8", MemoryLimit: 0)
+        {
+            Subject = "cache",
+            Pods = "app.kubernetes.io/instance=cache",
+            Persists = true,
+        })),
+        ("kubernetes", Bags.Deployment()), ("workloads", Bags.Map(("cache", new("new")))),
         ("template", Bags.Map(("spec", Bags.Map(
             ("containers", Bags.List(Bags.Map(("name", new("redis")), ("image", new("redis:8.8"))))))))));
 }

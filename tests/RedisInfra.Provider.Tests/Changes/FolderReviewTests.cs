@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Folders;
 using RedisInfra.Provider.Changes;
@@ -129,11 +130,15 @@ public sealed class FolderReviewTests
         var labels = new JsonObject { ["app.kubernetes.io/instance"] = "cache" };
         var pod = new DeclaredPod(labels, new JsonObject(), JsonNode.Parse(Template)!.AsObject());
         var kubernetes = new KubernetesSettings("prod", null, null, null, true) { Deployment = "cache" };
-        var inputs = new DataCheckInputs("cache", kubernetes, "app.kubernetes.io/instance=cache", pod, new())
+        var spec = new DataCheckSpec("redis:8.8", MemoryLimit: 0)
         {
-            Kind = "StatefulSet",
+            Subject = "cache",
+            Pods = "app.kubernetes.io/instance=cache",
             Members = [.. members],
+            Volumes = [new("data")],
+            FoldersSecret = "cache-folders",
         };
+        var inputs = new DeclaredChange(spec, kubernetes, pod);
         var pods = new FakePods { Agent = Describe };
         var environment = new ProviderEnvironment(
             TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(pods), default);

@@ -28,8 +28,8 @@ public sealed class RestartTests
     private static Restart RestartTo(string agent, string runtime, params JsonObject[] pods)
     {
         var declared = new DeclaredPod(new JsonObject(), new JsonObject(), Spec(agent, runtime));
-        var servers = new DeclaredServers { HasReplicas = true };
-        return new(new("cache", new("prod", null, null, null, true), "", declared, servers), null, pods);
+        var servers = new DataCheckSpec("redis:8.8", MemoryLimit: 0) { HasReplicas = true };
+        return new(new(servers, new("prod", null, null, null, true), declared), null, pods);
     }
 
     private static JsonObject Pod(string agent, string runtime, bool isReady) => new()

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using Pulumi;
-using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Tls;
+using RedisInfra.Model.Users;
 using RedisInfra.Provider.Shared;
 using Bag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
@@ -12,7 +13,7 @@ namespace RedisInfra.Provider.Tests.Copies;
 /// <summary>Each call is a run of its own, unless it names a provider.</summary>
 public sealed class GeneratedValuesTests
 {
-    private const string Password = "GeneratedPassword", Certificate = "ServerCertificate";
+    private const string Password = "GeneratedPassword", Certificate = "GeneratedCertificate";
     private readonly FakeObjects _cluster = new() { Served = { "v1/Secret" } };
 
     [Theory]
@@ -40,7 +41,7 @@ public sealed class GeneratedValuesTests
         var first = await CreateAsync(Certificate, Inputs(Certificate));
 
         var second = await CreateAsync(
-            Certificate, Inputs(Certificate).SetItem(input, keepsAuthority ? new(60) : new("2")));
+            Certificate, Inputs(Certificate).WithSpec(input, keepsAuthority ? new(60) : new("2")));
 
         Assert.NotEqual(first.Text("certificate"), second.Text("certificate"));
         Assert.Equal(keepsAuthority, first.Text("caCertificate") == second.Text("caCertificate"));
@@ -99,11 +100,9 @@ public sealed class GeneratedValuesTests
 
     private static Urn UrnOf(string type) => new($"urn:pulumi:dev::shop::redisinfra:index:{type}::cache");
 
-    private static Bag Inputs(string type, string key = "auth") => (type == Password
-        ? Bags.Of(("key", new(key)), ("initial", new($"{Guid.NewGuid():N}")))
-        : Bags.Of(
-            ("name", new("prod/cache")), ("names", Bags.List(new PropertyValue("cache"))), ("validityDays", new(30))))
-        .Add("kubernetes", Bags.Deployment());
+    private static Bag Inputs(string type, string key = "auth") => type == Password
+        ? Bags.Declare(new GeneratedPasswordSpec(key), Bags.Deployment()).Add("initial", new($"{Guid.NewGuid():N}"))
+        : Bags.Declare(new GeneratedCertificateSpec("prod/cache", ["cache"], ValidityDays: 30), Bags.Deployment());
 
     private async Task<Bag> CreateAsync(string type, Bag inputs, RedisInfraProvider? provider = null) =>
         (await (provider ?? _cluster.Provider(new())).Create(new(UrnOf(type), inputs, TimeSpan.Zero, false), default))

@@ -5,6 +5,7 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Files;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Files;
@@ -129,26 +130,64 @@ public sealed class PodFilesTests
 
         await DeleteAsync();
 
-        Assert.StartsWith("RI4702 files of \"cache\"", Assert.Single(_engine.Lines).Message, StringComparison.Ordinal);
+        Assert.StartsWith("RI4702 files of \"cache-config\"", Assert.Single(_engine.Lines).Message);
     }
 
     [Fact]
-    public async Task Read_SecretThatIsGone_IsMadeAgain()
+    public async Task Diff_SecretIsGone_IsAnUpdate()
     {
         await CreateAsync("a");
-        Assert.Equal("prod/cache", (await ReadAsync()).Id);
+        Assert.False((await DiffAsync(Inputs("a"))).Changes);
 
         _cluster.Standing.Clear();
 
-        Assert.Equal("", (await ReadAsync()).Id);
+        Assert.True((await DiffAsync(Inputs("a"))).Changes);
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs(string content) => Bags.Of(
-        ("workload", new PropertyValue("cache")),
-        ("name", new PropertyValue($"cache-config-{content}")),
-        ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))),
-        ("labels", PropertyValues.Map(("component", new PropertyValue("config")))),
-        ("files", PropertyValues.Map(("redis.conf", new PropertyValue($"maxmemory {content}")))));
+    /// <summary>Agents must never miss the list of members.</summary>
+    [Fact]
+    public async Task Update_WithoutAVersion_ChangesTheSecretWithoutDeletingIt()
+    {
+        _cluster.Deleted = secret => Assert.Fail($"{secret.Words} was deleted");
+        await WriteAsync(Mutable("a"));
+
+        await WriteAsync(Mutable("b"));
+
+        var secret = Assert.Single(_cluster.Standing).Value;
+        Assert.Equal(("cache-config", "maxmemory b"), (secret.Name(), secret.SecretText("redis.conf")));
+        Assert.Null(secret["immutable"]);
+        Assert.False((await DiffAsync(Mutable("b"))).Changes);
+    }
+
+    /// <summary>With --replace, the engine would otherwise delete the Secret after it has written it again.</summary>
+    [Fact]
+    public async Task Diff_WithoutAVersion_DeletesBeforeAReplacement() =>
+        Assert.True((await DiffAsync(Mutable("a"))).DeleteBeforeReplace);
+
+    [Fact]
+    public async Task CreateAndDelete_SecretOfSomebodyElse_LeaveItAlone()
+    {
+        var foreign = _cluster.Add("Secret", "cache-config", "other");
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => WriteAsync(Mutable("a")));
+        await _provider.Delete(new DeleteRequest(s_urn, "id", Mutable("a"), TimeSpan.Zero, Mutable("a")), default);
+
+        Assert.True(Assert.Single(refused.Diagnostics).Is(KubernetesErrors.ForeignObject));
+        Assert.Same(foreign, Assert.Single(_cluster.Standing).Value);
+    }
+
+    private static ImmutableDictionary<string, PropertyValue> Inputs(string content) =>
+        Mutable(content).Add("version", new(content));
+
+    private static ImmutableDictionary<string, PropertyValue> Mutable(string content) => Bags
+        .Declare(new PodFilesSpec("cache-config", new Dictionary<string, string> { ["component"] = "config" }))
+        .Add("files", Bags.Map(("redis.conf", new($"maxmemory {content}"))));
+
+    private Task WriteAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
+        _provider.Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: false), default);
+
+    private Task<DiffResponse> DiffAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
+        _provider.Diff(new DiffRequest(s_urn, "prod/cache", inputs, inputs, [], inputs), default);
 
     private void Mount(string apiVersion, string kind, string secret) =>
         _cluster.Standing[$"{kind} prod/user"] = JsonNode.Parse(
@@ -172,7 +211,4 @@ public sealed class PodFilesTests
 
     private Task DeleteAsync() => _provider.Delete(
         new DeleteRequest(s_urn, "prod/cache", Inputs("a"), TimeSpan.Zero, Inputs("a")), CancellationToken.None);
-
-    private Task<ReadResponse> ReadAsync() => _provider.Read(
-        new ReadRequest(s_urn, "prod/cache", Inputs("a"), Inputs("a")), CancellationToken.None);
 }

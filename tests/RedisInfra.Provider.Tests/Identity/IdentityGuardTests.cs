@@ -3,6 +3,8 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Services;
 using RedisInfra.Provider.Shared;
 using Bag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
@@ -15,7 +17,8 @@ public sealed class IdentityGuardTests : IDisposable
     private const string Moved = "REDISINFRA_CLUSTER_MOVED";
     private static readonly Urn s_ips = new("urn:pulumi:dev::shop::redisinfra:index:StableIps::cache-ips");
     private static readonly Urn s_preflight = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
-    private static readonly Urn s_same = new("urn:pulumi:dev::shop::redisinfra:index:SameCluster::cache-first");
+    private static readonly Urn s_same =
+        new("urn:pulumi:dev::shop::redisinfra:index:ClusterIdentityCheck::cache-first");
     private readonly FakeCluster _own = new();
     private readonly FakeCluster _other = new();
     private readonly FakeEngine _engine = new();
@@ -26,13 +29,11 @@ public sealed class IdentityGuardTests : IDisposable
 
     public static TheoryData<string> Operations { get; } = ["diff", "update", "read", "delete"];
 
-    private Bag Ips => Bags.Of(
-        ("name", new PropertyValue("cache-ips")), ("kubernetes", At(_kubeconfig)), ("pods", Bags.List()),
-        ("ports", new PropertyValue("[]")));
+    private Bag Ips =>
+        Bags.Declare(new StableIpsSpec("cache-ips", [], [], new Dictionary<string, string>()), At(_kubeconfig));
 
-    private Bag Preflight => Bags.Of(
-        ("subject", new PropertyValue("RedisCluster \"cache\"")), ("kubernetes", At(_kubeconfig)),
-        ("service", new PropertyValue("cache")));
+    private Bag Preflight =>
+        Bags.Declare(new PreflightSpec { Subject = "RedisCluster \"cache\"", Service = "cache" }, At(_kubeconfig));
 
     public void Dispose()
     {
@@ -197,8 +198,8 @@ public sealed class IdentityGuardTests : IDisposable
     {
         if (uidHere is not null)
             _own.Uids["configmaps/cache-mark"] = uidHere;
-        var inputs = Preflight.Remove("service")
-            .Add("mark", new PropertyValue("cache-mark")).Add("markUid", new PropertyValue("made"));
+        var spec = new ClusterIdentityCheckSpec("cache") { Mark = "cache-mark", MarkUid = "made" };
+        var inputs = Bags.Declare(spec, At(_kubeconfig));
 
         Assert.StartsWith("RI4012", await RefusalAsync(() => CreateAsync(s_same, inputs)));
 

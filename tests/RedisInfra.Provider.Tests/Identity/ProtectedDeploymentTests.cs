@@ -3,13 +3,15 @@ using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Provider.Tests.Identity;
 
 /// <summary>The update that added Protect has failed, so the state still has the last check as unprotected.</summary>
 public sealed class ProtectedDeploymentTests
 {
-    private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:SameCluster::cache-last-check");
+    private static readonly Urn s_urn =
+        new("urn:pulumi:dev::shop::redisinfra:index:ClusterIdentityCheck::cache-last-check");
     private readonly FakeObjects _cluster = new();
 
     [Fact]
@@ -30,7 +32,7 @@ public sealed class ProtectedDeploymentTests
 
     private Task DeleteAsync()
     {
-        var inputs = Bags.Of(("subject", new("cache")), ("kubernetes", Bags.Deployment()));
+        var inputs = Bags.Declare(new ClusterIdentityCheckSpec("cache"), Bags.Deployment());
         return _cluster.Provider(new FakeEngine())
             .Delete(new DeleteRequest(s_urn, "cache", inputs, TimeSpan.Zero, inputs), default);
     }

@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Monitoring;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Monitoring;
@@ -45,7 +46,7 @@ public sealed class MonitoringObjectsTests
     [Fact]
     public async Task Check_RequiredAndMissing_Refused()
     {
-        var inputs = Inputs().SetItem("required", new PropertyValue(true));
+        var inputs = Inputs().WithSpec("isRequired", new PropertyValue(true));
 
         var response = await _provider.Check(new CheckRequest(s_urn, s_none, inputs, []), CancellationToken.None);
 
@@ -118,8 +119,8 @@ public sealed class MonitoringObjectsTests
         _cluster.Standing.Remove("PrometheusRule prod/cache");
 
         var read = await _provider.Read(new ReadRequest(s_urn, "prod/cache", outputs, inputs), CancellationToken.None);
-        Assert.Single(Texts(read.Inputs!["objects"]));
-        Assert.True((await DiffAsync(read.Inputs.ToImmutableDictionary(), outputs, inputs)).Changes);
+        Assert.Single(read.Inputs!.ToImmutableDictionary().Require<MonitoringObjectsSpec>("spec").Objects);
+        Assert.True((await DiffAsync(read.Inputs!.ToImmutableDictionary(), outputs, inputs)).Changes);
 
         await _provider.Delete(
             new DeleteRequest(s_urn, "prod/cache", outputs, TimeSpan.Zero, inputs), CancellationToken.None);
@@ -128,14 +129,16 @@ public sealed class MonitoringObjectsTests
         Assert.Equal("", read.Id);
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs(params string[] kinds) => Bags.Of(
-        ("component", new PropertyValue("cache")),
-        ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))),
-        ("objects", Bags.List([
-            .. (kinds.Length == 0 ? ["ServiceMonitor", "PrometheusRule"] : kinds).Select(kind => new PropertyValue(
-                "{\"apiVersion\":\"monitoring.coreos.com/v1\",\"kind\":\"" + kind
-                + "\",\"metadata\":{\"name\":\"cache\",\"namespace\":\"prod\"}}")),
-        ])));
+    private static ImmutableDictionary<string, PropertyValue> Inputs(params string[] kinds)
+    {
+        var objects = (kinds.Length == 0 ? ["ServiceMonitor", "PrometheusRule"] : kinds).Select(kind => new JsonObject
+        {
+            ["apiVersion"] = "monitoring.coreos.com/v1",
+            ["kind"] = kind,
+            ["metadata"] = new JsonObject { ["name"] = "cache", ["namespace"] = "prod" },
+        });
+        return Bags.Declare(new MonitoringObjectsSpec("cache", [.. objects], IsRequired: false));
+    }
 
     private static List<string> Texts(PropertyValue value) => value.TryGetArray(out var items)
         ? [.. items.Select(item => item.TryGetString(out var text) ? text : "")] : [];

@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Preflight;
 
@@ -15,9 +16,8 @@ public sealed class ForeignObjectsTests
 
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
 
-    private static readonly ImmutableDictionary<string, PropertyValue> s_declared = Bags.Preflight().Add(
-        "selectors",
-        Bags.List(new PropertyValue(string.Join(',', Labels(Servers).Select(label => $"{label.Key}={label.Value}")))));
+    private static readonly ImmutableDictionary<string, PropertyValue> s_declared = Bags.Preflight()
+        .WithSpec("selectors", Bags.List(InputValues.Write(Labels(Servers))));
 
     private readonly FakeObjects _cluster = new()
     {
@@ -61,7 +61,7 @@ public sealed class ForeignObjectsTests
     public async Task Check_AnAddedLabelThatAForeignServiceSelects_IsRefused()
     {
         AddForeign("Service", "part-of=shop");
-        var labelled = s_declared.Add("podLabels", Bags.Map(("app.kubernetes.io/part-of", new("shop"))));
+        var labelled = s_declared.WithSpec("podLabels", Bags.Map(("app.kubernetes.io/part-of", new("shop"))));
 
         Assert.StartsWith("RI4720", Assert.Single(await PreviewAsync(s_declared, labelled)));
     }
@@ -72,7 +72,7 @@ public sealed class ForeignObjectsTests
         AddForeign("Service", Servers);
         _cluster.Add("Pod", "cache-0")["metadata"]!["labels"] = Labels($"{Servers} managed-by=redisinfra");
 
-        Assert.Empty(await PreviewAsync(s_declared, s_declared.Add("podLabels", Bags.Map(("team", new("a"))))));
+        Assert.Empty(await PreviewAsync(s_declared, s_declared.WithSpec("podLabels", Bags.Map(("team", new("a"))))));
     }
 
     [Fact]

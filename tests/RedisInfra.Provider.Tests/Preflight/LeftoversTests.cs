@@ -85,7 +85,7 @@ public sealed class LeftoversTests
     {
         var other = _cluster.Others["watch"] = new() { Served = { "monitoring.coreos.com/v1/ServiceMonitor" } };
         other.Add("ServiceMonitor", "prod-cache");
-        var inputs = Bags.Preflight().Add("monitoringNamespace", new("watch"));
+        var inputs = Bags.Preflight().WithSpec("monitoringNamespace", new("watch"));
 
         await _cluster.Provider(_engine).Delete(new DeleteRequest(s_urn, "id", inputs, TimeSpan.Zero, inputs), default);
 

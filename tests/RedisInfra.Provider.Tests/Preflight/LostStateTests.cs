@@ -112,8 +112,8 @@ public sealed class LostStateTests
     }
 
     private static ImmutableDictionary<string, PropertyValue> Declared(string sizes, string storage) =>
-        Bags.Preflight(Adopted).Add("immutable", Bags.Map(("Storage", new(storage)))).Add(
-            "sizes", Bags.Map([.. sizes.Split(' ').Select(size => (size[..1], new PropertyValue(size[2..])))]));
+        Bags.Preflight(Adopted).WithSpec("immutable", Bags.Map(("Storage", new(storage)))).WithSpec(
+            "sizes", Bags.Map([.. sizes.Split(' ').Select(size => (size[..1], new PropertyValue(size[2] - '0')))]));
 
     private async Task<IEnumerable<string>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs) =>

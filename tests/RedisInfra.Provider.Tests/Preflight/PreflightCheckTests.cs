@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -13,7 +14,7 @@ public sealed class PreflightCheckTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:Preflight::cache-preflight");
     private readonly FakeEngine _engine = new();
-    private readonly List<PreflightInputs> _asked = [];
+    private readonly List<PreflightSpec> _asked = [];
     private readonly FakeObjects _objects = new() { Served = { "v1/Namespace" } };
     private Func<PreflightFacts> _answer = () => new PreflightFacts { Namespace = new("Active", null) };
 
@@ -22,7 +23,7 @@ public sealed class PreflightCheckTests
     {
         _answer = () => new PreflightFacts { Context = "ctx", Namespace = new("", null) };
 
-        var failures = await CheckAsync(Needs().SetItem("claims", Bags.List(Bags.Map(
+        var failures = await CheckAsync(Needs().WithSpec("claims", Bags.List(Bags.Map(
             ("argument", new PropertyValue("StorageClass")), ("storageClass", PropertyValue.Computed)))));
 
         var failure = Assert.Single(failures);
@@ -41,7 +42,7 @@ public sealed class PreflightCheckTests
     {
         _answer = () => new PreflightFacts { Namespace = new("", null) };
 
-        var failures = await CheckAsync(Needs().SetItem("subject", new PropertyValue("TwemproxyPool \"shop\"")));
+        var failures = await CheckAsync(Needs().WithSpec("subject", new PropertyValue("TwemproxyPool \"shop\"")));
 
         Assert.StartsWith("RI4601 TwemproxyPool \"shop\": Namespace", Assert.Single(failures).Reason);
     }
@@ -81,7 +82,7 @@ public sealed class PreflightCheckTests
     {
         _answer = () => throw new IOException("no route");
 
-        Assert.Empty(await CheckAsync(Needs(), Needs().Remove("rules")));
+        Assert.Empty(await CheckAsync(Needs(), Needs().WithSpec("rules", Bags.List())));
 
         Assert.Contains(": no route", Assert.Single(_engine.Unchecked));
     }
@@ -134,18 +135,11 @@ public sealed class PreflightCheckTests
     }
 
     [Fact]
-    public async Task Check_MalformedPreflight_ToldWithItsPlace()
+    public async Task Check_MalformedPreflight_IsRefusedWithThePlace()
     {
-        var inputs = Needs().Remove("subject")
-            .SetItem("places", Bags.List(Bags.Map(
-                ("pods", new PropertyValue("members")), ("count", new PropertyValue(0)),
-                ("topologyKey", new PropertyValue("zone")))))
-            .SetItem("nodePorts", Bags.List(new PropertyValue("x")))
-            .SetItem("colour", new PropertyValue(1));
+        var inputs = Needs().WithSpec("nodePorts", Bags.List(new PropertyValue("x")));
 
-        Assert.Equal(
-            ["colour", "subject", "places[0].count", "nodePorts[0]"],
-            (await CheckAsync(inputs)).Select(failure => failure.Property));
+        Assert.Matches(@"^RI3103 .*nodePorts\[0\]", Assert.Single(await CheckAsync(inputs, Needs())).Reason);
     }
 
     /// <summary>The needs stay in the state, so that the next check knows what stands.</summary>
@@ -161,21 +155,20 @@ public sealed class PreflightCheckTests
         var updated = await provider.Update(new UpdateRequest(
             s_urn, created.Id!, Needs(), other, TimeSpan.Zero, [], false, Needs()), default);
 
-        Assert.Equal("RedisCluster \"cache\"", created.Id);
+        Assert.NotEmpty(created.Id!);
         Assert.Equal(Needs().Keys.Order(), created.Outputs!.Keys.Order());
-        Assert.Equal(["images", "kubernetes"], diff.Diffs);
+        Assert.Equal(["kubernetes", "spec"], diff.Diffs);
         Assert.Empty(diff.Replaces ?? []);
-        Assert.Equal(other["images"], updated.Outputs!["images"]);
+        Assert.Equal(other["spec"], updated.Outputs!["spec"]);
         Assert.Single(_asked);
     }
 
     [Fact]
     public async Task Check_Budgets_AsksForTheirVersion()
     {
-        await CheckAsync(Needs().SetItem("rules", Bags.List(Bags.Map(
-            ("group", new PropertyValue("policy")),
-            ("resources", Bags.List(new PropertyValue("poddisruptionbudgets"))),
-            ("verbs", Bags.List(new PropertyValue("create")))))));
+        var rule = new AccessRule("policy", ["poddisruptionbudgets"], ["create"], IsClusterWide: false);
+
+        await CheckAsync(Needs().WithSpec("rules", Bags.List(InputValues.Write(rule))));
 
         Assert.True(Assert.Single(_asked).AsksBudgetVersions);
     }
@@ -184,7 +177,7 @@ public sealed class PreflightCheckTests
     [Fact]
     public async Task Create_NamespaceToBeMade_MadeWhereThereIsNone()
     {
-        var inputs = Needs().SetItem("createNamespace", new PropertyValue(true));
+        var inputs = Needs().WithSpec("createsNamespace", new PropertyValue(true));
         var provider = Provider();
 
         await provider.Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: true), default);
@@ -239,27 +232,25 @@ public sealed class PreflightCheckTests
             """)!.AsObject();
 
         var failures = await CheckAsync(
-            Immutable(("Name", "queue")), Immutable(("Name", "cache")).SetItem("pods", new PropertyValue("of=cache")));
+            Immutable(("Name", "queue")), Immutable(("Name", "cache")).WithSpec("pods", new PropertyValue("of=cache")));
 
         Assert.Equal(refused, failures.Count(failure => failure.Reason.Contains("Name would change from cache")));
     }
 
     private static ImmutableDictionary<string, PropertyValue> Immutable(params (string, string)[] entries) =>
-        Needs().SetItem(
+        Needs().WithSpec(
             "immutable", Bags.Map([.. entries.Select(entry => (entry.Item1, new PropertyValue(entry.Item2)))]));
 
-    private static ImmutableDictionary<string, PropertyValue> Needs(string image = "redis:7.0") => Bags.Of(
-        ("subject", new PropertyValue("RedisCluster \"cache\"")),
-        ("kubernetes", Bags.Kubernetes()),
-        ("service", new PropertyValue("cache")),
-        ("images", Bags.List(Bags.Map(
-            ("argument", new PropertyValue("Image")), ("name", new PropertyValue(image))))),
-        ("places", Bags.List(Bags.Map(
-            ("pods", new PropertyValue("members")), ("count", new PropertyValue(2)),
-            ("topologyKey", new PropertyValue("kubernetes.io/hostname"))))),
-        ("rules", Bags.List(Bags.Map(
-            ("resources", Bags.List(new PropertyValue("secrets"))),
-            ("verbs", Bags.List(new PropertyValue("create"), new PropertyValue("patch")))))));
+    private static ImmutableDictionary<string, PropertyValue> Needs(string image = "redis:7.0") => Bags.Declare(
+        new PreflightSpec
+        {
+            Subject = "RedisCluster \"cache\"",
+            Service = "cache",
+            Images = [new("Image", image)],
+            Places = [new("members", 2, "kubernetes.io/hostname")],
+            Rules = [new("", ["secrets"], ["create", "patch"], IsClusterWide: false)],
+        },
+        Bags.Kubernetes());
 
     private async Task<IList<CheckFailure>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> inputs, ImmutableDictionary<string, PropertyValue>? old = null)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -17,7 +18,7 @@ public sealed class PreflightRulesTests
     [Fact]
     public void Evaluate_EverythingMissing_EveryFindingAtOnce()
     {
-        var needs = new PreflightInputs
+        var needs = new PreflightSpec
         {
             Service = "cache",
             Claims = [new("A.Storage.StorageClass", "fast"), new("B.Storage.StorageClass", "fast"), new("C", "lab")],
@@ -134,7 +135,7 @@ public sealed class PreflightRulesTests
     [Fact]
     public void Evaluate_OwnServiceHoldsThePort_NotAClash()
     {
-        var needs = new PreflightInputs { NodePorts = [s_port] };
+        var needs = new PreflightSpec { NodePorts = [s_port] };
 
         Assert.Equal("", Codes(needs, Holding(new NodePortFact(30079, "prod", "cache"))));
         Assert.Equal("RI4601", Codes(needs, Holding(new NodePortFact(30079, "test", "cache"))));
@@ -178,7 +179,7 @@ public sealed class PreflightRulesTests
         {
             Nodes = hasTainted ? Of(Node("a"), Node("b"), Node("c") with { Taints = [taint] }) : Of(Node("a")),
         };
-        var needs = new PreflightInputs { Places = [new("proxies", pods, Host) { IsEven = true }] };
+        var needs = new PreflightSpec { Places = [new("proxies", pods, Host) { IsEven = true }] };
 
         var found = Found(needs, facts);
 
@@ -191,7 +192,7 @@ public sealed class PreflightRulesTests
     [Fact]
     public void Evaluate_ClusterSaidNothing_NothingFound()
     {
-        var needs = new PreflightInputs
+        var needs = new PreflightSpec
         {
             Claims = [new("StorageClass", null)],
             Places = [new("members", 9, Host)],
@@ -204,7 +205,7 @@ public sealed class PreflightRulesTests
     [Fact]
     public void Since_NothingNew_NothingLeft()
     {
-        var needs = new PreflightInputs
+        var needs = new PreflightSpec
         {
             Claims = [new("StorageClass", null)],
             Places = [new("members", 2, Host)],
@@ -247,10 +248,10 @@ public sealed class PreflightRulesTests
     [InlineData("a//b:1")]
     public void ImageName_ThatNoRegistryCanKnow_IsRefused(string image) => Assert.NotNull(ImageName.Problem(image));
 
-    private static List<string> Found(PreflightInputs needs, PreflightFacts facts) =>
+    private static List<string> Found(PreflightSpec needs, PreflightFacts facts) =>
         [.. PreflightRules.Evaluate(Subject, "prod", needs, facts).Select(finding => finding.ToString())];
 
-    private static string Codes(PreflightInputs needs, PreflightFacts facts) =>
+    private static string Codes(PreflightSpec needs, PreflightFacts facts) =>
         string.Join(' ', PreflightRules.Evaluate(Subject, "prod", needs, facts).Select(finding => finding.Code));
 
     private static Answer<IReadOnlyList<T>> Of<T>(params T[] items) => new(items, null);

@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -126,10 +127,8 @@ public sealed class UnreadyPodsTests : IDisposable
         await SaidAsync("RI4614 cache-0");
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs() => Bags.Of(
-        ("subject", new PropertyValue("RedisStandalone \"cache\"")), ("kubernetes", Bags.Map(
-            ("namespace", new PropertyValue("prod")))),
-        ("pods", new PropertyValue("app.kubernetes.io/instance=cache")));
+    private static ImmutableDictionary<string, PropertyValue> Inputs() => Bags.Declare(
+        new PreflightSpec { Subject = "RedisStandalone \"cache\"", Pods = "app.kubernetes.io/instance=cache" });
 
     private async Task<ImmutableDictionary<string, PropertyValue>> CheckAsync(
         ImmutableDictionary<string, PropertyValue>? old = null)

@@ -138,8 +138,8 @@ public sealed partial class RolloutTests
             _electing = pod.Name() == $"{_electing}-0" ? null : _electing;
             return pod.Name() == _failing ? new ReadinessException("it crashes", [], isTimeout: false, pod) : null;
         };
-        return Inputs("").Add("maxUnavailable", new(10.0))
-            .SetItem("workloads", Bags.List([.. sets.Select(set => new PropertyValue($"{set}@same"))]));
+        return Inputs("").WithSpec("maxUnavailable", new(10.0)).WithSpec("workloads", PropertyValues.Texts(sets))
+            .SetItem("workloads", Bags.Map([.. sets.Select(set => (set, new PropertyValue("same")))]));
     }
 
     private string InfoOf(string pod)

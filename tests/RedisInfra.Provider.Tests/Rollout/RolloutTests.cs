@@ -185,7 +185,7 @@ public sealed partial class RolloutTests
     {
         PutSet("cache-0", "old");
         _cluster.Standing["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
-            new JsonObject { [TemplateAnnotation.Key] = "cache-0@interrupted" };
+            new JsonObject { [TemplateAnnotation.Key] = "interrupted" };
 
         await UpdateAsync(preview: true);
 
@@ -228,10 +228,9 @@ public sealed partial class RolloutTests
             s_urn, "prod/cache", Inputs("1"), Inputs("2"), TimeSpan.Zero, [], preview, Inputs("1")),
         CancellationToken.None);
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs(string digest) => Bags.Of(
-        ("deployment", new PropertyValue("cache")), ("kubernetes", Bags.Map(("namespace", new PropertyValue("prod")))),
-        ("pods", new PropertyValue("app.kubernetes.io/instance=cache")),
-        ("workloads", Bags.List(new PropertyValue("cache-0@same"), new PropertyValue($"cache-1@{digest}"))));
+    private static ImmutableDictionary<string, PropertyValue> Inputs(string digest) => Bags
+        .Declare(new RolloutSpec("cache", "app.kubernetes.io/instance=cache", ["cache-0", "cache-1"], 1))
+        .Add("workloads", Bags.Map(("cache-0", new("same")), ("cache-1", new(digest))));
 
     private void PutSet(string name, string revision) => _cluster.Standing[$"StatefulSet prod/{name}"] =
         JsonNode.Parse($$$"""

@@ -35,6 +35,20 @@ public class InputValuesTests
     public void Read_PartlyUnknown_IsNull() =>
         Assert.Null(Bags.Of(("spec", Bags.Map(("name", PropertyValue.Computed)))).Read<Sample>("spec"));
 
+    [Fact]
+    public void ReadKnown_PartlyUnknown_LeavesOutOnlyWhatIsUnknown()
+    {
+        var inputs = Bags.Declare(s_sample).WithSpec("note", PropertyValue.Computed)
+            .WithSpec("hosts", Bags.List(PropertyValue.Computed, new("known")))
+            .WithSpec("labels", Bags.Map(("a", PropertyValue.Computed), ("b", new("known"))));
+
+        var read = inputs.ReadKnown<Sample>("spec")!;
+
+        Assert.Equal(("cache", null), (read.Name, read.Note));
+        Assert.Equal("known", Assert.Single(read.Hosts));
+        Assert.Equal("b", Assert.Single(read.Labels).Key);
+    }
+
     [Theory]
     [InlineData("bytes", "s3cret")]
     [InlineData("day", "s3cret")]

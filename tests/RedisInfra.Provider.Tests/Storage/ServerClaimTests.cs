@@ -5,13 +5,14 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Storage;
 
 namespace RedisInfra.Provider.Tests.Storage;
 
 public sealed class ServerClaimTests
 {
     private const string Claim = "PersistentVolumeClaim prod/cache-data";
-    private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:ServerClaim::cache-claim");
+    private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Volumes::cache-volumes");
     private readonly FakeObjects _cluster = new() { Served = { "v1/PersistentVolumeClaim" } };
     private readonly FakeEngine _engine = new();
 
@@ -23,7 +24,7 @@ public sealed class ServerClaimTests
         Assert.Equal("1Gi", (string?)kept["spec"]!["resources"]!["requests"]!["storage"]);
 
         await DeleteAsync(Inputs("retain"));
-        await CreateAsync(Inputs("retain").SetItem("storageClass", new PropertyValue("other")));
+        await CreateAsync(Inputs("retain", storageClass: "other"));
 
         Assert.Same(kept, _cluster.Standing[Claim]);
         Assert.Contains("This may be the only copy of the data", _engine.Lines[0].Message);
@@ -38,6 +39,16 @@ public sealed class ServerClaimTests
         await DeleteAsync(Inputs("delete"));
 
         Assert.Empty(_cluster.Standing);
+    }
+
+    [Fact]
+    public async Task Delete_PvcsOfAStatefulSet_LeavesThemToItsDrain()
+    {
+        await CreateAsync(Inputs("delete"));
+
+        await DeleteAsync(Inputs("delete").WithSpec("pods", Bags.List(new PropertyValue("cache-0"))));
+
+        Assert.Contains(Claim, _cluster.Standing);
     }
 
     /// <summary>With --replace, the engine creates the resource again and then deletes the old one.</summary>
@@ -95,9 +106,13 @@ public sealed class ServerClaimTests
         Assert.Equal(EffectKind.DataLoss, Effect.In(Assert.Single(_engine.Lines).Message)?.Kind);
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs(string policy) => Bags.Of(
-        ("name", new PropertyValue("cache-data")), ("size", new PropertyValue("1Gi")),
-        ("kubernetes", Bags.Kubernetes(policy: policy)), ("labels", Bags.Map(("app", new PropertyValue("cache")))));
+    private static ImmutableDictionary<string, PropertyValue> Inputs(string policy, string? storageClass = null) =>
+        Bags.Declare(
+            new VolumesSpec("cache", Pods: [], [new("cache-data", "1Gi", storageClass)])
+            {
+                Labels = new Dictionary<string, string> { ["app"] = "cache" },
+            },
+            Bags.Kubernetes(policy: policy));
 
     private Task<CreateResponse> CreateAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
         _cluster.Provider(_engine).Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, false), default);

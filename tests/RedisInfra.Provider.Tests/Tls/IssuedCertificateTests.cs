@@ -5,6 +5,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Tls;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Tls;
 
@@ -86,13 +87,12 @@ public sealed class IssuedCertificateTests
         Assert.Empty(_cluster.Standing);
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs => Bags.Of(
-        ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))),
-        ("certificate", new PropertyValue("""
+    private static ImmutableDictionary<string, PropertyValue> Inputs => Bags.Declare(new IssuedCertificateSpec(
+        JsonNode.Parse("""
             { "apiVersion": "cert-manager.io/v1", "kind": "Certificate",
               "metadata": { "name": "cache", "namespace": "prod" } }
-            """)),
-        ("names", PropertyValues.Texts([Host, $"*.{Host}"])));
+            """)!.AsObject(),
+        [Host, $"*.{Host}"]));
 
     private Task<CreateResponse> CreateAsync() => _provider.Create(
         new CreateRequest(s_urn, Inputs, TimeSpan.FromMinutes(1), preview: false), CancellationToken.None);

@@ -1,8 +1,3 @@
-# AgentFiles cache-agent
-name: cache-agent
-kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
----
 # ClusterDrain cache-drain
 clusterName: cache
 kubernetes:
@@ -19,6 +14,12 @@ members:
 - {name: cache-2-1, host: cache-2-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 2}
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 username: redisinfra-provider
+---
+# ClusterIdentityCheck cache-first-check
+{kubernetes: {namespace: default, deployment: cache}, spec: {mark: cache-mark, markUid: "", subject: RedisCluster "cache"}}
+---
+# ClusterIdentityCheck cache-last-check
+{kubernetes: {namespace: default, deployment: cache}, spec: {subject: RedisCluster "cache"}}
 ---
 # ClusterTopology cache-topology
 clusterName: cache
@@ -37,7 +38,7 @@ members:
 nodeTimeoutMs: 15000
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 username: redisinfra-provider
-workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
+workloads: [(digest), (digest), (digest)]
 ---
 # ConfigMap cache-mark
 apiVersion: v1
@@ -53,19 +54,51 @@ metadata:
       Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
-# DataCheck cache-data-check
-kind: StatefulSet
-allowDataLoss: ""
-hasReplicas: true
+# Credentials cache-access
+name: cache-access
+files:
+  admin: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
+  ca.crt: ""
+  deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
+  external: ""
+  internal: plain
+  ports: plain
+  provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+  replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
+  settings: |
+    maxmemory-policy noeviction
+  tls.crt: ""
+  tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
-masters: 3
-members: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
-modules: []
-onNfs: false
-persists: true
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
-settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
-subject: RedisCluster "cache"
+spec:
+  labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
+users:
+  users: |
+    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
+    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
+    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
+    user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +replconf +ping
+---
+# DataCheck cache-data-check
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  kind: StatefulSet
+  allowDataLoss: ""
+  databases: 16
+  foldersSecret: cache-folders
+  hasReplicas: true
+  image: docker.io/library/redis:8.8.2
+  masters: 3
+  maxMemory: 188543951
+  members: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
+  memoryLimit: 536870912
+  modules: []
+  persists: true
+  pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
+  policy: noeviction
+  subject: RedisCluster "cache"
+  volumes: [{name: data, isEphemeral: false, isOnNfs: false}]
 template:
   metadata:
     annotations: {redisinfra.io/config-digest: (digest)}
@@ -172,13 +205,13 @@ template:
         - {key: tls.key, path: tls.key}
         - {key: ca.crt, path: ca.crt}
         secretName: cache-access
-workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
+workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
 ---
 # GeneratedPassword cache-auth-password
-{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
+{initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: auth}}
 ---
 # GeneratedPassword cache-own-password
-{initial: (the password), key: own, kubernetes: {namespace: default, deployment: cache}}
+{initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: own}}
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -250,8 +283,31 @@ spec:
   maxUnavailable: 1
   selector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}}
 ---
+# PodFiles cache-agent
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-agent
+  isAgent: true
+  labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
+# PodFiles cache-binding
+files:
+  host: cache.default.svc
+  password: (the password)
+  port: "6379"
+  provider: redisinfra
+  ssl: "false"
+  type: redis
+  uri: redis://default:(the password)@cache.default.svc:6379
+  username: default
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-binding
+  isAgent: false
+  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  type: servicebinding.io/redis
+---
 # PodFiles cache-config
-name: cache-config-(digest)
 files:
   cli.sh: Pods/scripts/cli.sh
   redis.conf: |
@@ -292,65 +348,59 @@ files:
     include /run/redisinfra/gate
     include /run/redisinfra/node.conf
 kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-workload: cache
+spec:
+  name: cache-config
+  isAgent: false
+  labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+version: (digest)
 ---
-# PodSecret cache-access
-name: cache-access
+# PodFiles cache-set
 files:
-  admin: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
-  ca.crt: ""
-  deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
-  external: ""
-  internal: plain
-  ports: plain
-  provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-  replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
-  settings: |
-    maxmemory-policy noeviction
-  tls.crt: ""
-  tls.key: ""
+  members: |
+    0 cache-0-0.cache-nodes.default.svc.cluster.local
+    0 cache-0-1.cache-nodes.default.svc.cluster.local
+    1 cache-1-0.cache-nodes.default.svc.cluster.local
+    1 cache-1-1.cache-nodes.default.svc.cluster.local
+    2 cache-2-0.cache-nodes.default.svc.cluster.local
+    2 cache-2-1.cache-nodes.default.svc.cluster.local
 kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
-users:
-  users: |
-    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
-    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
-    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
-    user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +replconf +ping
+spec:
+  name: cache-set
+  isAgent: false
+  labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # Preflight cache-preflight
-certificates: []
-claims: [{argument: Storage.StorageClass}]
-clusterDomain: cluster.local
-images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.2', argument: Image}]
-immutable: {Name: cache, Namespace: default, Storage: claims}
 kubernetes: {namespace: default, deployment: cache}
-namespaceDeclared: false
-nodePorts: []
-places: []
-podLabels: {}
-pods: app.kubernetes.io/instance=cache
-rules:
-- {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-- {resources: [services], verbs: [get, create, patch, list, watch]}
-- {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
-- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
-- {resources: [pods/eviction], verbs: [create]}
-- {resources: [pods], verbs: [get, create, patch]}
-- {resources: [resourcequotas], verbs: [list]}
-- {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
-- {resources: [pods/portforward], verbs: [get, create]}
-- {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
-- {resources: [persistentvolumeclaims], verbs: [get]}
-- {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
-- {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
-selectors: ['app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis']
-service: cache
-sizes: {cache-0: "2", cache-1: "2", cache-2: "2"}
-subject: RedisCluster "cache"
+spec:
+  certificates: []
+  claims: [{argument: Storage.StorageClass}]
+  clusterDomain: cluster.local
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.2', argument: Image}]
+  immutable: {Name: cache, Namespace: default, Storage: claims}
+  isNamespaceDeclared: false
+  nodePorts: []
+  places: []
+  podLabels: {}
+  pods: app.kubernetes.io/instance=cache
+  rules:
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
+  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
+  - {group: apps, isClusterWide: false, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+  selectors: [{app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}]
+  service: cache
+  sizes: {cache-0: 2, cache-1: 2, cache-2: 2}
+  subject: RedisCluster "cache"
 ---
 # RandomPassword cache-auth-random
 {length: 32, special: false}
@@ -360,16 +410,9 @@ subject: RedisCluster "cache"
 ---
 # Rollout cache-rollout
 allowsLoss: false
-deployment: cache
 kubernetes: {namespace: default, deployment: cache}
-pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
-workloads: [cache-0@(digest), cache-1@(digest), cache-2@(digest)]
----
-# SameCluster cache-first-check
-{kubernetes: {namespace: default, deployment: cache}, mark: cache-mark, markUid: "", subject: RedisCluster "cache"}
----
-# SameCluster cache-last-check
-{kubernetes: {namespace: default, deployment: cache}, subject: RedisCluster "cache"}
+spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache-0, cache-1, cache-2]}
+workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -381,42 +424,6 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
----
-# Secret cache-binding
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cache-binding
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-stringData:
-  host: cache.default.svc
-  password: (the password)
-  port: "6379"
-  provider: redisinfra
-  ssl: "false"
-  type: redis
-  uri: redis://default:(the password)@cache.default.svc:6379
-  username: default
-type: servicebinding.io/redis
----
-# Secret cache-set
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cache-set
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-stringData:
-  members: |
-    0 cache-0-0.cache-nodes.default.svc.cluster.local
-    0 cache-0-1.cache-nodes.default.svc.cluster.local
-    1 cache-1-0.cache-nodes.default.svc.cluster.local
-    1 cache-1-1.cache-nodes.default.svc.cluster.local
-    2 cache-2-0.cache-nodes.default.svc.cluster.local
-    2 cache-2-1.cache-nodes.default.svc.cluster.local
 ---
 # Service cache-nodes
 apiVersion: v1
@@ -456,11 +463,12 @@ metadata:
 automountServiceAccountToken: false
 ---
 # StableIps cache-ips
-name: cache-ips
 kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: ips, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
-ports: '[{"name":"tcp-6379","port":6379,"targetPort":6379,"protocol":"TCP"},{"name":"tcp-6380","port":6380,"targetPort":6380,"protocol":"TCP"},{"name":"tcp-16379","port":16379,"targetPort":16379,"protocol":"TCP"},{"name":"tcp-16380","port":16380,"targetPort":16379,"protocol":"TCP"}]'
+spec:
+  name: cache-ips
+  labels: {app.kubernetes.io/component: ips, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  pods: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
+  ports: [{port: 6379, targetPort: 6379}, {port: 6380, targetPort: 6380}, {port: 16379, targetPort: 16379}, {port: 16380, targetPort: 16379}]
 ---
 # StatefulSet cache-shard-0
 apiVersion: apps/v1
@@ -468,7 +476,7 @@ kind: StatefulSet
 metadata:
   name: cache-0
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache-0@(digest)}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -600,7 +608,7 @@ kind: StatefulSet
 metadata:
   name: cache-1
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache-1@(digest)}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -732,7 +740,7 @@ kind: StatefulSet
 metadata:
   name: cache-2
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache-2@(digest)}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -858,11 +866,11 @@ spec:
       labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
 ---
-# VolumeExpansion cache-shard-0-volumes
-{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [cache-0-0, cache-0-1], workload: cache-0}
+# Volumes cache-shard-0-volumes
+{kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-0-0, cache-0-1], workload: cache-0}}
 ---
-# VolumeExpansion cache-shard-1-volumes
-{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [cache-1-0, cache-1-1], workload: cache-1}
+# Volumes cache-shard-1-volumes
+{kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-1-0, cache-1-1], workload: cache-1}}
 ---
-# VolumeExpansion cache-shard-2-volumes
-{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [cache-2-0, cache-2-1], workload: cache-2}
+# Volumes cache-shard-2-volumes
+{kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-2-0, cache-2-1], workload: cache-2}}

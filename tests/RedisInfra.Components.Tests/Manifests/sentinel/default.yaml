@@ -1,7 +1,8 @@
-# AgentFiles cache-agent
-name: cache-agent
-kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+# ClusterIdentityCheck cache-first-check
+{kubernetes: {namespace: default, deployment: cache}, spec: {mark: cache-mark, markUid: "", subject: RedisSentinel "cache"}}
+---
+# ClusterIdentityCheck cache-last-check
+{kubernetes: {namespace: default, deployment: cache}, spec: {subject: RedisSentinel "cache"}}
 ---
 # ConfigMap cache-mark
 apiVersion: v1
@@ -18,19 +19,57 @@ metadata:
       Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
-# DataCheck cache-data-check
-kind: StatefulSet
-allowDataLoss: ""
-hasReplicas: true
+# Credentials cache-access
+name: cache-access
+files:
+  admin: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
+  ca.crt: ""
+  deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
+  internal: plain
+  ports: plain
+  provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+  replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
+  sentinel: e61cb5c178866c284b11040b953dc6e869c2402203803e6b521183e65e4b6991
+  settings: |
+    maxmemory-policy noeviction
+  tls.crt: ""
+  tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
-masters: 1
-members: [cache-0, cache-1, cache-2]
-modules: []
-onNfs: false
-persists: true
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
-settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
-subject: RedisSentinel "cache"
+spec:
+  labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy),app.kubernetes.io/managed-by=redisinfra
+users:
+  sentinel-users: |
+    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
+    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 &* +@all
+    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels +@connection +info +role +sentinel
+    user redisinfra-sentinel reset on #ef73f6ea9edf921ac5c1b86c2b67d2f21d7f78aba6bd38a7dbd0411cdcb48646 &* +ping +publish +client|setname +sentinel|is-master-down-by-addr
+  users: |
+    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
+    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
+    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
+    user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +replconf +ping
+    user redisinfra-sentinel reset on #ef73f6ea9edf921ac5c1b86c2b67d2f21d7f78aba6bd38a7dbd0411cdcb48646 &* +multi +slaveof +ping +exec +subscribe +psubscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill
+---
+# DataCheck cache-data-check
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  kind: StatefulSet
+  allowDataLoss: ""
+  databases: 16
+  foldersSecret: cache-folders
+  hasReplicas: true
+  image: docker.io/library/redis:8.8.2
+  masters: 1
+  maxMemory: 188543951
+  members: [cache-0, cache-1, cache-2]
+  memoryLimit: 536870912
+  modules: []
+  persists: true
+  pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
+  policy: noeviction
+  subject: RedisSentinel "cache"
+  volumes: [{name: data, isEphemeral: false, isOnNfs: false}]
 template:
   metadata:
     annotations: {redisinfra.io/config-digest: (digest)}
@@ -123,7 +162,7 @@ template:
         - {key: tls.key, path: tls.key}
         - {key: ca.crt, path: ca.crt}
         secretName: cache-access
-workloads: [cache@(digest)]
+workloads: {cache: (digest)}
 ---
 # Deployment cache-proxy
 apiVersion: apps/v1
@@ -176,10 +215,10 @@ spec:
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
 ---
 # GeneratedPassword cache-auth-password
-{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
+{initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: auth}}
 ---
 # GeneratedPassword cache-own-password
-{initial: (the password), key: own, kubernetes: {namespace: default, deployment: cache}}
+{initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: own}}
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -278,8 +317,35 @@ metadata:
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}}
 ---
+# PodFiles cache-agent
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-agent
+  isAgent: true
+  labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
+# PodFiles cache-binding
+files:
+  host: cache.default.svc
+  masterName: cache
+  password: (the password)
+  port: "6379"
+  provider: redisinfra
+  sentinelPassword: (the password)
+  sentinelUsername: default
+  sentinels: cache-sentinel-0.cache-sentinels.default.svc.cluster.local:26379,cache-sentinel-1.cache-sentinels.default.svc.cluster.local:26379,cache-sentinel-2.cache-sentinels.default.svc.cluster.local:26379
+  ssl: "false"
+  type: redis
+  uri: redis://default:(the password)@cache.default.svc:6379
+  username: default
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-binding
+  isAgent: false
+  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  type: servicebinding.io/redis
+---
 # PodFiles cache-config
-name: cache-config-(digest)
 files:
   cli.sh: Pods/scripts/cli.sh
   redis.conf: |
@@ -316,11 +382,13 @@ files:
     include /run/redisinfra/gate
     include /run/redisinfra/node.conf
 kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-workload: cache
+spec:
+  name: cache-config
+  isAgent: false
+  labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+version: (digest)
 ---
 # PodFiles cache-proxy-config
-name: cache-proxy-config-(digest)
 files:
   haproxy.cfg: |
     # The number of connections depends on the node's limit of open files, up to this maximum.
@@ -434,11 +502,13 @@ files:
   start.sh: Sentinel/scripts/proxy/start.sh
   stop.sh: Sentinel/scripts/proxy/stop.sh
 kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
-workload: cache-proxy
+spec:
+  name: cache-proxy-config
+  isAgent: false
+  labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
+version: (digest)
 ---
 # PodFiles cache-sentinel-config
-name: cache-sentinel-config-(digest)
 files:
   cli.sh: Pods/scripts/cli.sh
   sentinel.conf: |
@@ -464,77 +534,66 @@ files:
     sentinel rename-command cache SUBSCRIBE PSUBSCRIBE
   start.sh: Sentinel/scripts/sentinel/start.sh
 kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
-workload: cache-sentinel
+spec:
+  name: cache-sentinel-config
+  isAgent: false
+  labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
+version: (digest)
 ---
-# PodSecret cache-access
-name: cache-access
+# PodFiles cache-set
 files:
-  admin: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
-  ca.crt: ""
-  deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
-  internal: plain
-  ports: plain
-  provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-  replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
-  sentinel: e61cb5c178866c284b11040b953dc6e869c2402203803e6b521183e65e4b6991
-  settings: |
-    maxmemory-policy noeviction
-  tls.crt: ""
-  tls.key: ""
+  members: |
+    cache-0.cache-nodes.default.svc.cluster.local
+    cache-1.cache-nodes.default.svc.cluster.local
+    cache-2.cache-nodes.default.svc.cluster.local
+  sentinels: |
+    cache-sentinel-0.cache-sentinels.default.svc.cluster.local
+    cache-sentinel-1.cache-sentinels.default.svc.cluster.local
+    cache-sentinel-2.cache-sentinels.default.svc.cluster.local
 kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy),app.kubernetes.io/managed-by=redisinfra
-users:
-  sentinel-users: |
-    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
-    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 &* +@all
-    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels +@connection +info +role +sentinel
-    user redisinfra-sentinel reset on #ef73f6ea9edf921ac5c1b86c2b67d2f21d7f78aba6bd38a7dbd0411cdcb48646 &* +ping +publish +client|setname +sentinel|is-master-down-by-addr
-  users: |
-    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
-    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
-    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
-    user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +replconf +ping
-    user redisinfra-sentinel reset on #ef73f6ea9edf921ac5c1b86c2b67d2f21d7f78aba6bd38a7dbd0411cdcb48646 &* +multi +slaveof +ping +exec +subscribe +psubscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill
+spec:
+  name: cache-set
+  isAgent: false
+  labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # Preflight cache-preflight
-certificates: []
-claims: [{argument: Storage.StorageClass}]
-clusterDomain: cluster.local
-images:
-- {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
-- {name: 'docker.io/library/redis:8.8.2', argument: Image}
-- {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}
-immutable: {MasterName: cache, Name: cache, Namespace: default, Storage: claims}
 kubernetes: {namespace: default, deployment: cache}
-namespaceDeclared: false
-nodePorts: []
-places: []
-podLabels: {}
-pods: app.kubernetes.io/instance=cache
-rules:
-- {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-- {resources: [services], verbs: [get, create, patch, list, watch]}
-- {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
-- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
-- {resources: [pods/eviction], verbs: [create]}
-- {resources: [pods], verbs: [get, create, patch]}
-- {resources: [resourcequotas], verbs: [list]}
-- {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
-- {resources: [pods/portforward], verbs: [get, create]}
-- {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
-- {resources: [persistentvolumeclaims], verbs: [get]}
-- {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
-- {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
-selectors:
-- app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
-- app.kubernetes.io/component=sentinel,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis-sentinel
-- app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/name=haproxy
-service: cache
-sizes: {cache: "3", cache-sentinel: "3"}
-subject: RedisSentinel "cache"
+spec:
+  certificates: []
+  claims: [{argument: Storage.StorageClass}]
+  clusterDomain: cluster.local
+  images:
+  - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
+  - {name: 'docker.io/library/redis:8.8.2', argument: Image}
+  - {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}
+  immutable: {MasterName: cache, Name: cache, Namespace: default, Storage: claims}
+  isNamespaceDeclared: false
+  nodePorts: []
+  places: []
+  podLabels: {}
+  pods: app.kubernetes.io/instance=cache
+  rules:
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
+  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
+  - {group: apps, isClusterWide: false, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+  selectors:
+  - {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+  - {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  - {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}
+  service: cache
+  sizes: {cache: 3, cache-sentinel: 3}
+  subject: RedisSentinel "cache"
 ---
 # RandomPassword cache-auth-random
 {length: 32, special: false}
@@ -544,16 +603,9 @@ subject: RedisSentinel "cache"
 ---
 # Rollout cache-rollout
 allowsLoss: false
-deployment: cache
 kubernetes: {namespace: default, deployment: cache}
-pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
-workloads: [cache@(digest), cache-sentinel@(digest)]
----
-# SameCluster cache-first-check
-{kubernetes: {namespace: default, deployment: cache}, mark: cache-mark, markUid: "", subject: RedisSentinel "cache"}
----
-# SameCluster cache-last-check
-{kubernetes: {namespace: default, deployment: cache}, subject: RedisSentinel "cache"}
+spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache, cache-sentinel]}
+workloads: {cache: (digest), cache-sentinel: (digest)}
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -565,47 +617,6 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
----
-# Secret cache-binding
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cache-binding
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-stringData:
-  host: cache.default.svc
-  masterName: cache
-  password: (the password)
-  port: "6379"
-  provider: redisinfra
-  sentinelPassword: (the password)
-  sentinelUsername: default
-  sentinels: cache-sentinel-0.cache-sentinels.default.svc.cluster.local:26379,cache-sentinel-1.cache-sentinels.default.svc.cluster.local:26379,cache-sentinel-2.cache-sentinels.default.svc.cluster.local:26379
-  ssl: "false"
-  type: redis
-  uri: redis://default:(the password)@cache.default.svc:6379
-  username: default
-type: servicebinding.io/redis
----
-# Secret cache-set
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cache-set
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-stringData:
-  members: |
-    cache-0.cache-nodes.default.svc.cluster.local
-    cache-1.cache-nodes.default.svc.cluster.local
-    cache-2.cache-nodes.default.svc.cluster.local
-  sentinels: |
-    cache-sentinel-0.cache-sentinels.default.svc.cluster.local
-    cache-sentinel-1.cache-sentinels.default.svc.cluster.local
-    cache-sentinel-2.cache-sentinels.default.svc.cluster.local
 ---
 # SentinelDrain cache-drain
 downAfterMs: 5000
@@ -659,7 +670,7 @@ sentinels:
 - {name: cache-sentinel-1, host: cache-sentinel-1.cache-sentinels.default.svc.cluster.local, port: 26379}
 - {name: cache-sentinel-2, host: cache-sentinel-2.cache-sentinels.default.svc.cluster.local, port: 26379}
 username: redisinfra-provider
-workloads: [cache@(digest), cache-sentinel@(digest)]
+workloads: [(digest), (digest)]
 ---
 # Service cache-nodes
 apiVersion: v1
@@ -744,7 +755,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache@(digest)}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   podManagementPolicy: Parallel
@@ -948,5 +959,5 @@ spec:
           secretName: cache-access
   updateStrategy: {type: OnDelete}
 ---
-# VolumeExpansion cache-member-volumes
-{claims: [{name: data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [cache-0, cache-1, cache-2], workload: cache}
+# Volumes cache-member-volumes
+{kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-0, cache-1, cache-2], workload: cache}}

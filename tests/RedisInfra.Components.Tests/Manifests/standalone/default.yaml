@@ -1,7 +1,8 @@
-# AgentFiles cache-agent
-name: cache-agent
-kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+# ClusterIdentityCheck cache-first-check
+{kubernetes: {namespace: default, deployment: cache}, spec: {mark: cache-mark, markUid: "", subject: RedisStandalone "cache"}}
+---
+# ClusterIdentityCheck cache-last-check
+{kubernetes: {namespace: default, deployment: cache}, spec: {subject: RedisStandalone "cache"}}
 ---
 # ConfigMap cache-mark
 apiVersion: v1
@@ -18,19 +19,46 @@ metadata:
       Workload: StatefulSet
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
-# DataCheck cache-data-check
-kind: StatefulSet
-allowDataLoss: ""
-hasReplicas: false
+# Credentials cache-access
+name: cache-access
+files:
+  admin: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
+  ca.crt: ""
+  deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
+  internal: plain
+  ports: plain
+  settings: |
+    maxmemory-policy noeviction
+  tls.crt: ""
+  tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
-masters: 1
-members: [cache-0]
-modules: []
-onNfs: false
-persists: true
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
-settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
-subject: RedisStandalone "cache"
+spec:
+  labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
+users:
+  users: |
+    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
+    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
+---
+# DataCheck cache-data-check
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  kind: StatefulSet
+  allowDataLoss: ""
+  databases: 16
+  foldersSecret: cache-folders
+  hasReplicas: false
+  image: docker.io/library/redis:8.8.2
+  masters: 1
+  maxMemory: 188543951
+  members: [cache-0]
+  memoryLimit: 536870912
+  modules: []
+  persists: true
+  pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
+  policy: noeviction
+  subject: RedisStandalone "cache"
+  volumes: [{name: data, isEphemeral: false, isOnNfs: false, sharedClaim: cache-data}]
 template:
   metadata:
     annotations: {redisinfra.io/config-digest: (digest)}
@@ -116,13 +144,13 @@ template:
         - {key: ca.crt, path: ca.crt}
         secretName: cache-access
     - {name: data, persistentVolumeClaim: {claimName: cache-data}}
-workloads: [cache@(digest)]
+workloads: {cache: (digest)}
 ---
 # GeneratedPassword cache-auth-password
-{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
+{initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: auth}}
 ---
 # GeneratedPassword cache-own-password
-{initial: (the password), key: own, kubernetes: {namespace: default, deployment: cache}}
+{initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: own}}
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -140,8 +168,31 @@ spec:
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   policyTypes: [Ingress, Egress]
 ---
+# PodFiles cache-agent
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-agent
+  isAgent: true
+  labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
+# PodFiles cache-binding
+files:
+  host: cache.default.svc
+  password: (the password)
+  port: "6379"
+  provider: redisinfra
+  ssl: "false"
+  type: redis
+  uri: redis://default:(the password)@cache.default.svc:6379
+  username: default
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-binding
+  isAgent: false
+  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  type: servicebinding.io/redis
+---
 # PodFiles cache-config
-name: cache-config-(digest)
 files:
   cli.sh: Pods/scripts/cli.sh
   redis.conf: |
@@ -168,71 +219,49 @@ files:
     include /run/redisinfra/gate
     include /run/redisinfra/node.conf
 kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-workload: cache
----
-# PodSecret cache-access
-name: cache-access
-files:
-  admin: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
-  ca.crt: ""
-  deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
-  internal: plain
-  ports: plain
-  settings: |
-    maxmemory-policy noeviction
-  tls.crt: ""
-  tls.key: ""
-kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
-users:
-  users: |
-    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
-    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
+spec:
+  name: cache-config
+  isAgent: false
+  labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+version: (digest)
 ---
 # Preflight cache-preflight
-certificates: []
-claims: [{argument: Storage.StorageClass}]
-images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.2', argument: Image}]
-immutable: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
 kubernetes: {namespace: default, deployment: cache}
-namespaceDeclared: false
-nodePorts: []
-places: []
-podLabels: {}
-pods: app.kubernetes.io/instance=cache
-rules:
-- {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-- {resources: [services], verbs: [get, create, patch, list, watch]}
-- {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
-- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
-- {resources: [pods/eviction], verbs: [create]}
-- {resources: [pods], verbs: [get, create, patch]}
-- {resources: [resourcequotas], verbs: [list]}
-- {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
-- {resources: [pods/portforward], verbs: [get, create]}
-- {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
-- {resources: [persistentvolumeclaims], verbs: [get]}
-- {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
-- {resources: [persistentvolumeclaims], verbs: [get, create, patch, list, watch]}
-selectors: ['app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis']
-service: cache
-sizes: {cache: "1"}
-subject: RedisStandalone "cache"
+spec:
+  certificates: []
+  claims: [{argument: Storage.StorageClass}]
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.2', argument: Image}]
+  immutable: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
+  isNamespaceDeclared: false
+  nodePorts: []
+  places: []
+  podLabels: {}
+  pods: app.kubernetes.io/instance=cache
+  rules:
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
+  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
+  - {group: apps, isClusterWide: false, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get, create, patch, list, watch]}
+  selectors: [{app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}]
+  service: cache
+  sizes: {cache: 1}
+  subject: RedisStandalone "cache"
 ---
 # RandomPassword cache-auth-random
 {length: 32, special: false}
 ---
 # RandomPassword cache-own-random
 {length: 32, special: false}
----
-# SameCluster cache-first-check
-{kubernetes: {namespace: default, deployment: cache}, mark: cache-mark, markUid: "", subject: RedisStandalone "cache"}
----
-# SameCluster cache-last-check
-{kubernetes: {namespace: default, deployment: cache}, subject: RedisStandalone "cache"}
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -244,35 +273,6 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
----
-# Secret cache-binding
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cache-binding
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-stringData:
-  host: cache.default.svc
-  password: (the password)
-  port: "6379"
-  provider: redisinfra
-  ssl: "false"
-  type: redis
-  uri: redis://default:(the password)@cache.default.svc:6379
-  username: default
-type: servicebinding.io/redis
----
-# ServerClaim cache-claim
-name: cache-data
-kubernetes:
-  namespace: default
-  claimPolicy: retain
-  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
-  deployment: cache
-labels: {app.kubernetes.io/component: volume, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-size: 8Gi
 ---
 # Service cache-nodes
 apiVersion: v1
@@ -323,7 +323,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache@(digest)}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -422,5 +422,14 @@ spec:
       - {name: data, persistentVolumeClaim: {claimName: cache-data}}
   updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
 ---
-# VolumeExpansion cache-claim-volumes
-{claims: [{name: cache-data, size: 8Gi}], kubernetes: {namespace: default, deployment: cache}, pods: [], workload: cache}
+# Volumes cache-volumes
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
+spec:
+  claims: [{name: cache-data, size: 8Gi}]
+  labels: {app.kubernetes.io/component: volume, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  pods: []
+  workload: cache

@@ -1,7 +1,8 @@
-# AgentFiles cache-agent
-name: cache-agent
-kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+# ClusterIdentityCheck cache-first-check
+{kubernetes: {namespace: default, deployment: cache}, spec: {mark: cache-mark, markUid: "", subject: TwemproxyPool "cache"}}
+---
+# ClusterIdentityCheck cache-last-check
+{kubernetes: {namespace: default, deployment: cache}, spec: {subject: TwemproxyPool "cache"}}
 ---
 # ConfigMap cache-mark
 apiVersion: v1
@@ -17,19 +18,55 @@ metadata:
       Pools["main"].Storage: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
-# DataCheck cache-main-data-check
-kind: StatefulSet
-allowDataLoss: ""
-hasReplicas: false
+# Credentials cache-access
+name: cache-access
+files:
+  admin: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
+  ca.crt: ""
+  deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
+  internal: plain
+  main-settings: |
+    maxmemory-policy noeviction
+  password: (the password)
+  ports: plain
+  provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+  proxy: e6c2b3eb33e8350e602c22c025ac5f5a9bcfe3e7495641a81e8c2235b1d4ce59
+  proxy-ca.crt: ""
+  proxy-ports: plain
+  proxy-tls.crt: ""
+  proxy-tls.key: ""
+  tls.crt: ""
+  tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
-masters: 3
-members: [cache-main-0, cache-main-1, cache-main-2]
-modules: []
-onNfs: false
-persists: true
-pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/pool=main
-settings: {maxmemory: "188543951", maxmemory-policy: noeviction}
-subject: TwemproxyPool "cache"
+spec:
+  labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy),app.kubernetes.io/managed-by=redisinfra
+users:
+  users: |
+    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
+    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
+    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
+    user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels +client|kill +function|list
+---
+# DataCheck cache-main-data-check
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  kind: StatefulSet
+  allowDataLoss: ""
+  databases: 16
+  foldersSecret: cache-main-folders
+  hasReplicas: false
+  image: docker.io/library/redis:8.8.2
+  masters: 3
+  maxMemory: 188543951
+  members: [cache-main-0, cache-main-1, cache-main-2]
+  memoryLimit: 536870912
+  modules: []
+  persists: true
+  pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/pool=main
+  policy: noeviction
+  subject: TwemproxyPool "cache"
+  volumes: [{name: data, isEphemeral: false, isOnNfs: false}]
 template:
   metadata:
     annotations: {redisinfra.io/config-digest: (digest)}
@@ -119,7 +156,7 @@ template:
         - {key: tls.key, path: tls.key}
         - {key: ca.crt, path: ca.crt}
         secretName: cache-access
-workloads: [cache-main@(digest)]
+workloads: {cache-main: (digest)}
 ---
 # Deployment cache-proxy
 apiVersion: apps/v1
@@ -213,10 +250,10 @@ spec:
           secretName: cache-access
 ---
 # GeneratedPassword cache-auth-password
-{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: cache}}
+{initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: auth}}
 ---
 # GeneratedPassword cache-own-password
-{initial: (the password), key: own, kubernetes: {namespace: default, deployment: cache}}
+{initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: own}}
 ---
 # NetworkPolicy cache-proxy-policy
 apiVersion: networking.k8s.io/v1
@@ -281,8 +318,30 @@ metadata:
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}}
 ---
+# PodFiles cache-agent
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-agent
+  isAgent: true
+  labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
+# PodFiles cache-binding-main
+files:
+  host: cache.default.svc
+  password: (the password)
+  port: "22121"
+  provider: redisinfra
+  ssl: "false"
+  type: redis
+  uri: redis://:(the password)@cache.default.svc:22121
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-binding-main
+  isAgent: false
+  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  type: servicebinding.io/redis
+---
 # PodFiles cache-main-config
-name: cache-main-config-(digest)
 files:
   cli.sh: Pods/scripts/cli.sh
   redis.conf: |
@@ -309,16 +368,18 @@ files:
     include /run/redisinfra/gate
     include /run/redisinfra/node.conf
 kubernetes: {namespace: default, deployment: cache}
-labels:
-  app.kubernetes.io/component: config
-  app.kubernetes.io/instance: cache
-  app.kubernetes.io/managed-by: redisinfra
-  app.kubernetes.io/name: redis
-  redisinfra.io/pool: main
-workload: cache-main
+spec:
+  name: cache-main-config
+  isAgent: false
+  labels:
+    app.kubernetes.io/component: config
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: redisinfra
+    app.kubernetes.io/name: redis
+    redisinfra.io/pool: main
+version: (digest)
 ---
 # PodFiles cache-proxy-config
-name: cache-proxy-config-(digest)
 files:
   nutcracker.yml: |
     main:
@@ -338,74 +399,49 @@ files:
        - cache-main-2.cache-shards.default.svc.cluster.local.:6379:1 cache-main-2
   start.sh: Twemproxy/scripts/start.sh
 kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
-workload: cache-proxy
----
-# PodSecret cache-access
-name: cache-access
-files:
-  admin: f3d5e4e542ac1443163535981db212a6b36903d5a84cc411c015392b982870b1
-  ca.crt: ""
-  deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
-  internal: plain
-  main-settings: |
-    maxmemory-policy noeviction
-  password: (the password)
-  ports: plain
-  provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-  proxy: e6c2b3eb33e8350e602c22c025ac5f5a9bcfe3e7495641a81e8c2235b1d4ce59
-  proxy-ca.crt: ""
-  proxy-ports: plain
-  proxy-tls.crt: ""
-  proxy-tls.key: ""
-  tls.crt: ""
-  tls.key: ""
-kubernetes: {namespace: default, deployment: cache}
-labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy),app.kubernetes.io/managed-by=redisinfra
-users:
-  users: |
-    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
-    user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
-    user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
-    user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels +client|kill +function|list
+spec:
+  name: cache-proxy-config
+  isAgent: false
+  labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
+version: (digest)
 ---
 # Preflight cache-preflight
-certificates: []
-claims: [{argument: 'Pools["main"].Storage.StorageClass'}]
-clusterDomain: cluster.local
-images:
-- {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
-- {name: 'docker.io/library/redis:8.8.2', argument: Image}
-- {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}
-immutable: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
 kubernetes: {namespace: default, deployment: cache}
-namespaceDeclared: false
-nodePorts: []
-places: []
-podLabels: {}
-pods: app.kubernetes.io/instance in (cache)
-rules:
-- {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-- {resources: [services], verbs: [get, create, patch, list, watch]}
-- {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
-- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
-- {resources: [pods/eviction], verbs: [create]}
-- {resources: [pods], verbs: [get, create, patch]}
-- {resources: [resourcequotas], verbs: [list]}
-- {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
-- {resources: [pods/portforward], verbs: [get, create]}
-- {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
-- {resources: [persistentvolumeclaims], verbs: [get]}
-- {group: apps, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
-- {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
-selectors:
-- app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/name=redis
-- app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/name=twemproxy
-service: cache
-sizes: {cache-main: "3"}
-subject: TwemproxyPool "cache"
+spec:
+  certificates: []
+  claims: [{argument: 'Pools["main"].Storage.StorageClass'}]
+  clusterDomain: cluster.local
+  images:
+  - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
+  - {name: 'docker.io/library/redis:8.8.2', argument: Image}
+  - {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}
+  immutable: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
+  isNamespaceDeclared: false
+  nodePorts: []
+  places: []
+  podLabels: {}
+  pods: app.kubernetes.io/instance in (cache)
+  rules:
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
+  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
+  - {group: apps, isClusterWide: false, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+  selectors:
+  - {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+  - {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
+  service: cache
+  sizes: {cache-main: 3}
+  subject: TwemproxyPool "cache"
 ---
 # RandomPassword cache-auth-random
 {length: 32, special: false}
@@ -452,20 +488,13 @@ servers:
 - cache-main-1.cache-shards.default.svc.cluster.local.:6379:1 cache-main-1
 - cache-main-2.cache-shards.default.svc.cluster.local.:6379:1 cache-main-2
 username: redisinfra-provider
-workloads: [cache-main@(digest)]
+workloads: [(digest)]
 ---
 # Rollout cache-main-rollout
 allowsLoss: false
-deployment: cache
 kubernetes: {namespace: default, deployment: cache}
-pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
-workloads: [cache-main@(digest)]
----
-# SameCluster cache-first-check
-{kubernetes: {namespace: default, deployment: cache}, mark: cache-mark, markUid: "", subject: TwemproxyPool "cache"}
----
-# SameCluster cache-last-check
-{kubernetes: {namespace: default, deployment: cache}, subject: TwemproxyPool "cache"}
+spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache-main]}
+workloads: {cache-main: (digest)}
 ---
 # Secret cache-auth
 apiVersion: v1
@@ -477,24 +506,6 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
----
-# Secret cache-binding-main
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cache-binding-main
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: binding, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-stringData:
-  host: cache.default.svc
-  password: (the password)
-  port: "22121"
-  provider: redisinfra
-  ssl: "false"
-  type: redis
-  uri: redis://:(the password)@cache.default.svc:22121
-type: servicebinding.io/redis
 ---
 # Service cache-service
 apiVersion: v1
@@ -553,7 +564,7 @@ kind: StatefulSet
 metadata:
   name: cache-main
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: cache-main@(digest)}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -667,8 +678,6 @@ spec:
         redisinfra.io/pool: main
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
 ---
-# VolumeExpansion cache-main-volumes
-claims: [{name: data, size: 8Gi}]
+# Volumes cache-main-volumes
 kubernetes: {namespace: default, deployment: cache}
-pods: [cache-main-0, cache-main-1, cache-main-2]
-workload: cache-main
+spec: {claims: [{name: data, size: 8Gi}], pods: [cache-main-0, cache-main-1, cache-main-2], workload: cache-main}

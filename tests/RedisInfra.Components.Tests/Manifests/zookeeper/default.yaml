@@ -1,7 +1,8 @@
-# AgentFiles zk-agent
-name: zk-agent
-kubernetes: {namespace: default, deployment: zk}
-labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+# ClusterIdentityCheck zk-first-check
+{kubernetes: {namespace: default, deployment: zk}, spec: {mark: zk-mark, markUid: "", subject: ZookeeperEnsemble "zk"}}
+---
+# ClusterIdentityCheck zk-last-check
+{kubernetes: {namespace: default, deployment: zk}, spec: {subject: ZookeeperEnsemble "zk"}}
 ---
 # ConfigMap zk-mark
 apiVersion: v1
@@ -20,17 +21,24 @@ metadata:
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # DataCheck zk-data-check
-kind: StatefulSet
-allowDataLoss: ""
-hasReplicas: true
 kubernetes: {namespace: default, deployment: zk}
-members: [zk-0, zk-1, zk-2]
-modules: []
-onNfs: false
-persists: true
-pods: app.kubernetes.io/component=server,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=zookeeper
-settings: {}
-subject: ZookeeperEnsemble "zk"
+spec:
+  kind: StatefulSet
+  allowDataLoss: ""
+  databases: 16
+  foldersSecret: zk-folders
+  hasReplicas: true
+  image: docker.io/library/zookeeper:3.9.5
+  masters: 1
+  maxMemory: 0
+  members: [zk-0, zk-1, zk-2]
+  memoryLimit: 1073741824
+  modules: []
+  persists: true
+  pods: app.kubernetes.io/component=server,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=zookeeper
+  policy: noeviction
+  subject: ZookeeperEnsemble "zk"
+  volumes: [{name: data, isEphemeral: false, isOnNfs: false}, {name: log, isEphemeral: false, isOnNfs: false}]
 template:
   metadata:
     annotations: {redisinfra.io/config-digest: (digest)}
@@ -110,10 +118,10 @@ template:
     - {name: founded, secret: {optional: true, secretName: zk-founded}}
     - {name: assignment, secret: {secretName: zk-folders}}
     - {name: access, projected: {defaultMode: 288, sources: [{secret: {name: zk-auth, items: [{key: password, path: admin}]}}]}}
-workloads: [zk@(digest)]
+workloads: {zk: (digest)}
 ---
 # GeneratedPassword zk-auth-password
-{initial: (the password), key: auth, kubernetes: {namespace: default, deployment: zk}}
+{initial: (the password), kubernetes: {namespace: default, deployment: zk}, spec: {key: auth}}
 ---
 # NetworkPolicy zk-policy
 apiVersion: networking.k8s.io/v1
@@ -144,8 +152,14 @@ metadata:
   labels: {app.kubernetes.io/component: budget, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}}
 ---
+# PodFiles zk-agent
+kubernetes: {namespace: default, deployment: zk}
+spec:
+  name: zk-agent
+  isAgent: true
+  labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
 # PodFiles zk-config
-name: zk-config-(digest)
 files:
   log4j.properties: |
     log4j.rootLogger=INFO, CONSOLE
@@ -180,57 +194,70 @@ files:
     4lw.commands.whitelist=srvr,mntr,ruok,conf
     admin.enableServer=false
 kubernetes: {namespace: default, deployment: zk}
-labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
-workload: zk
+spec:
+  name: zk-config
+  isAgent: false
+  labels: {app.kubernetes.io/component: config, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
+version: (digest)
+---
+# PodFiles zk-ensemble
+files: {servers: "3"}
+kubernetes: {namespace: default, deployment: zk}
+spec:
+  name: zk-ensemble
+  isAgent: false
+  labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
+---
+# PodFiles zk-founded
+files: {founded: "3"}
+kubernetes: {namespace: default, deployment: zk}
+spec:
+  name: zk-founded
+  isAgent: false
+  labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 ---
 # Preflight zk-preflight
-certificates: []
-claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
-clusterDomain: cluster.local
-images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/zookeeper:3.9.5', argument: Image}]
-immutable: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
 kubernetes: {namespace: default, deployment: zk}
-namespaceDeclared: false
-nodePorts: []
-places: []
-podLabels: {}
-pods: app.kubernetes.io/instance=zk
-rules:
-- {resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-- {resources: [services], verbs: [get, create, patch, list, watch]}
-- {resources: [pods, endpoints], verbs: [list, watch]}
-- {resources: [configmaps, secrets, pods], verbs: [list, delete]}
-- {group: batch, resources: [jobs, cronjobs], verbs: [list]}
-- {resources: [pods/eviction], verbs: [create]}
-- {resources: [pods], verbs: [get, create, patch]}
-- {resources: [resourcequotas], verbs: [list]}
-- {group: apps, resources: [controllerrevisions, replicasets], verbs: [list]}
-- {resources: [pods/portforward], verbs: [get, create]}
-- {group: networking.k8s.io, resources: [networkpolicies], verbs: [get, create, patch]}
-- {resources: [persistentvolumeclaims], verbs: [get]}
-- {resources: [persistentvolumeclaims], verbs: [get]}
-- {group: apps, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
-- {group: policy, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
-selectors: ['app.kubernetes.io/component=server,app.kubernetes.io/instance=zk,app.kubernetes.io/name=zookeeper']
-service: zk
-sizes: {zk: "3"}
-subject: ZookeeperEnsemble "zk"
+spec:
+  certificates: []
+  claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
+  clusterDomain: cluster.local
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/zookeeper:3.9.5', argument: Image}]
+  immutable: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
+  isNamespaceDeclared: false
+  nodePorts: []
+  places: []
+  podLabels: {}
+  pods: app.kubernetes.io/instance=zk
+  rules:
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
+  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
+  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
+  - {group: apps, isClusterWide: false, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+  selectors: [{app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}]
+  service: zk
+  sizes: {zk: 3}
+  subject: ZookeeperEnsemble "zk"
 ---
 # RandomPassword zk-auth-random
 {length: 32, special: false}
 ---
 # Rollout zk-rollout
 allowsLoss: false
-deployment: zk
 kubernetes: {namespace: default, deployment: zk}
-pods: app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra
-workloads: [zk@(digest)]
----
-# SameCluster zk-first-check
-{kubernetes: {namespace: default, deployment: zk}, mark: zk-mark, markUid: "", subject: ZookeeperEnsemble "zk"}
----
-# SameCluster zk-last-check
-{kubernetes: {namespace: default, deployment: zk}, subject: ZookeeperEnsemble "zk"}
+spec: {deployment: zk, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra', workloads: [zk]}
+workloads: {zk: (digest)}
 ---
 # Secret zk-auth
 apiVersion: v1
@@ -242,26 +269,6 @@ metadata:
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 stringData: {password: (the password)}
 type: Opaque
----
-# Secret zk-ensemble
-apiVersion: v1
-kind: Secret
-metadata:
-  name: zk-ensemble
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
-stringData: {servers: "3"}
----
-# Secret zk-founded
-apiVersion: v1
-kind: Secret
-metadata:
-  name: zk-founded
-  namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
-  labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
-stringData: {founded: "3"}
 ---
 # Service zk-servers
 apiVersion: v1
@@ -309,7 +316,7 @@ kind: StatefulSet
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: zk@(digest)}
+  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   podManagementPolicy: Parallel
@@ -407,8 +414,9 @@ spec:
       labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
 ---
-# VolumeExpansion zk-server-volumes
-{claims: [{name: data, size: 8Gi}, {name: log, size: 8Gi}], kubernetes: {namespace: default, deployment: zk}, pods: [zk-0, zk-1, zk-2], workload: zk}
+# Volumes zk-server-volumes
+kubernetes: {namespace: default, deployment: zk}
+spec: {claims: [{name: data, size: 8Gi}, {name: log, size: 8Gi}], pods: [zk-0, zk-1, zk-2], workload: zk}
 ---
 # ZookeeperDrain zk-drain
 ensemble: zk
@@ -429,4 +437,4 @@ kubernetes:
   deployment: zk
 password: (the password)
 servers: [zk-0.zk-servers.default.svc.cluster.local, zk-1.zk-servers.default.svc.cluster.local, zk-2.zk-servers.default.svc.cluster.local]
-workloads: [zk@(digest)]
+workloads: [(digest)]

@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Model.Preflight;
+
+/// <summary>
+/// What the objects of a component need of the Kubernetes cluster. In a preview, it only has the needs that are known.
+/// </summary>
+public record PreflightSpec
+{
+    /// <summary>The component in messages: <c>RedisCluster "cache"</c>.</summary>
+    public string Subject { get; init; } = "";
+
+    /// <summary>The Service for clients. It is created last, so if it exists, the whole component exists.</summary>
+    public string? Service { get; init; }
+
+    /// <summary>The label selector of the component's pods.</summary>
+    public string? Pods { get; init; }
+
+    /// <summary>The same without the pods of others: those of a Helm release have its name as their instance.</summary>
+    public string? OwnPods => Pods is null ? null : $"{Pods},app.kubernetes.io/managed-by=redisinfra";
+
+    /// <summary>The labels that select each kind of pod. No object of others may have or select them.</summary>
+    public ImmutableArray<Dictionary<string, string>> Selectors { get; init; } = [];
+
+    /// <summary>The labels that the user adds to all pods.</summary>
+    public ImmutableDictionary<string, string> PodLabels { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>The namespace of the objects for monitoring; null for that of the component.</summary>
+    public string? MonitoringNamespace { get; init; }
+
+    /// <summary>Whether the same program creates the namespace, so that it doesn't have to exist yet.</summary>
+    public bool IsNamespaceDeclared { get; init; }
+
+    /// <summary>Whether a missing namespace is created. It is never deleted.</summary>
+    public bool CreatesNamespace { get; init; }
+
+    /// <summary>The images, whose names are checked.</summary>
+    public ImmutableArray<ImageNeed> Images { get; init; } = [];
+
+    /// <summary>The values that can't change because data would be left behind, by the component's argument.</summary>
+    public ImmutableDictionary<string, string> Immutable { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>The number of pods of each StatefulSet. A new state only adopts a deployment of this shape.</summary>
+    public ImmutableDictionary<string, int> Sizes { get; init; } = ImmutableDictionary<string, int>.Empty;
+
+    /// <summary>The DNS domain in the declared names of pods.</summary>
+    public string? ClusterDomain { get; init; }
+
+    /// <summary>The storage classes that must exist.</summary>
+    public ImmutableArray<ClaimNeed> Claims { get; init; } = [];
+
+    /// <summary>The nodes or zones that must exist.</summary>
+    public ImmutableArray<PlacesNeed> Places { get; init; } = [];
+
+    /// <summary>The node ports that must be free.</summary>
+    public ImmutableArray<NodePortNeed> NodePorts { get; init; } = [];
+
+    /// <summary>The Secrets with certificates that must exist.</summary>
+    public ImmutableArray<CertificateNeed> Certificates { get; init; } = [];
+
+    /// <summary>The RBAC permissions that the user must have.</summary>
+    public ImmutableArray<AccessRule> Rules { get; init; } = [];
+
+    /// <summary>Whether the version of PodDisruptionBudgets matters.</summary>
+    public bool AsksBudgetVersions => Rules.Any(rule => rule.Group == "policy");
+
+    /// <summary>Whether pods have an agent, for which the version of Kubernetes matters.</summary>
+    public bool HasAgents => Images.Any(image => image.Argument == "Agent.Image");
+
+    /// <summary>Whether the cluster has to be asked for more than whether the component exists.</summary>
+    public bool AsksCluster => ClusterDomain is not null || Claims.Length > 0 || Places.Length > 0
+        || NodePorts.Length > 0 || Certificates.Length > 0 || Rules.Length > 0 || HasAgents;
+
+    /// <summary>Whether the pods have the same labels.</summary>
+    public bool HasSameLabelsAs(PreflightSpec old) =>
+        Selectors.Length == old.Selectors.Length
+        && Selectors.Zip(old.Selectors).All(pair => pair.First.ToHashSet().SetEquals(pair.Second))
+        && PodLabels.ToHashSet().SetEquals(old.PodLabels);
+
+    /// <summary>The needs that are new since <paramref name="old"/>. What exists already isn't checked again.</summary>
+    public PreflightSpec Since(PreflightSpec old) => this with
+    {
+        Images = [.. Images.Where(image => !old.Images.Any(known => known.Name == image.Name))],
+        ClusterDomain = ClusterDomain == old.ClusterDomain ? null : ClusterDomain,
+        Claims = [.. Claims.Where(claim => !old.Claims.Any(known => known.StorageClass == claim.StorageClass))],
+        Places = [.. Places.Where(places => !old.Places.Any(places.IsWithin))],
+        NodePorts = [.. NodePorts.Where(port => !old.NodePorts.Any(known => known.Port == port.Port))],
+        Certificates = [.. Certificates.Where(certificate => !old.Certificates.Any(certificate.IsSame))],
+        Rules = [.. Rules.Where(rule => !old.Rules.Any(rule.IsWithin))],
+    };
+}

@@ -1,0 +1,10 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>StatefulSets whose pods restart in order.</summary>
+/// <param name="Deployment">The name of the deployment in messages.</param>
+/// <param name="Pods">The label selector of the StatefulSets and their pods.</param>
+/// <param name="Workloads">The names of the StatefulSets, in the order in which their pods restart.</param>
+/// <param name="MaxUnavailable">The most StatefulSets that restart a pod at the same time.</param>
+public sealed record RolloutSpec(string Deployment, string Pods, ImmutableArray<string> Workloads, int MaxUnavailable);

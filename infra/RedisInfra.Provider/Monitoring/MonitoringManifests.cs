@@ -1,0 +1,33 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Monitoring;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Monitoring;
+
+/// <summary>The objects that the inputs of MonitoringObjects declare.</summary>
+internal static class MonitoringManifests
+{
+    /// <summary>The input with the kinds that the check found served. It is absent if the check couldn't ask.</summary>
+    public const string ServedName = "served";
+
+    extension(Inputs<MonitoringObjectsSpec> inputs)
+    {
+        /// <summary>The component in messages.</summary>
+        public string Where => $"monitoring of \"{inputs.Spec.Component}\"";
+
+        public ImmutableArray<ObjectText> Objects => [.. inputs.Spec.Objects.Select(ObjectText.FromManifest)];
+
+        /// <summary>The declared kinds, one object each.</summary>
+        public IEnumerable<ObjectText> Kinds => inputs.Objects.DistinctBy(value => value.ServedAs);
+
+        /// <summary>The objects that were created, as far as the served kinds are known.</summary>
+        public IEnumerable<ObjectText> Made
+        {
+            get
+            {
+                var served = inputs.Find<HashSet<string>>(ServedName) ?? [];
+                return inputs.Objects.Where(value => served.Contains(value.ServedAs));
+            }
+        }
+    }
+}

@@ -1,0 +1,19 @@
+using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Resources;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Preflight;
+
+/// <summary>The needs of a deployment as far as they are known, and the Kubernetes cluster that must meet them.
+/// </summary>
+internal sealed record DeploymentNeeds : PreflightSpec
+{
+    private DeploymentNeeds(PreflightSpec spec, KubernetesSettings? kubernetes) : base(spec) => Kubernetes = kubernetes;
+
+    /// <summary>The cluster; null while it isn't known.</summary>
+    public KubernetesSettings? Kubernetes { get; }
+
+    /// <summary>While some inputs of a preflight aren't known, the others are checked all the same.</summary>
+    public static DeploymentNeeds From(PropertyBag bag) =>
+        new(bag.ReadKnown<PreflightSpec>(SpecJson.InputName) ?? new(), KubernetesSettings.In(bag));
+}

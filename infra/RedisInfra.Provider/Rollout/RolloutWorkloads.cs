@@ -1,0 +1,23 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using Args = RedisInfra.Components.Rollout.Args;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>The StatefulSets that the inputs of a Rollout declare.</summary>
+internal static class RolloutWorkloads
+{
+    extension(Inputs<RolloutSpec> inputs)
+    {
+        /// <summary>The digest of each pod template, by its StatefulSet. A preview may not know all of them.</summary>
+        public Dictionary<string, string> Digests =>
+            inputs.Bag.ReadKnown<Dictionary<string, string>>(nameof(Args.Workloads)) ?? [];
+
+        /// <summary>The StatefulSets whose pod template is known, in the order in which their pods restart.</summary>
+        public ImmutableArray<string> Workloads => [.. inputs.Spec.Workloads.Where(inputs.Digests.ContainsKey)];
+
+        /// <summary>Whether the user has accepted that the restarts lose keys.</summary>
+        public bool AllowsLoss => inputs.Find<bool>(nameof(Args.AllowsLoss));
+    }
+}

@@ -1,0 +1,40 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Storage;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Storage;
+
+/// <summary>The PVC of a single server.</summary>
+/// <param name="Claim">Its name, size and class.</param>
+/// <param name="Kubernetes">The cluster, the namespace, and whether the claim is kept.</param>
+/// <param name="Labels">Its labels.</param>
+internal sealed record ServerClaim(
+    DeclaredClaim Claim, KubernetesSettings Kubernetes, IReadOnlyDictionary<string, string> Labels)
+{
+    public string Id => $"{Kubernetes.Namespace}/{Claim.Name}";
+
+    /// <summary>The claim in messages.</summary>
+    public string Where => $"claim \"{Id}\"";
+
+    public ObjectText Place => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Claim.Name, "");
+
+    public bool Owns(JsonObject found) =>
+        Labels.All(label => (string?)found["metadata"]?["labels"]?[label.Key] == label.Value);
+
+    public JsonObject Declared()
+    {
+        var spec = new JsonObject
+        {
+            ["accessModes"] = new JsonArray("ReadWriteOnce"),
+            ["resources"] = new JsonObject { ["requests"] = new JsonObject { ["storage"] = Claim.Size } },
+        };
+        if (Claim.StorageClass is not null)
+            spec["storageClassName"] = Claim.StorageClass;
+        return Place.With(JsonSerializer.SerializeToNode(Labels)!, "spec", spec);
+    }
+
+    /// <summary>Null if a StatefulSet creates the PVCs.</summary>
+    public static ServerClaim? From(Inputs<VolumesSpec> inputs) =>
+        inputs.Spec.HasSet ? null : new(inputs.Spec.Claims.Single(), inputs.Kubernetes, inputs.Spec.Labels!);
+}

@@ -1,0 +1,115 @@
+using Pulumi;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Changes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Storage;
+
+/// <summary>
+/// Does for a single server what a StatefulSet does with its PVC template. It creates the PVC unless it exists, and
+/// never changes it: <see cref="VolumeGrowth"/> makes it grow.
+/// </summary>
+internal sealed class ServerClaimKeeper(ProviderEnvironment environment, EngineLog log)
+{
+    public async Task<bool> ExistsAsync(ServerClaim inputs, CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        return await objects.GetAsync(inputs.Place, cancellationToken) is not null;
+    }
+
+    /// <summary>Reports a PVC that has existed before, and is gone.</summary>
+    public async Task PreviewAsync(Urn urn, ServerClaim inputs, CancellationToken cancellationToken)
+    {
+        await environment.TryAsync(
+            Timeouts.Preview,
+            async token =>
+            {
+                if (!await ExistsAsync(inputs, token))
+                    await WarnOfEmptyClaimAsync(urn, inputs);
+            },
+            why => log.UncheckedAsync(urn, new Unchecked("its PVC", why)), cancellationToken);
+    }
+
+    public Task EnsureAsync(Urn urn, ServerClaim inputs, bool isNew, CancellationToken cancellationToken) => ActAsync(
+        inputs, "created", async () =>
+        {
+            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+            if (await objects.GetAsync(inputs.Place, cancellationToken) is not { } found)
+            {
+                if (!isNew)
+                    await WarnOfEmptyClaimAsync(urn, inputs);
+                await objects.ApplyAsync(inputs.Declared(), cancellationToken);
+            }
+            else if (!inputs.Owns(found))
+            {
+                throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+                    inputs.Where, "The PVC already exists, and doesn't have the labels of this deployment."));
+            }
+            else if (found["metadata"]?["deletionTimestamp"] is not null)
+            {
+                throw new DiagnosticException(Failed(inputs, "used", "it is being deleted"));
+            }
+            else if (isNew)
+            {
+                await log.InfoAsync(urn, $"uses {inputs.Where}, which exists already, with its data");
+            }
+        });
+
+    public Task RemoveAsync(Urn urn, ServerClaim inputs, CancellationToken cancellationToken) =>
+        inputs.Kubernetes.KeepsClaims
+            ? log.InfoAsync(
+                urn, $"keeps {inputs.Where} with its data, because it is declared to outlive its server. "
+                + DestructiveAdvice.DeleteKeptData())
+            : ActAsync(inputs, "deleted", async () =>
+            {
+                await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+                if (inputs.Kubernetes.Deployment is not null
+                    && await HasServerAsync(objects, inputs.Kubernetes, cancellationToken))
+                {
+                    await log.InfoAsync(urn, $"keeps {inputs.Where} with its data, because its server still exists");
+                    return;
+                }
+
+                await objects.DeleteAsync(inputs.Place, cancellationToken);
+                await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
+            });
+
+    private Task WarnOfEmptyClaimAsync(Urn urn, ServerClaim inputs) => log.WarnAsync(
+        urn, EffectKind.DataLoss,
+        $"PVC {inputs.Id} was deleted, and is created again. The new PVC is empty, unless the old volume was "
+        + "kept and reserved for it: see docs/how-to/deleted-pvc.md");
+
+    /// <summary>The workload is deleted first. If it still exists, only this resource is replaced or deleted.</summary>
+    private static async Task<bool> HasServerAsync(
+        IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken)
+    {
+        var isAnswered = false;
+        foreach (var kind in (string[])["StatefulSet", "Deployment"])
+        {
+            try
+            {
+                var place = new ObjectText("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
+                if (await objects.GetAsync(place, cancellationToken) is { } found
+                    && found["metadata"]?["deletionTimestamp"] is null && DeploymentLabels.IsOf(found, settings))
+                {
+                    return true;
+                }
+
+                isAnswered = true;
+            }
+            catch (KubeException exception) when (exception.IsForbidden && (isAnswered || kind == "StatefulSet"))
+            {
+                // The user only needs the rights for the kind that is declared. Without either, nobody knows.
+            }
+        }
+
+        return false;
+    }
+
+    private static Task ActAsync(ServerClaim inputs, string verb, Func<Task> act) =>
+        act.ExplainedAsync(why => Failed(inputs, verb, why));
+
+    private static Diagnostic Failed(ServerClaim inputs, string verb, string why) =>
+        KubernetesErrors.RequestFailed.At(inputs.Where, $"The PVC couldn't be {verb}: {why}.");
+}

@@ -1,0 +1,105 @@
+using System.Runtime.CompilerServices;
+using Pulumi;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Storage;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Storage;
+
+/// <summary>
+/// redisinfra:index:Volumes: grows the PVCs of a workload before the workload changes. The check reports what will be
+/// done, or why it can't be done. A single server has no PVC template, so its PVC is also created and deleted here.
+/// </summary>
+internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog log, OpenVolumes openVolumes)
+    : Resource<Components.Volumes, Inputs<VolumesSpec>>
+{
+    private readonly VolumeGrowth _growth = new(environment, log);
+    private readonly ServerClaimKeeper _keeper = new(environment, log);
+
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        Inputs<VolumesSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        if (ServerClaim.From(inputs) is { } claim)
+            yield return await _keeper.ExistsAsync(claim, cancellationToken) ? Drift.None : Drift.Work;
+    }
+
+    protected override async Task PreviewAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
+    {
+        if (!change.IsNew && ServerClaim.From(change.Inputs) is { } claim)
+            await _keeper.PreviewAsync(change.Urn, claim, cancellationToken);
+    }
+
+    protected override async Task RunAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
+    {
+        await GrowAsync(change, cancellationToken);
+        if (ServerClaim.From(change.Inputs) is { } claim)
+            await _keeper.EnsureAsync(change.Urn, claim, change.IsNew, cancellationToken);
+    }
+
+    /// <summary>The PVCs of a StatefulSet are kept or deleted by its drain.</summary>
+    protected override async Task RemoveAsync(Urn urn, Inputs<VolumesSpec> inputs, CancellationToken cancellationToken)
+    {
+        if (ServerClaim.From(inputs) is { } claim)
+            await _keeper.RemoveAsync(urn, claim, cancellationToken);
+    }
+
+    protected override async Task<PropertyBag> CheckAsync(
+        CheckRequest request, Inputs<VolumesSpec>? inputs, List<CheckFailure> failures,
+        CancellationToken cancellationToken)
+    {
+        var (old, declared) = (request.OldInputs, request.NewInputs);
+        if (inputs is null || PropertyValues.Changes(old, declared).Count == 0)
+            return declared;
+        var before = PropertyValues.SameNamespace(old, declared) ? Read(old)?.Spec : null;
+        failures.AddRange(await PlanAsync(request.Urn, inputs, before, cancellationToken));
+        return declared;
+    }
+
+    private async Task<IEnumerable<CheckFailure>> PlanAsync(
+        Urn urn, Inputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
+    {
+        var refusals = await environment.AskAsync(
+            Timeouts.Preview, token => RefusalsAsync(urn, inputs, old, token),
+            why => old is not null && inputs.Spec.Differs(old) ? log.UncheckedAsync(urn, new Unchecked("its PVCs", why))
+                : _growth.UnaskedAsync(urn, inputs.Spec, why),
+            cancellationToken);
+        refusals ??= [.. ExpansionPlan.Of(inputs.Spec, old, new VolumeFacts()).Refusals.Select(one => one.ToString())];
+        return refusals.Select(refusal => new CheckFailure("", refusal));
+    }
+
+    private async Task<List<string>> RefusalsAsync(
+        Urn urn, Inputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
+    {
+        await using var claims = await openVolumes(inputs.Kubernetes, cancellationToken);
+        var plan = await VolumeGrowth.PlanAsync(claims, inputs.Spec, old, cancellationToken);
+        var rights = plan.IsEmpty ? [] : await claims.MissingRightsAsync(plan.LetsGo, cancellationToken);
+        List<string> refusals = [.. plan.Refusals.Select(refusal => refusal.ToString()), .. rights];
+        if (refusals.Count == 0)
+            await _growth.TellAsync(urn, inputs, plan);
+        return refusals;
+    }
+
+    private async Task GrowAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
+    {
+        var urn = change.Urn;
+        var inputs = change.Inputs;
+        var old = change.Old?.Spec;
+        await using var claims = await openVolumes(inputs.Kubernetes, cancellationToken);
+        ExpansionPlan plan;
+        try
+        {
+            plan = await VolumeGrowth.PlanAsync(claims, inputs.Spec, old, cancellationToken);
+        }
+        catch (KubeException exception) when (exception.IsForbidden && (old is null || !inputs.Spec.Differs(old)))
+        {
+            // Without another size, the right to read claims isn't needed.
+            await _growth.UnaskedAsync(urn, inputs.Spec, exception.Message);
+            return;
+        }
+        if (!plan.Refusals.IsEmpty)
+            throw new DiagnosticException(plan.Refusals);
+        await _growth.RunAsync(change, claims, plan, cancellationToken);
+    }
+}
