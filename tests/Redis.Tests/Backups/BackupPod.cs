@@ -113,6 +113,8 @@ internal sealed class BackupPod : IAsyncDisposable
     {
         Assert.True(await RunAsync(command) == 1, Log);
         Assert.Matches($"\"decision\":\"{decision}\",\"reason\":\"{pattern}", Log);
+        var lastLine = BackupJson.Read<LogLine>(Log.Split('\n').Last(line => line.Contains("\"decision\"")))!;
+        Assert.Equal(lastLine.Reason, string.Join('\n', lastLine.Diagnostics));
     }
 
     /// <returns>The exit code.</returns>
