@@ -123,7 +123,8 @@ public sealed class OwnProgramTests
         var made = _mocks.Requests.Where(one => one.Type!.StartsWith("kubernetes:", StringComparison.Ordinal));
         Assert.Contains("::other::", Assert.Single(made).Provider);
         Assert.Equal(2, Targets.Count());
-        Assert.Equal("uid-of-cache-mark", _mocks.Requests.Single(one => one.Name == _mocks.Refused).Inputs["markUid"]);
+        var check = _mocks.Requests.Single(request => request.Name == _mocks.Refused);
+        Assert.Equal("uid-of-cache-mark", ((IReadOnlyDictionary<string, object>)check.Inputs["spec"])["markUid"]);
     }
 
     /// <summary>The Kubernetes provider deletes by name, in whatever cluster it finds.</summary>
