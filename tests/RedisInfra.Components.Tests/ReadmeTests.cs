@@ -35,7 +35,7 @@ public sealed partial class ReadmeTests
 
         var run = await ClusterRun.OfAsync(() => Example());
 
-        Assert.Contains(run.Mocks.Requests, request => request.Type == "redisinfra:index:ClusterTopology");
+        Assert.Contains(run.Mocks.Requests, request => request.Type == "redisinfra:index:Topology");
     }
 
     private static List<string> Lines(string text) => [.. text.Split('\n').Select(line => line.Trim())];

@@ -1,37 +1,53 @@
 using System.Collections.Immutable;
+using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Resources;
+using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Model.Zookeeper;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests;
 
-/// <summary>Inputs of each resource that acts on servers: one before their pods, one after them.</summary>
+/// <summary>Inputs of a Drain and a Topology of each kind.</summary>
 internal static class TopologyBags
 {
-    public static ImmutableDictionary<string, PropertyValue> Of(string kind) => kind switch
+    public static readonly Urn Drain = new("urn:pulumi:dev::redis::redisinfra:index:Drain::cache-drain");
+    public static readonly Urn Topology = new("urn:pulumi:dev::redis::redisinfra:index:Topology::cache-topology");
+
+    public static ImmutableDictionary<string, PropertyValue> ForKind(string kind) => kind switch
     {
-        "ClusterTopology" => Bags.Valid(),
-        "ClusterDrain" => Bags.Valid().Remove("nodeTimeoutMs").Remove("workloads"),
-        "SentinelTopology" or "SentinelDrain" => Set(),
-        "RingTopology" or "RingDrain" => Ring(),
-        _ => Ensemble(),
+        "cluster" => Create(Cluster()),
+        "sentinel" => Create(Set(members: 2)),
+        "twemproxy" => Create(new PoolSpec(
+            "cache/alpha", [new("cache-0", "cache-0.cache-shards", 6379, 1)], RingHash.Murmur, RingDistribution.Ketama,
+            RingChangePolicy.Move, "app=cache")),
+        _ => Create(Ensemble(1)),
     };
 
-    private static ImmutableDictionary<string, PropertyValue> Set() => Bags.Of(
-        ("masterName", new PropertyValue("cache")),
-        ("members", Bags.List(Member("cache-0", 6379), Member("cache-1", 6379))),
-        ("sentinels", Bags.List([.. Enumerable.Range(0, 3).Select(index => Member($"cache-sentinel-{index}", 26379))])),
-        ("quorum", new PropertyValue(2)), ("password", new PropertyValue("a-long-password")));
+    public static ImmutableDictionary<string, PropertyValue> Create<TSpec>(TSpec spec)
+        where TSpec : ITopologySpec<TSpec> => Bags.Of(
+        ("kind", new(TSpec.Kind)), ("spec", InputValues.Write(spec)), ("domain", new("prod.svc.cluster.local")),
+        ("password", new PropertyValue("a-long-password").WithSecret(true)), ("kubernetes", Bags.Kubernetes()));
 
-    private static PropertyValue Member(string name, int port) => Bags.Map(
-        ("name", new PropertyValue(name)), ("host", new PropertyValue($"{name}.prod.svc.cluster.local")),
-        ("port", new PropertyValue(port)));
+    public static ClusterSpec Cluster(int shards = 3, int replicas = 1) => new(
+        "cache",
+        [
+            .. from shard in Enumerable.Range(0, shards)
+               from index in Enumerable.Range(0, replicas + 1)
+               select new Member($"cache-{shard}-{index}", shard, index, $"cache-{shard}-{index}.cache-nodes", 6379),
+        ]);
 
-    private static ImmutableDictionary<string, PropertyValue> Ring() => Bags.Of(
-        ("pool", new PropertyValue("cache/alpha")), ("hash", new PropertyValue("murmur")),
-        ("distribution", new PropertyValue("ketama")), ("onChange", new PropertyValue("move")),
-        ("servers", Bags.List(new PropertyValue("cache-0.cache-shards.prod.svc.:6379:1 cache-0"))),
-        ("proxies", new PropertyValue("app=cache")));
+    public static DeclaredSet Set(int members = 3, int sentinels = 3, int quorum = 2) =>
+        new("cache", Members("cache", members, 6379), Members("cache-sentinel", sentinels, 26379), quorum);
 
-    private static ImmutableDictionary<string, PropertyValue> Ensemble() => Bags.Of(
-        ("ensemble", new PropertyValue("cache")), ("password", new PropertyValue("a-long-password")),
-        ("servers", Bags.List(new PropertyValue("cache-0.cache-servers.prod.svc.cluster.local"))));
+    public static EnsembleSpec Ensemble(int size) => new(
+        "cache", [.. Enumerable.Range(0, size).Select(pod => new ZookeeperServer(pod + 1, $"cache-{pod}.servers"))]);
+
+    public static string[] SafePods(IDictionary<string, PropertyValue> outputs) =>
+        outputs.ToImmutableDictionary().Require<string[]>("safePods");
+
+    private static ImmutableArray<DeclaredMember> Members(string name, int count, int port) =>
+        [.. Enumerable.Range(0, count).Select(pod => new DeclaredMember($"{name}-{pod}", $"{name}-{pod}.n:{port}"))];
 }

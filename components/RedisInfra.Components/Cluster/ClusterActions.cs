@@ -1,77 +1,59 @@
-using System.Collections.Immutable;
+using System.Text.Json;
 using Pulumi;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Resources;
 
 namespace RedisInfra.Components;
 
 /// <summary>Declares the resources that manage Redis itself, one before the pods and one after them.</summary>
 internal static class ClusterActions
 {
-    public static ClusterDrain Drain(ClusterScope scope, params Resource[] dependsOn)
+    public static Drain DeclareDrain(ClusterScope scope, params Resource[] dependsOn) => new(
+        scope.ChildName("drain"), Args(scope, Output.Create(DeclaredSpec(scope))),
+        scope.Guard([scope.Credentials.Secret, .. dependsOn]));
+
+    public static Topology DeclareTopology(
+        ClusterScope scope, IEnumerable<ServerSet> sets, Drain drain, params Resource[] dependsOn)
     {
-        var args = new ClusterDrainArgs
-        {
-            ClusterName = scope.Spec.Name,
-            Username = SystemUser.Provider.Name,
-            Password = scope.Credentials.PasswordOf(SystemUser.Provider),
-            Kubernetes = Reach(scope),
-        };
-        foreach (var member in Members(scope))
-            args.Members.Add(member);
-        // The number in a pod's name doesn't show its shard if the number of replicas has changed.
-        if (scope.Spec.Workload == RedisWorkload.Single)
-            args.KeepsShards = true;
-        return new ClusterDrain(scope.ChildName("drain"), args, scope.Guard([scope.Credentials.Secret, .. dependsOn]));
+        var timeoutMs = scope.Args.NodeTimeout.Apply(timeout => (int)timeout.TotalMilliseconds);
+        var spec = Output.Tuple(PlacedSpec(scope, drain), timeoutMs)
+            .Apply(values => values.Item1 with { NodeTimeoutMs = values.Item2 });
+        var args = Args(scope, spec);
+        args.Workloads = ServerSet.Digests(sets);
+        return new Topology(scope.ChildName("topology"), args, scope.Child(dependsOn));
     }
 
-    public static ClusterTopology Topology(
-        ClusterScope scope, IEnumerable<ServerSet> sets, ClusterDrain drain, params Resource[] dependsOn)
+    /// <summary>The record with the shards that the members really have.</summary>
+    public static Output<ClusterSpec> PlacedSpec(ClusterScope scope, Drain drain)
     {
-        var args = new ClusterTopologyArgs
-        {
-            ClusterName = scope.Spec.Name,
-            Username = SystemUser.Provider.Name,
-            Password = scope.Credentials.PasswordOf(SystemUser.Provider),
-            NodeTimeoutMs = scope.Args.NodeTimeout.Apply(timeout => (int)timeout.TotalMilliseconds),
-            Kubernetes = Reach(scope),
-        };
-        if (scope.Spec.Workload == RedisWorkload.Single)
-        {
-            args.Members = Placed(scope, drain);
-        }
-        else
-        {
-            foreach (var member in Members(scope))
-                args.Members.Add(member);
-        }
+        var declared = DeclaredSpec(scope);
+        if (!declared.KeepsShards)
+            return Output.Create(declared);
 
-        foreach (var set in sets)
-            args.Workloads.Add(set.Digest);
-        return new ClusterTopology(scope.ChildName("topology"), args, scope.Child(dependsOn));
+        // In unit tests of a program, the drain has no outputs.
+        return drain.CheckedSpec.Apply(json => json.ValueKind == JsonValueKind.Object
+            ? SpecJson.Read<ClusterSpec>(JsonSerializer.SerializeToNode(json))
+            : declared);
     }
 
-    private static KubernetesTargetArgs Reach(ClusterScope scope) => VolumeBuilder.Access(
-        scope, scope.Data.ClaimLabels, scope.Spec.Storage,
-        caSecret: scope.Credentials.CaSecret);
-
-    /// <summary>The members with their current shards. In unit tests of a program, the drain has no outputs.</summary>
-    private static Output<ImmutableArray<ClusterMemberArgs>> Placed(ClusterScope scope, ClusterDrain drain) =>
-        drain.Members.Apply(members => members.IsDefault ? [.. Members(scope)]
-            : members.Select(member => new ClusterMemberArgs
-            {
-                Name = member.Name,
-                Shard = member.Shard,
-                Index = member.Index,
-                Host = member.Host,
-                Port = member.Port,
-            }).ToImmutableArray());
-
-    private static IEnumerable<ClusterMemberArgs> Members(ClusterScope scope) =>
-        scope.Layout.Members.Select(member => new ClusterMemberArgs
+    private static ClusterSpec DeclaredSpec(ClusterScope scope)
+    {
+        var members = scope.Layout.Members.Select(member => new Member(
+            member.Pod, member.Shard, member.Index, $"{member.Pod}.{scope.Layout.HeadlessName}", ServerDefaults.Port));
+        return new ClusterSpec(scope.Spec.Name, [.. members])
         {
-            Name = member.Pod,
-            Shard = member.Shard,
-            Index = member.Index,
-            Host = scope.Domain.Apply(domain => $"{member.Pod}.{domain}"),
-            Port = ServerDefaults.Port,
-        });
+            // The number in a pod's name doesn't show its shard if the number of replicas has changed.
+            KeepsShards = scope.Spec.Workload == RedisWorkload.Single,
+        };
+    }
+
+    private static TopologyArgs Args(ClusterScope scope, Output<ClusterSpec> spec)
+    {
+        var args = TopologyArgs.Create(spec, scope, scope.Args.ClusterDomain);
+        args.Username = SystemUser.Provider.Name;
+        args.Password = scope.Credentials.PasswordOf(SystemUser.Provider);
+        args.Kubernetes = VolumeBuilder.Access(
+            scope, scope.Data.ClaimLabels, scope.Spec.Storage, caSecret: scope.Credentials.CaSecret);
+        return args;
+    }
 }

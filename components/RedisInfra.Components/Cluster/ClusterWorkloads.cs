@@ -23,7 +23,7 @@ internal static class ClusterWorkloads
     ];
 
     public static IReadOnlyList<StatefulSet> Declare(
-        ClusterScope scope, IReadOnlyList<ServerSet> sets, ClusterDrain drain, params IEnumerable<Resource> dependsOn)
+        ClusterScope scope, IReadOnlyList<ServerSet> sets, Drain drain, params IEnumerable<Resource> dependsOn)
     {
         foreach (var workload in scope.Layout.Workloads)
         {
@@ -33,14 +33,7 @@ internal static class ClusterWorkloads
         }
 
         Resource[] before = [.. dependsOn];
-        // In unit tests of a program, the drain has no outputs, and no member is removed.
-        return
-        [
-            .. sets.Select(set => set.Declare(
-                drain.SafeMembers.Apply(
-                    names => names.IsDefault ? set.Pods.Count : names.Count(name => set.Pods.Contains(name))),
-                drain, before)),
-        ];
+        return [.. sets.Select(set => set.Declare(drain, before))];
     }
 
     /// <summary>Declares the NFS volumes of the members, if they have any.</summary>

@@ -40,7 +40,7 @@ public sealed class RedisCluster : RedisComponent
         var config = RedisClusterConfig.Of(scope);
         var headless = ClusterServices.Headless(scope);
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
-        var drain = ClusterActions.Drain(scope, ClusterIps.Of(scope));
+        var drain = ClusterActions.DeclareDrain(scope, ClusterIps.Of(scope));
         var sets = ClusterWorkloads.Of(scope, config);
         var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
         Resource[] files = [config.Files, scope.Credentials.Secret, account, .. ClusterWorkloads.Exports(scope)];
@@ -76,12 +76,12 @@ public sealed class RedisCluster : RedisComponent
     }
 
     /// <summary>Forms the cluster, and declares its Service. With a restore, that comes last.</summary>
-    private static (ClusterTopology Topology, Resource Last) Serve(
-        ClusterScope scope, IReadOnlyList<ServerSet> sets, ClusterDrain drain, Resource headless, Resource[] workloads,
+    private static (Topology Topology, Resource Last) Serve(
+        ClusterScope scope, IReadOnlyList<ServerSet> sets, Drain drain, Resource headless, Resource[] workloads,
         Rollout rollout, RestoreJob? restore)
     {
         Resource[] early = restore is null ? [ClusterServices.Client(scope, workloads)] : [];
-        var topology = ClusterActions.Topology(scope, sets, drain, [headless, rollout, .. early]);
+        var topology = ClusterActions.DeclareTopology(scope, sets, drain, [headless, rollout, .. early]);
         return (topology, restore is null ? topology : ClusterServices.Client(scope, [restore.Run(topology)]));
     }
 

@@ -149,13 +149,13 @@ public sealed class RedisSentinel : RedisComponent
         domain.Apply(name => pods.Select(pod => $"{pod}.{name}:{port}").ToImmutableArray());
 
     /// <summary>Declares members and Sentinels, and the resources that manage them.</summary>
-    private static SentinelTopology Servers(RedisSentinelScope scope, ServiceAccount account)
+    private static Topology Servers(RedisSentinelScope scope, ServiceAccount account)
     {
         var (name, layout) = (scope.Name, scope.Layout);
         var (memberConfig, sentinelConfig) = (SentinelConfigs.OfMembers(scope), SentinelConfigs.OfSentinels(scope));
         var memberSet = SentinelWorkloads.Members(scope, memberConfig);
         var sentinelSet = SentinelWorkloads.Sentinels(scope, sentinelConfig);
-        var drain = new SentinelDrain(
+        var drain = new Drain(
             scope.ChildName("drain"), SentinelActions.Args(scope), scope.Guard(scope.Credentials.Secret));
         Resource[] before = [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Credentials.Secret];
         var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
@@ -163,16 +163,16 @@ public sealed class RedisSentinel : RedisComponent
             "data-check", [memberSet], ServerConfig.CheckOf(scope, scope.Args),
             [drain, memberConfig.Files, .. exports, .. before]);
         var members = memberSet.Declare(
-            memberSet.SizeOf(drain.MemberCount), drain,
-            [check, memberConfig.Files, SentinelServices.Nodes(scope), .. exports, .. before]);
+            drain, [check, memberConfig.Files, SentinelServices.Nodes(scope), .. exports, .. before]);
         // The Sentinels depend on the members, because a Sentinel is only ready when it monitors a master.
-        var sentinels = sentinelSet.Declare(
-            sentinelSet.SizeOf(drain.SentinelCount), drain, [sentinelConfig.Files, members, .. before]);
+        var sentinels = sentinelSet.Declare(drain, [sentinelConfig.Files, members, .. before]);
         Workloads.Budget(scope, "budget", layout.WorkloadName, Labels.Of(name, "budget"), Labels.Selector(name));
         Workloads.Budget(
             scope, "sentinel-budget", layout.SentinelName, Labels.OfSentinel(name), Labels.SentinelSelector(name));
-        return new SentinelTopology(
-            scope.ChildName("topology"), SentinelActions.Args(scope, memberSet.Digest, sentinelSet.Digest),
+        var args = SentinelActions.Args(scope);
+        args.Workloads = ServerSet.Digests([memberSet, sentinelSet]);
+        return new Topology(
+            scope.ChildName("topology"), args,
             scope.Child(Rollout.Of(scope, "rollout", check, [memberSet, sentinelSet], [members, sentinels])));
     }
 

@@ -54,7 +54,7 @@ internal static class NutcrackerConfig
     /// <summary>The line of a shard in the file, without the dash.</summary>
     // A name with a final dot doesn't use the search list: nutcracker blocks all requests while it resolves a name. The
     // name of a shard with replicas has no dot: see PodLayout.Masters.
-    public static string Server(RingLayout ring, RingShard shard, string domain)
+    private static string Server(RingLayout ring, RingShard shard, string domain)
     {
         var host = ring.HasReplicas ? shard.Pod : $"{shard.Pod}.{domain}.";
         return string.Create(CultureInfo.InvariantCulture,

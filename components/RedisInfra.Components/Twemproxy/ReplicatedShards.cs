@@ -13,7 +13,7 @@ internal static class ReplicatedShards
     public const int Sentinels = SentinelDefaults.Sentinels;
 
     public static IEnumerable<Resource> Of(
-        TwemproxyScope scope, RingLayout ring, RedisAuth auth, RingDrain drain)
+        TwemproxyScope scope, RingLayout ring, RedisAuth auth, Drain drain)
     {
         List<Resource> shards = [.. ring.Shards.Select(shard => new RedisSentinel(
             shard.Pod, Args(scope, ring, auth, drain),
@@ -40,7 +40,7 @@ internal static class ReplicatedShards
         Enumerable.Range(0, Sentinels).Select(number =>
             $"{RedisSentinelLayout.SentinelWorkload("*")}-{number}.*-sentinels.{ns}.:{PodLayout.SentinelPort}")));
 
-    private static RedisSentinelArgs Args(TwemproxyScope scope, RingLayout ring, RedisAuth auth, RingDrain drain)
+    private static RedisSentinelArgs Args(TwemproxyScope scope, RingLayout ring, RedisAuth auth, Drain drain)
     {
         var (pool, ours) = (scope.Args, scope.ArgsOf(ring));
         var args = Shape(ring);

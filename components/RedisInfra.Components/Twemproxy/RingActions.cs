@@ -1,34 +1,58 @@
+using System.Collections.Immutable;
+using Pulumi;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
+
 namespace RedisInfra.Components;
 
 /// <summary>Creates the arguments of the resources that manage a ring.</summary>
 internal static class RingActions
 {
-    public static RingArgs Args(TwemproxyScope scope, RingLayout ring)
+    public static TopologyArgs Args(TwemproxyScope scope, RingLayout ring)
     {
-        var spec = ring.Spec;
-        var args = new RingArgs
-        {
-            // Waits for the namespace, and therefore until all inputs are accepted.
-            Pool = scope.Namespace.Apply(_ => $"{scope.Name}/{spec.Name}"),
-            Hash = NutcrackerNames.Of(spec.Hash),
-            Distribution = NutcrackerNames.Of(spec.Distribution),
-            OnChange = spec.OnChange.ToString().ToLowerInvariant(),
-            Username = SystemUser.Provider.Name,
-            Password = scope.Credentials.PasswordOf(SystemUser.Provider),
-            // Shards with replicas manage their own claims.
-            Kubernetes = ring.HasReplicas ? scope.Kubernetes : VolumeBuilder.Access(
-                scope, scope.DataOf(ring).ClaimLabels, spec.Storage),
-            Proxies = Labels.Text(Labels.ProxySelector(scope.Name)),
-        };
-        if (spec.HashTag is { } tag)
-            args.HashTag = tag;
-        foreach (var shard in ring.Shards)
-        {
-            args.Servers.Add(scope.Domain.Apply(domain => NutcrackerConfig.Server(ring, shard, domain)));
-            if (ring.HasReplicas)
-                args.Members.Add(shard.Pod, ReplicatedShards.Members(scope, ring, shard));
-        }
-
+        var args = TopologyArgs.Create(Output.Create(Pool(scope, ring)), scope, scope.Args.ClusterDomain);
+        args.Username = SystemUser.Provider.Name;
+        args.Password = scope.Credentials.PasswordOf(SystemUser.Provider);
+        // Shards with replicas manage their own PVCs.
+        args.Kubernetes = ring.HasReplicas
+            ? scope.Kubernetes
+            : VolumeBuilder.Access(scope, scope.DataOf(ring).ClaimLabels, ring.Spec.Storage);
         return args;
     }
+
+    private static PoolSpec Pool(TwemproxyScope scope, RingLayout ring)
+    {
+        var spec = ring.Spec;
+        var hash = RingNames.Hashes.Single(entry => entry.Name == NutcrackerNames.Of(spec.Hash)).Hash;
+        var distribution = RingNames.Distributions
+            .Single(entry => entry.Name == NutcrackerNames.Of(spec.Distribution)).Distribution;
+        var shardsWithReplicas = ring.HasReplicas ? ring.Shards : [];
+        return new PoolSpec(
+            $"{scope.Name}/{spec.Name}", [.. ring.Shards.Select(shard => Server(scope, ring, shard))], hash,
+            distribution, Policy(spec.OnChange), Labels.Text(Labels.ProxySelector(scope.Name)))
+        {
+            HashTag = spec.HashTag,
+            Members = shardsWithReplicas.ToImmutableDictionary(shard => shard.Pod, shard => Members(ring, shard)),
+        };
+    }
+
+    private static RingServer Server(TwemproxyScope scope, RingLayout ring, RingShard shard)
+    {
+        var host = ring.HasReplicas ? shard.Pod : $"{shard.Pod}.{scope.Layout.ShardsName}";
+        return new RingServer(shard.Pod, host, ServerDefaults.Port, shard.Weight);
+    }
+
+    /// <summary>The first part of a member's host is the name of its pod.</summary>
+    private static ImmutableArray<Member> Members(RingLayout ring, RingShard shard) =>
+    [
+        .. ReplicatedShards.Hosts(ring, shard)
+            .Select((host, index) => new Member(host.Split('.')[0], 0, index, host, ServerDefaults.Port)),
+    ];
+
+    private static RingChangePolicy Policy(TwemproxyRingChange onChange) => onChange switch
+    {
+        TwemproxyRingChange.Move => RingChangePolicy.Move,
+        TwemproxyRingChange.Remap => RingChangePolicy.Remap,
+        _ => RingChangePolicy.Refuse,
+    };
 }

@@ -34,13 +34,13 @@ internal static class ShardWorkloads
     /// <param name="drain">The resource that moves the keys off removed shards.</param>
     /// <param name="dependsOn">Resources that must exist first.</param>
     public static StatefulSet Declare(
-        TwemproxyScope scope, RingLayout ring, ServerSet set, RingDrain drain, params IEnumerable<Resource> dependsOn)
+        TwemproxyScope scope, RingLayout ring, ServerSet set, Drain drain, params IEnumerable<Resource> dependsOn)
     {
         // The keys of an unavailable shard can't be reached, so only one may be unavailable.
         Workloads.Budget(
             scope, $"{ring.Spec.Name}-budget", ring.WorkloadName,
             Labels.Of(scope.Name, "budget", pool: ring.Spec.Name), set.Selector);
-        return set.Declare(set.SizeOf(drain.Shards), drain, dependsOn);
+        return set.Declare(drain, dependsOn);
     }
 
     /// <summary>Declares the NFS volumes of the shards, if they have any.</summary>

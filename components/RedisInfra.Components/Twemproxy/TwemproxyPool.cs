@@ -101,7 +101,7 @@ public sealed class TwemproxyPool : RedisComponent
 
     private static Resource Ring(TwemproxyScope scope, RingLayout ring, RedisAuth auth, Resource[] ofPods)
     {
-        var drain = new RingDrain(
+        var drain = new Drain(
             scope.ChildName($"{ring.Spec.Name}-drain"), RingActions.Args(scope, ring),
             scope.Guard(scope.Credentials.Secret));
         var args = RingActions.Args(scope, ring);
@@ -114,7 +114,7 @@ public sealed class TwemproxyPool : RedisComponent
         {
             var config = TwemproxyConfiguration.OfShards(scope, ring);
             var set = ShardWorkloads.Of(scope, ring, config);
-            args.Workloads.Add(set.Digest);
+            args.Workloads = ServerSet.Digests([set]);
             Resource[] mounted =
                 [config.Files, scope.Credentials.Secret, .. ofPods, .. ShardWorkloads.Exports(scope, ring, set)];
             var check = DataCheck.Of(
@@ -126,6 +126,6 @@ public sealed class TwemproxyPool : RedisComponent
         }
 
         // A pool can be removed while its component stays.
-        return new RingTopology(scope.ChildName($"{ring.Spec.Name}-topology"), args, scope.Guard([.. shards]));
+        return new Topology(scope.ChildName($"{ring.Spec.Name}-topology"), args, scope.Guard([.. shards]));
     }
 }

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Components;
 
@@ -26,7 +27,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         var scope = new ZookeeperScope(this, args, spec, accepted, access);
         scope = scope with { First = ZookeeperPreflight.Of(scope, options) };
         var auth = RedisAuth.Of(scope, args.Password, spec.AuthSecretName, scope.LabelsOf("auth"));
-        var drain = new ZookeeperDrain(scope.ChildName("drain"), Action(scope, auth), scope.Guard());
+        var drain = new Drain(scope.ChildName("drain"), Action(scope, auth), scope.Guard());
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var config = ZookeeperConfig.Of(scope);
         var tls = ZookeeperTls.Of(scope);
@@ -39,15 +40,14 @@ public sealed class ZookeeperEnsemble : ComponentResource
             [config.Files, auth.Secret, PodBuilder.Account(scope, args.Pod, scope.LabelsOf("account")), .. exports];
         var check = DataCheck.Of("data-check", [set], ZookeeperConfig.CheckOf(args), [drain, .. mounted]);
         var servers = set.Declare(
-            set.SizeOf(drain.Size), drain,
-            [check, .. mounted, ZookeeperServices.Servers(scope), ZookeeperConfig.Ensemble(scope)]);
+            drain, [check, .. mounted, ZookeeperServices.Servers(scope), ZookeeperConfig.Ensemble(scope)]);
         // Three servers lose their majority if two are unavailable.
         Workloads.Budget(scope, "budget", scope.Name, scope.LabelsOf("budget"), scope.Selector);
         ZookeeperServices.Protect(scope);
         var founded = ZookeeperConfig.Founded(scope, servers);
         var declared = Action(scope, auth);
-        declared.Workloads.Add(set.Digest);
-        var topology = new ZookeeperTopology(
+        declared.Workloads = ServerSet.Digests([set]);
+        var topology = new Topology(
             scope.ChildName("topology"), declared,
             scope.Child(Rollout.Of(scope, "rollout", check, [set], [servers]), founded));
         var service = ZookeeperServices.Client(scope, topology);
@@ -105,23 +105,15 @@ public sealed class ZookeeperEnsemble : ComponentResource
     [Output("namespace")]
     public Output<string> Namespace { get; private set; }
 
-    private static ZookeeperActionArgs Action(ZookeeperScope scope, RedisAuth auth)
+    private static TopologyArgs Action(ZookeeperScope scope, RedisAuth auth)
     {
-        var args = new ZookeeperActionArgs
-        {
-            // Waits for the namespace, and therefore until all inputs are accepted.
-            Ensemble = scope.Namespace.Apply(_ => scope.Name),
-            Password = auth.Password,
-            Kubernetes = VolumeBuilder.Access(
-                scope, scope.LabelsOf(Labels.ZookeeperComponent), scope.Args.Storage,
-                scope.Args.LogStorage),
-        };
-        for (var ordinal = 0; ordinal < scope.Spec.Servers; ordinal++)
-        {
-            var pod = scope.Spec.Pod(ordinal);
-            args.Servers.Add(scope.Domain.Apply(domain => $"{pod}.{domain}"));
-        }
-
+        var servers = Enumerable.Range(0, scope.Spec.Servers).Select(
+            ordinal => new ZookeeperServer(ordinal + 1, $"{scope.Spec.Pod(ordinal)}.{scope.Spec.ServersName}"));
+        var spec = new EnsembleSpec(scope.Name, [.. servers]);
+        var args = TopologyArgs.Create(Output.Create(spec), scope, scope.Args.ClusterDomain);
+        args.Password = auth.Password;
+        args.Kubernetes = VolumeBuilder.Access(
+            scope, scope.LabelsOf(Labels.ZookeeperComponent), scope.Args.Storage, scope.Args.LogStorage);
         return args;
     }
 }

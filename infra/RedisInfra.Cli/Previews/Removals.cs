@@ -1,6 +1,9 @@
 using RedisInfra.Model.Changes;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Resources;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Cli.Previews;
 
@@ -11,7 +14,7 @@ namespace RedisInfra.Cli.Previews;
 internal static class Removals
 {
     private const string Own = "redisinfra:index:";
-    private const string Preflight = $"{Own}Preflight", PoolDrain = $"{Own}RingDrain";
+    private const string Preflight = $"{Own}Preflight", Drain = $"{Own}Drain";
     private const string Claim = "kubernetes:core/v1:PersistentVolumeClaim";
 
     /// <summary>The effects of removed deployments and pools, and of replaced claims and workloads.</summary>
@@ -24,17 +27,32 @@ internal static class Removals
     /// </summary>
     public static IEnumerable<Diagnostic> RenamesIn(PreviewDocument preview) =>
         from removed in preview.Steps
-        where removed is { Op: "delete", Type: Preflight or PoolDrain }
-        let created = preview.Steps.FirstOrDefault(step => step.Op == "create" && step.Type == removed.Type
-            && step.Component == removed.Component && (step.Type == Preflight || step.Deployment == removed.Deployment))
+        where removed.Op == "delete" && (removed.Type == Preflight || IsPoolDrain(removed))
+        let created = preview.Steps.FirstOrDefault(step => step.Op == "create" && CouldReplace(step, removed))
         where created is not null
         orderby NameOf(removed)
         select CommandLineErrors.Rename.At(
             NameOf(removed), $"{NameOf(removed)} is removed while {NameOf(created)} is created.");
 
+    private static bool CouldReplace(PlannedStep created, PlannedStep removed)
+    {
+        if (created.Type != removed.Type || created.Component != removed.Component)
+            return false;
+        return created.Type == Preflight || (IsPoolDrain(created) && created.Deployment == removed.Deployment);
+    }
+
     /// <summary>"cache" for a deployment, "cache/alpha" for a pool.</summary>
-    private static string NameOf(PlannedStep step) =>
-        PlannedStep.Text(step.New ?? step.Old, "pool") ?? step.Deployment;
+    private static string NameOf(PlannedStep step)
+    {
+        var pool = IsPoolDrain(step) ? PlannedStep.Text(step.New ?? step.Old, SpecJson.InputName, "name") : null;
+        return pool ?? step.Deployment;
+    }
+
+    /// <summary>The shards of a pool may be Sentinel sets, which have drains of their own.</summary>
+    private static bool IsPoolDrain(PlannedStep step) => IsDrain(step, PoolSpec.Kind);
+
+    private static bool IsDrain(PlannedStep step, string kind) =>
+        step.Type == Drain && PlannedStep.Text(step.New ?? step.Old, "kind") == kind;
 
     /// <summary>
     /// The deleted resources of each deployment that loses its servers. Shards don't count whose drain stays: it moves
@@ -44,14 +62,14 @@ internal static class Removals
         from step in preview.Steps
         where step is { Op: "delete", Component.Length: > 0 }
         group step by step.Deployment into removed
-        where removed.Any(step => step.Type is $"{Own}ClusterDrain" or PoolDrain
+        where removed.Any(step => IsDrain(step, ClusterSpec.Kind) || IsPoolDrain(step)
             || (step.Component is not ($"{Own}RedisCluster" or $"{Own}TwemproxyPool")
                 && (step.OldDurability is not null || DeletesClaims(step))))
         select removed;
 
     private static PreviewEffect Effect(IGrouping<string, PlannedStep> removed)
     {
-        string[] pools = [.. removed.Where(step => step.Type == PoolDrain).Select(NameOf)];
+        string[] pools = [.. removed.Where(IsPoolDrain).Select(NameOf)];
         var what = pools.Length == 0 || removed.Any(step => step.Type == Preflight)
             ? "it is removed" : $"{Amounts.List(pools)} {(pools.Length == 1 ? "is" : "are")} removed";
         return removed.Any(DeletesClaims)
@@ -77,7 +95,7 @@ internal static class Removals
     private static bool DeletesClaims(PlannedStep step) => step.Type == Claim
         ? step is { IsRetained: false, Component.Length: > 0 }
             && PlannedStep.Text(step.Old, "spec", "volumeName") is null
-        : (step.Type == $"{Own}Volumes" || step.Type.EndsWith("Drain", StringComparison.Ordinal))
+        : (step.Type == $"{Own}Volumes" || step.Type == Drain)
             && PlannedStep.Text(step.Old, "kubernetes", "claimPolicy") == "delete";
 
     private static bool KeepsDataInPods(PlannedStep step) =>

@@ -12,23 +12,15 @@ namespace RedisInfra.Cli.Status;
 /// <summary>Asks every member of a cluster for its view.</summary>
 internal static class ClusterStatusReader
 {
-    public static async Task<ClusterStatus> ReadAsync(TopologyRecord record, CancellationToken cancellationToken)
+    public static async Task<ClusterStatus> ReadAsync(
+        DeployedTopology<ClusterSpec> cluster, CancellationToken cancellationToken)
     {
-        if (record.Pods is not { } pods)
-            return await ReadAsync(record, new DirectConnector(), cancellationToken);
-
+        var pods = cluster.Pods;
         await using var client = await pods.ConnectAsync(cancellationToken);
         var connector = await new PodConnector(client, pods.Namespace).WithTlsAsync(pods.CaSecret, cancellationToken);
-        return await ReadAsync(record, connector, cancellationToken);
-    }
-
-    internal static async Task<ClusterStatus> ReadAsync(
-        TopologyRecord record, IMemberConnector reach, CancellationToken cancellationToken)
-    {
-        await using var connections = new ClusterConnections(reach, Access(record));
-        var desired = DesiredCluster.Of(record.Name, record.Members);
-        var observed = await connections.ObserveAsync(desired, cancellationToken);
-        return await DescribeAsync(record.Name, connections, observed, cancellationToken);
+        await using var connections = new ClusterConnections(connector, cluster.Access);
+        var observed = await connections.ObserveAsync(cluster.Spec.Desired, cancellationToken);
+        return await DescribeAsync(cluster.Spec.Name, connections, observed, cancellationToken);
     }
 
     /// <summary>The status from the members' views and their INFO.</summary>
@@ -56,12 +48,6 @@ internal static class ClusterStatusReader
             [.. observed.Views.Select(view => Describe(view, observed, facts, findings))],
             [.. findings.Select(f => f.ToString())]);
     }
-
-    private static ClusterAccess Access(TopologyRecord record) => new()
-    {
-        User = record.Username,
-        Password = record.Password,
-    };
 
     private static async Task<(string Name, InfoText? Info)> AskInfoAsync(
         ClusterConnections connections, Member member, CancellationToken cancellationToken)

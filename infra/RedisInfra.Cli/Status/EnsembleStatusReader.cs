@@ -15,28 +15,30 @@ internal static class EnsembleStatusReader
     /// <summary>The lower half of a zxid counts the changes since the last election.</summary>
     private const int CounterBits = 32;
 
-    public static async Task<EnsembleStatus> ReadAsync(EnsembleRecord record, CancellationToken cancellationToken)
+    public static async Task<EnsembleStatus> ReadAsync(
+        DeployedTopology<EnsembleSpec> ensemble, CancellationToken cancellationToken)
     {
-        var place = record.Pods;
+        var spec = ensemble.Spec;
+        var place = ensemble.Pods;
         await using var client = await place.ConnectAsync(cancellationToken);
         // Reading needs no password.
         var access = new EnsembleAccess(new PodConnector(client, place.Namespace), "", s_timeout, TimeProvider.System);
-        var view = await new EnsembleResizer(access, record.Where).LookAsync(record.Servers, cancellationToken);
-        var answers = await Task.WhenAll(ServersOf(record, view.Configuration).Select(async server => (
+        var view = await new EnsembleResizer(access, spec.Where).LookAsync(spec.Servers, cancellationToken);
+        var answers = await Task.WhenAll(ServersOf(spec, view.Configuration).Select(async server => (
             server.Id,
             Answer: await access.AskAsync(server, "srvr", cancellationToken)
                 + await access.AskAsync(server, "mntr", cancellationToken))));
-        return Of(record, view.Configuration, answers.ToDictionary(one => one.Id, one => one.Answer));
+        return Of(spec, view.Configuration, answers.ToDictionary(one => one.Id, one => one.Answer));
     }
 
     /// <summary>The status from the servers' answers.</summary>
-    /// <param name="record">The declared ensemble.</param>
+    /// <param name="spec">The declared ensemble.</param>
     /// <param name="now">The ensemble's configuration; null when no server reports it.</param>
     /// <param name="answers">Each server's answers to srvr and to mntr, by its number.</param>
     public static EnsembleStatus Of(
-        EnsembleRecord record, ZookeeperConfiguration? now, IReadOnlyDictionary<int, string> answers)
+        EnsembleSpec spec, ZookeeperConfiguration? now, IReadOnlyDictionary<int, string> answers)
     {
-        var servers = ServersOf(record, now);
+        var servers = ServersOf(spec, now);
         var leader = servers.FirstOrDefault(one => FourLetterWord.RoleOf(answers[one.Id]) == ZookeeperRole.Leader);
         var newest = leader is null ? null : Zxid(answers[leader.Id]);
         ImmutableArray<EnsembleServerRow> rows =
@@ -44,14 +46,14 @@ internal static class EnsembleStatusReader
             .. servers.Select(server => Row(
                 server, now?.Voters.Any(voter => voter.Id == server.Id), answers[server.Id], newest)),
         ];
-        ImmutableArray<string> findings = [.. Findings(record, now)];
+        ImmutableArray<string> findings = [.. Findings(spec, now)];
         return new EnsembleStatus(
-            record.Name, findings.IsEmpty && rows.All(row => row.State == "ok"), now?.Voters.Count(),
+            spec.Name, findings.IsEmpty && rows.All(row => row.State == "ok"), now?.Voters.Count(),
             now?.Version.ToString("x", CultureInfo.InvariantCulture), rows, findings);
     }
 
-    private static List<ZookeeperServer> ServersOf(EnsembleRecord record, ZookeeperConfiguration? now) =>
-        [.. record.Servers.Concat(now?.Servers ?? []).DistinctBy(server => server.Id)];
+    private static List<ZookeeperServer> ServersOf(EnsembleSpec spec, ZookeeperConfiguration? now) =>
+        [.. spec.Servers.Concat(now?.Servers ?? []).DistinctBy(server => server.Id)];
 
     private static EnsembleServerRow Row(ZookeeperServer server, bool? votes, string answer, long? newest)
     {
@@ -66,17 +68,17 @@ internal static class EnsembleStatusReader
             (FourLetterWord.Find(answer, "Zookeeper version: ") ?? "").Split('-', ',')[0], state);
     }
 
-    private static IEnumerable<string> Findings(EnsembleRecord record, ZookeeperConfiguration? now)
+    private static IEnumerable<string> Findings(EnsembleSpec spec, ZookeeperConfiguration? now)
     {
         if (now is null)
         {
-            yield return $"no server of {record.Name} reports who votes";
+            yield return $"no server of {spec.Name} reports who votes";
             yield break;
         }
 
-        var steps = ZookeeperPlanner.Steps(now, record.Servers);
+        var steps = ZookeeperPlanner.Steps(now, spec.Servers);
         if (!steps.IsEmpty)
-            yield return $"{record.Name} differs from the stack's state until {string.Join(", ", steps)}. Run up again";
+            yield return $"{spec.Name} differs from the stack's state until {string.Join(", ", steps)}. Run up again";
     }
 
     /// <summary>

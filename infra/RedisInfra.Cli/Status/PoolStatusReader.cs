@@ -11,36 +11,38 @@ namespace RedisInfra.Cli.Status;
 /// <summary>Asks a pool's shards for their state and for the ring that may be served.</summary>
 internal static class PoolStatusReader
 {
-    public static async Task<PoolStatus> ReadAsync(PoolRecord record, CancellationToken cancellationToken)
+    public static async Task<PoolStatus> ReadAsync(
+        DeployedTopology<PoolSpec> pool, CancellationToken cancellationToken)
     {
-        var place = record.Pods;
+        var spec = pool.Spec;
+        var place = pool.Pods;
         await using var client = await place.ConnectAsync(cancellationToken);
-        var (all, ready) = await ServerAnswers.PodsAsync(client, place.Namespace, record.Proxies, cancellationToken);
-        var access = new ClusterAccess { User = record.Username, Password = record.Password };
-        await using var masters = new ShardMasters(new PodConnector(client, place.Namespace), access, record.Members);
-        await using var nodes = new ClusterConnections(masters, access);
-        var answers = await Task.WhenAll(record.Ring.Servers.Select((server, index) => ServerAnswers.AskAsync(
+        var (all, ready) = await ServerAnswers.PodsAsync(client, place.Namespace, spec.Proxies, cancellationToken);
+        var connector = new PodConnector(client, place.Namespace);
+        await using var masters = new ShardMasters(connector, pool.Access, spec.Members);
+        await using var nodes = new ClusterConnections(masters, pool.Access);
+        var answers = await Task.WhenAll(spec.Ring.Servers.Select((server, index) => ServerAnswers.AskAsync(
             nodes, new Member(server.Name, index, 0, server.Host, server.Port), cancellationToken)));
-        return Of(record, ready.Count, all.Count, answers);
+        return Of(spec, ready.Count, all.Count, answers);
     }
 
     /// <summary>The status from the answers, one for each declared shard.</summary>
     public static PoolStatus Of(
-        PoolRecord record, int proxiesReady, int proxies, IReadOnlyList<ServerAnswers> answers)
+        PoolSpec spec, int proxiesReady, int proxies, IReadOnlyList<ServerAnswers> answers)
     {
-        var words = answers.Select(answer => RingFenceText.Read(record.Ring.Name, answer.Fence)).ToList();
+        var words = answers.Select(answer => RingFenceText.Read(spec.Ring.Name, answer.Fence)).ToList();
         // A server may have restarted with an old snapshot, so the highest generation counts.
         var fence = words.OfType<RingFence>().MaxBy(word => word.Generation);
-        var ring = new KeyRing(record.Ring);
+        var ring = new KeyRing(spec.Ring);
         var shares = ring.Servers.Zip(RingShares.Of(ring)).ToDictionary(pair => pair.First.Name, pair => pair.Second);
         ImmutableArray<ShardStatus> shards =
         [
-            .. record.Ring.Servers.Select((server, index) => Shard(
+            .. spec.Ring.Servers.Select((server, index) => Shard(
                 server, shares[server.Name], answers[index], words[index], fence)),
         ];
-        ImmutableArray<string> findings = [.. Findings(record, fence, proxiesReady, proxies)];
+        ImmutableArray<string> findings = [.. Findings(spec, fence, proxiesReady, proxies)];
         return new PoolStatus(
-            record.Name, findings.IsEmpty && shards.All(shard => shard.State == "ok"), proxiesReady, proxies,
+            spec.Name, findings.IsEmpty && shards.All(shard => shard.State == "ok"), proxiesReady, proxies,
             fence?.Generation, fence is null ? null : !fence.IsClosed, shards, findings);
     }
 
@@ -56,21 +58,21 @@ internal static class PoolStatusReader
             answers.Info?.Number("used_memory"), answers.Persistence.Text, state);
     }
 
-    private static IEnumerable<string> Findings(PoolRecord record, RingFence? fence, int proxiesReady, int proxies)
+    private static IEnumerable<string> Findings(PoolSpec spec, RingFence? fence, int proxiesReady, int proxies)
     {
         if (proxiesReady < proxies || proxies == 0)
         {
             yield return string.Create(
-                CultureInfo.InvariantCulture, $"{proxiesReady} of {proxies} proxies of {record.Name} serve");
+                CultureInfo.InvariantCulture, $"{proxiesReady} of {proxies} proxies of {spec.Name} serve");
         }
 
         if (fence is null)
             yield break;
         if (fence.IsClosed)
-            yield return $"{record.Name} is closed while keys move. If nobody moves them, run up again: it continues";
+            yield return $"{spec.Name} is closed while keys move. If nobody moves them, run up again: it continues";
         else if (fence.Other is not null)
-            yield return $"{record.Name} is between two rings. If nobody moves its keys, run up again: it continues";
-        else if (!RingChangePlanner.Same(fence.Ring, record.Ring))
-            yield return $"{record.Name} serves another ring than the state has. Run up again";
+            yield return $"{spec.Name} is between two rings. If nobody moves its keys, run up again: it continues";
+        else if (!RingChangePlanner.Same(fence.Ring, spec.Ring))
+            yield return $"{spec.Name} serves another ring than the state has. Run up again";
     }
 }

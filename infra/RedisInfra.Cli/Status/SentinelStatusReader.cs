@@ -3,6 +3,7 @@ using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Cli.Status;
@@ -10,43 +11,37 @@ namespace RedisInfra.Cli.Status;
 /// <summary>Asks every server and every Sentinel of a set, and all others that they name.</summary>
 internal static class SentinelStatusReader
 {
-    public static async Task<SentinelStatus> ReadAsync(SentinelRecord record, CancellationToken cancellationToken)
+    public static async Task<SentinelStatus> ReadAsync(
+        DeployedTopology<DeclaredSet> deployed, CancellationToken cancellationToken)
     {
-        if (record.Pods is not { } pods)
-            return await ReadAsync(record, new DirectConnector(), cancellationToken);
-
+        var set = deployed.Spec;
+        var pods = deployed.Pods;
         await using var client = await pods.ConnectAsync(cancellationToken);
-        var names = record.Set.Members.Concat(record.Set.Sentinels)
+        var names = set.Members.Concat(set.Sentinels)
             .DistinctBy(one => one.Endpoint).ToDictionary(one => one.Endpoint, one => one.Name);
         // A pod's host name begins with the pod's name. A server that is only known by its IP can't be reached from
         // here.
         var direct = await new PodConnector(client, pods.Namespace).WithTlsAsync(pods.CaSecret, cancellationToken);
         var reach = new NamedConnector(direct, names, (host, _) => Task.FromResult(
             char.IsAsciiDigit(host[0]) ? null : (string?)host.Split('.')[0]));
-        return await ReadAsync(record, reach, cancellationToken);
+        await using var servers = new ClusterConnections(reach, deployed.Access);
+        await using var sentinels = new ClusterConnections(reach, deployed.Access);
+        var seen = await SentinelSetReader.ReadAsync(new SentinelNodes(servers, sentinels), set.MasterName,
+            set.Members, set.Sentinels, cancellationToken);
+        return Describe(set, seen);
     }
 
-    internal static async Task<SentinelStatus> ReadAsync(
-        SentinelRecord record, IMemberConnector reach, CancellationToken cancellationToken)
-    {
-        await using var servers = new ClusterConnections(reach, record.Servers);
-        await using var sentinels = new ClusterConnections(reach, record.Sentinels);
-        var seen = await SentinelSetReader.ReadAsync(new SentinelNodes(servers, sentinels), record.Set.MasterName,
-            record.Set.Members, record.Set.Sentinels, cancellationToken);
-        return Describe(record, seen);
-    }
-
-    internal static SentinelStatus Describe(SentinelRecord record, ObservedSet seen)
+    internal static SentinelStatus Describe(DeclaredSet set, ObservedSet seen)
     {
         var found = SentinelHealth.Check(seen);
-        string NameOf(string endpoint) => record.Set.Members.Concat(record.Set.Sentinels)
+        string NameOf(string endpoint) => set.Members.Concat(set.Sentinels)
             .FirstOrDefault(one => seen.Identity(one.Endpoint) == seen.Identity(endpoint))?.Name ?? endpoint;
         string StateOf(string endpoint, string? problem) => problem
             ?? found.FirstOrDefault(one => one.Severity == Severity.Error
                 && one.Where.EndsWith($" {endpoint}", StringComparison.Ordinal))?.What ?? "ok";
         var isWatched = seen.Watching.Any();
         return new SentinelStatus(
-            record.Set.MasterName,
+            set.MasterName,
             isWatched && found.All(one => one.Severity != Severity.Error),
             seen.Master is { } master ? NameOf(master.Endpoint) : null,
             [

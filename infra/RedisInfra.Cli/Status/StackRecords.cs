@@ -1,20 +1,28 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Resources;
+using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Cli.Status;
 
 /// <summary>All deployments in a stack's state.</summary>
 internal sealed record StackRecords(
-    ImmutableArray<TopologyRecord> Clusters, ImmutableArray<ServerRecord> Servers, ImmutableArray<PoolRecord> Pools,
-    ImmutableArray<SentinelRecord> Sentinels, ImmutableArray<EnsembleRecord> Ensembles)
+    ImmutableArray<DeployedTopology<ClusterSpec>> Clusters, ImmutableArray<ServerRecord> Servers,
+    ImmutableArray<DeployedTopology<PoolSpec>> Pools, ImmutableArray<DeployedTopology<DeclaredSet>> Sentinels,
+    ImmutableArray<DeployedTopology<EnsembleSpec>> Ensembles)
 {
-    /// <summary>The resource that each kind of deployment has once its first update has succeeded.</summary>
-    private static readonly Dictionary<string, string> s_topologies = new()
-    {
-        ["redisinfra:index:RedisCluster"] = TopologyRecord.ResourceType,
-        ["redisinfra:index:RedisSentinel"] = SentinelRecord.ResourceType,
-        ["redisinfra:index:TwemproxyPool"] = PoolRecord.ResourceType,
-        ["redisinfra:index:ZookeeperEnsemble"] = EnsembleRecord.ResourceType,
-    };
+    public const string TopologyType = "redisinfra:index:Topology";
+
+    /// <summary>The components that have a Topology once their first update has succeeded.</summary>
+    private static readonly string[] s_componentsWithTopology =
+    [
+        "redisinfra:index:RedisCluster", "redisinfra:index:RedisSentinel", "redisinfra:index:TwemproxyPool",
+        "redisinfra:index:ZookeeperEnsemble",
+    ];
 
     /// <summary>The names of deployments whose servers the state doesn't name yet.</summary>
     public ImmutableArray<string> Unfinished { get; init; } = [];
@@ -35,26 +43,12 @@ internal sealed record StackRecords(
 
     /// <summary>Finds them among a state's resources.</summary>
     public static StackRecords Of(IReadOnlyCollection<StateResource> resources) => new(
-        [
-            .. resources.Where(one => one.Type == TopologyRecord.ResourceType)
-                .Select(one => TopologyRecord.Parse(one.Inputs)),
-        ],
+        Topologies<ClusterSpec>(resources),
         [
             .. resources.Where(one => one.Type == ServerRecord.ComponentType)
                 .Select(one => ServerRecord.Of(one, resources)).OfType<ServerRecord>(),
         ],
-        [
-            .. resources.Where(one => one.Type == PoolRecord.ResourceType)
-                .Select(one => PoolRecord.Parse(one.Inputs)).OfType<PoolRecord>(),
-        ],
-        [
-            .. resources.Where(one => one.Type == SentinelRecord.ResourceType)
-                .Select(one => SentinelRecord.Parse(one.Inputs)),
-        ],
-        [
-            .. resources.Where(one => one.Type == EnsembleRecord.ResourceType)
-                .Select(one => EnsembleRecord.Parse(one.Inputs)).OfType<EnsembleRecord>(),
-        ])
+        Topologies<PoolSpec>(resources), Topologies<DeclaredSet>(resources), Topologies<EnsembleSpec>(resources))
     {
         Groups = [.. resources.Select(PodGroup.Of).OfType<PodGroup>()],
         Places =
@@ -69,8 +63,26 @@ internal sealed record StackRecords(
         Unfinished = [.. resources.Where(one => IsUnfinished(one, resources)).Select(one => one.Name)],
     };
 
-    private static bool IsUnfinished(StateResource component, IReadOnlyCollection<StateResource> resources) =>
-        component.Type == ServerRecord.ComponentType ? ServerRecord.Of(component, resources) is null
-            : s_topologies.TryGetValue(component.Type, out var type)
-                && !resources.Any(one => one.Parent == component.Urn && one.Type == type);
+    private static ImmutableArray<DeployedTopology<TSpec>> Topologies<TSpec>(IEnumerable<StateResource> resources)
+        where TSpec : ITopologySpec<TSpec>
+    {
+        var topologies = resources
+            .Where(resource => resource.Type == TopologyType && (string?)resource.Inputs["kind"] == TSpec.Kind);
+        return [.. topologies.Select(topology => ReadTopology<TSpec>(topology.Inputs))];
+    }
+
+    private static DeployedTopology<TSpec> ReadTopology<TSpec>(JsonObject inputs) where TSpec : ITopologySpec<TSpec>
+    {
+        var spec = SpecJson.Read<TSpec>(inputs[SpecJson.InputName]).WithDomain(SpecJson.Read<string>(inputs["domain"]));
+        var access = new ClusterAccess { User = (string?)inputs["username"], Password = (string?)inputs["password"] };
+        return new DeployedTopology<TSpec>(spec, access, PodPlace.Read(inputs["kubernetes"])!);
+    }
+
+    private static bool IsUnfinished(StateResource component, IReadOnlyCollection<StateResource> resources)
+    {
+        if (component.Type == ServerRecord.ComponentType)
+            return ServerRecord.Of(component, resources) is null;
+        return s_componentsWithTopology.Contains(component.Type)
+            && !resources.Any(child => child.Parent == component.Urn && child.Type == TopologyType);
+    }
 }

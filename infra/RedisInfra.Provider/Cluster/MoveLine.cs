@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -19,7 +20,7 @@ internal static class MoveLine
     }
 
     /// <summary>Options for a move that reports its progress.</summary>
-    public static MoveOptions Options(EngineLog log, Change<TopologyInputs> change) => new()
+    public static MoveOptions Options(EngineLog log, Change<ClusterInputs> change) => new()
     {
         Timeout = change.TimeoutOr(new MoveOptions().Timeout),
         Report = line => log.Progress(change.Urn, line),

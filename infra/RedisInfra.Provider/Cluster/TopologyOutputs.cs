@@ -6,19 +6,25 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
 
-/// <summary>The outputs of a ClusterTopology beside its inputs.</summary>
+/// <summary>The outputs of a cluster's Topology beside its inputs.</summary>
 internal static class TopologyOutputs
 {
-    /// <summary>The outputs of every successful create or update, which are known in advance.</summary>
+    /// <summary>All outputs, with the values that every successful create or update gives them.</summary>
     public static IEnumerable<(string Name, PropertyValue Value)> Expect(DesiredCluster? desired)
     {
         yield return ("state", new PropertyValue("ok"));
         yield return ("slotsAssigned", new PropertyValue(SlotRange.SlotCount));
+        yield return ("nodes", PropertyValue.Computed);
+        yield return ("adopted", PropertyValue.Computed);
         if (desired is null)
+        {
+            yield return ("masters", PropertyValue.Computed);
+            yield return ("replicas", PropertyValue.Computed);
             yield break;
+        }
+
         yield return ("masters", new PropertyValue(desired.Shards.Length));
         yield return ("replicas", new PropertyValue(desired.Members.Count() - desired.Shards.Length));
-        yield return ("endpoints", PropertyValues.Texts(desired.Members.Select(member => member.Endpoint)));
     }
 
     /// <summary>Adds the outputs that describe the observed cluster.</summary>

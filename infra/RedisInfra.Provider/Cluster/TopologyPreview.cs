@@ -22,10 +22,10 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     /// <param name="old">The inputs that were declared before; null for a new cluster. Members that are missing now
     /// are drained first.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
-    public Task RunAsync(Urn urn, TopologyInputs inputs, TopologyInputs? old, CancellationToken cancellationToken)
+    public Task RunAsync(Urn urn, ClusterInputs inputs, ClusterInputs? old, CancellationToken cancellationToken)
     {
         var unknown = old is not null ? "unknown until deployed"
-            : $"unknown until deployed; when the members are new, {FormationFormatter.Plan(inputs.Desired)}";
+            : $"unknown until deployed; when the members are new, {FormationFormatter.Plan(inputs.Spec.Desired)}";
         return environment.TryAsync(
             old is not null ? Timeouts.Plan : Timeouts.Preview,
             token => LookAsync(urn, inputs, old, unknown, token),
@@ -34,22 +34,23 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     }
 
     private async Task LookAsync(
-        Urn urn, TopologyInputs inputs, TopologyInputs? old, string unknown, CancellationToken cancellationToken)
+        Urn urn, ClusterInputs inputs, ClusterInputs? old, string unknown, CancellationToken cancellationToken)
     {
-        IReadOnlyCollection<Member> before = [.. old?.Desired.Members ?? []];
+        IReadOnlyCollection<Member> before = [.. old?.Spec.Desired.Members ?? []];
         await using var session = await TopologySession.OpenAsync(
             environment, old ?? inputs, inputs, Timeouts.Preview, cancellationToken);
-        if (MemberChanges.Of(before, inputs.Desired.Members).Moves(inputs.Desired.Members) is { Length: > 0 } moves)
+        var declared = inputs.Spec.Desired.Members.ToList();
+        if (MemberChanges.Of(before, declared).Moves(declared) is { Length: > 0 } moves)
         {
             // The slots' owners depend on which replica takes over. The drain's plan shows what happens first.
             await log.InfoAsync(
                 urn, EffectKind.Data, $"{moves} in other shards; which members join is unknown until deployed");
             return;
         }
-        var names = inputs.Names.ToHashSet(StringComparer.Ordinal);
+        var names = inputs.Spec.Pods.ToHashSet(StringComparer.Ordinal);
         var leaving = before.Where(member => !names.Contains(member.Name)).ToImmutableArray();
         var observed = await session.Connections.ObserveAsync(
-            inputs.Desired.Members.Concat(leaving), cancellationToken);
+            inputs.Spec.Desired.Members.Concat(leaving), cancellationToken);
         var hasSlots = before.Count > 0 && observed.ClaimedSlots.Count > 0;
         // What the drain leaves behind can't be foreseen without the members that stay.
         var isSilent = observed.Silent.Any(view => names.Contains(view.Member.Name)
@@ -65,10 +66,10 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             TopologySession.Unseen(observed.Silent.Where(view => before.Any(one => one.Name == view.Member.Name))));
     }
 
-    private async Task FormAsync(Urn urn, TopologyInputs inputs, ObservedCluster observed, string unknown)
+    private async Task FormAsync(Urn urn, ClusterInputs inputs, ObservedCluster observed, string unknown)
     {
-        var plan = FormationPlan.Plan(observed, inputs.Desired);
-        var words = plan is FormationResult.NotReady ? unknown : FormationFormatter.Plan(plan, inputs.Desired);
+        var plan = FormationPlan.Plan(observed, inputs.Spec.Desired);
+        var words = plan is FormationResult.NotReady ? unknown : FormationFormatter.Plan(plan, inputs.Spec.Desired);
         if (plan is FormationResult.Refused)
             await log.WarnAsync(urn, EffectKind.Data, words);
         else
@@ -76,21 +77,21 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     }
 
     private async Task ScaleAsync(
-        Urn urn, TopologySession session, TopologyInputs inputs, IReadOnlyCollection<Member> before,
+        Urn urn, TopologySession session, ClusterInputs inputs, IReadOnlyCollection<Member> before,
         ImmutableArray<Member> leaving, ObservedCluster observed, CancellationToken cancellationToken)
     {
         environment.Plans.Keep(
-            PlanMemory.KindOf(ObjectSchema.Of<Components.ClusterTopology>(), urn), inputs.Id,
+            PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn), inputs.Id,
             ClusterFingerprint.OfShards(observed));
         var owners = leaving.Select(member => member.Shard).ToHashSet();
-        if (owners.Any(shard => shard >= inputs.Desired.Shards.Length))
+        if (owners.Any(shard => shard >= inputs.Spec.Desired.Shards.Length))
         {
             await log.InfoAsync(urn, "nothing to do once the members that leave have given their slots away");
             return;
         }
         var plan = await ScaleForecast.PlanAsync(
-            session.Connections, inputs.Desired, leaving, observed, cancellationToken);
-        var joining = Joining(observed, inputs.Desired, before);
+            session.Connections, inputs.Spec.Desired, leaving, observed, cancellationToken);
+        var joining = Joining(observed, inputs.Spec.Desired, before);
         var text = (joining.Length == 0 ? "" : $"{joining}; ") + string.Join('\n', PlanText.Lines(plan));
         await new PlanFiles(environment.PlanFolder, log).WriteAsync(urn, inputs.Id, "topology", plan, joining);
         if (plan is RebalanceResult.Refused)

@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
@@ -7,16 +8,16 @@ namespace RedisInfra.Provider.Cluster;
 /// <summary>Connections to the members, over tunnels where that is needed.</summary>
 internal sealed class TopologySession : IAsyncDisposable
 {
-    private readonly TopologyInputs _inputs;
+    private readonly ClusterInputs _inputs;
     private readonly IKubernetesPods? _pods;
 
-    private TopologySession(TopologyInputs inputs, IKubernetesPods? pods, ClusterConnections connections) =>
+    private TopologySession(ClusterInputs inputs, IKubernetesPods? pods, ClusterConnections connections) =>
         (_inputs, _pods, Connections) = (inputs, pods, connections);
 
     public ClusterConnections Connections { get; }
 
     public static async Task<TopologySession> OpenAsync(
-        ProviderEnvironment environment, TopologyInputs inputs, TimeSpan timeout, CancellationToken cancellationToken)
+        ProviderEnvironment environment, ClusterInputs inputs, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var (reach, pods) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
@@ -28,7 +29,7 @@ internal sealed class TopologySession : IAsyncDisposable
     /// login and TLS, or still the old ones.
     /// </summary>
     public static async Task<TopologySession> OpenAsync(
-        ProviderEnvironment environment, TopologyInputs before, TopologyInputs declared, TimeSpan timeout,
+        ProviderEnvironment environment, ClusterInputs before, ClusterInputs declared, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
         var inputs = before with
@@ -39,7 +40,7 @@ internal sealed class TopologySession : IAsyncDisposable
         var session = await OpenAsync(environment, inputs, timeout, cancellationToken);
         if ((declared.Access.User, declared.Access.Password) == (before.Access.User, before.Access.Password))
             return session;
-        var observed = await session.Connections.ObserveAsync(before.Desired, cancellationToken);
+        var observed = await session.Connections.ObserveAsync(before.Spec.Desired, cancellationToken);
         if (observed.Silent.All(view => view.Reason != SilentReason.AccessDenied))
             return session;
         await session.DisposeAsync();
@@ -57,7 +58,7 @@ internal sealed class TopologySession : IAsyncDisposable
         if (_pods is null)
             return false;
         var ips = await _pods.PodIpsAsync(cancellationToken);
-        return !_inputs.Desired.Members.Any(member => ips.ContainsKey(member.Name));
+        return !_inputs.Spec.Desired.Members.Any(member => ips.ContainsKey(member.Name));
     }
 
     public async ValueTask DisposeAsync()

@@ -1,29 +1,26 @@
 using Pulumi.Experimental;
 using RedisInfra.Model.Sentinel;
-using RedisInfra.Provider.Shared;
+using RedisInfra.Model.Sentinel.Declared;
 
 namespace RedisInfra.Provider.Sentinel;
 
-/// <summary>The outputs of a SentinelTopology beside its inputs.</summary>
+/// <summary>The outputs of a Sentinel set's Topology beside its inputs.</summary>
 internal static class SentinelOutputs
 {
-    /// <summary>The outputs of every successful create or update, which are known in advance.</summary>
-    public static IEnumerable<(string Name, PropertyValue Value)> Expect(SentinelInputs? inputs)
+    /// <summary>All outputs, with the values that every successful create or update gives them.</summary>
+    public static IEnumerable<(string Name, PropertyValue Value)> Expect(DeclaredSet? set)
     {
         yield return ("state", new PropertyValue("ok"));
-        if (inputs is null)
-            yield break;
-        yield return ("replicas", new PropertyValue(inputs.Set.Members.Length - 1));
-        yield return ("sentinelEndpoints", PropertyValues.Texts(
-            inputs.Set.Sentinels.Select(one => one.Endpoint)));
+        yield return ("master", PropertyValue.Computed);
+        yield return ("replicas", set is null ? PropertyValue.Computed : new PropertyValue(set.Members.Length - 1));
     }
 
     /// <summary>Adds the outputs that describe the observed set.</summary>
     public static void See(
-        Dictionary<string, PropertyValue> outputs, SentinelInputs inputs, ObservedSet seen, string state)
+        Dictionary<string, PropertyValue> outputs, DeclaredSet set, ObservedSet seen, string state)
     {
         outputs["state"] = new PropertyValue(state);
-        outputs["master"] = new PropertyValue(seen.Master is { } master ? inputs.NameOf(master.Endpoint) : "");
+        outputs["master"] = new PropertyValue(seen.Master is { } master ? set.NameOf(master.Endpoint) : "");
         outputs["replicas"] = new PropertyValue(seen.Master is null ? 0
             : seen.Answering.Count(one => one.IsReplicaOf(seen.Master)));
     }

@@ -33,13 +33,14 @@ internal sealed class SentinelSession : IAsyncDisposable
         CancellationToken cancellationToken)
     {
         var (direct, pods) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
-        var names = inputs.Set.Members.Concat(inputs.Set.Sentinels).Concat(others)
+        var names = inputs.Spec.Members.Concat(inputs.Spec.Sentinels).Concat(others)
             .DistinctBy(one => one.Endpoint).ToDictionary(one => one.Endpoint, one => one.Name);
         var reach = pods is null ? direct : new NamedConnector(
             direct, names, (host, token) => PodAsync(pods, host, token));
-        ClusterConnections Connect(ClusterAccess access) => new(
-            reach, access with { ConnectTimeout = timeout, CommandTimeout = timeout }, environment.Time);
-        return new SentinelSession(pods, Connect(inputs.Servers), Connect(inputs.Sentinels));
+        var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
+        return new SentinelSession(
+            pods, new ClusterConnections(reach, access, environment.Time),
+            new ClusterConnections(reach, access, environment.Time));
     }
 
     /// <summary>

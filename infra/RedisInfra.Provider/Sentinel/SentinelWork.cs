@@ -7,7 +7,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Sentinel;
 
-/// <summary>The common part of SentinelDrain and SentinelTopology: observes, previews and works.</summary>
+/// <summary>The common part of a set's Drain and Topology: observes, previews and works.</summary>
 internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>
@@ -31,11 +31,11 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
         {
             Patience = s_patience,
             Step = step => log.Progress(urn, SentinelSetStepText.Of(
-                step, endpoint => inputs.NameOf(endpoint, before?.Members.Concat(before.Sentinels)))),
+                step, endpoint => inputs.Spec.NameOf(endpoint, before?.Members.Concat(before.Sentinels)))),
             Report = line => log.Progress(urn, line),
         };
         var runner = new SentinelSetRunner(
-            session.Nodes, token => session.LookAsync(inputs.Set, before, token), plan, options);
+            session.Nodes, token => session.LookAsync(inputs.Spec, before, token), plan, options);
         return await runner.RunAsync(any.Token);
     }
 
@@ -48,8 +48,7 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
         // The servers still have the passwords and the TLS of the last update.
         var now = old is null ? inputs : inputs with
         {
-            Servers = old.Servers,
-            Sentinels = old.Sentinels,
+            Access = old.Access,
             Kubernetes = inputs.Kubernetes?.WithTlsOf(old.Kubernetes),
         };
         return environment.TryAsync(
@@ -58,13 +57,13 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
             {
                 await using var session = await SentinelSession.OpenAsync(
                     environment, now, leaving, Timeouts.Preview, token);
-                var seen = await session.LookAsync(inputs.Set, before, token);
+                var seen = await session.LookAsync(inputs.Spec, before, token);
                 await (plan(seen) switch
                 {
                     SentinelSetPlan.Steps steps =>
                         log.InfoAsync(urn, EffectKind.Data, string.Join('\n', steps.All.Select(
-                        step => SentinelSetStepText.Of(step, endpoint => inputs.NameOf(endpoint, leaving)))
-                        .Prepend($"{inputs.Set.Where}: {Amounts.Count(steps.All.Count(), "step")}"))),
+                        step => SentinelSetStepText.Of(step, endpoint => inputs.Spec.NameOf(endpoint, leaving)))
+                        .Prepend($"{inputs.Spec.Where}: {Amounts.Count(steps.All.Count(), "step")}"))),
                     SentinelSetPlan.Refused refused =>
                         log.WarnAsync(urn, EffectKind.Data, string.Join('\n', refused.Reasons)),
                     SentinelSetPlan.NotReady waiting when Answers(seen) => log.InfoAsync(
@@ -75,7 +74,7 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
                     _ => Task.CompletedTask,
                 });
                 if (old is not null)
-                    await log.UncheckedAsync(urn, Unseen(seen, old.Set));
+                    await log.UncheckedAsync(urn, Unseen(seen, old.Spec));
             },
             async why =>
             {

@@ -14,9 +14,9 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
     private readonly string _folder = folder
         ?? Path.Combine(Path.GetTempPath(), $"redisinfra-plans-{Environment.UserName}");
 
-    /// <summary>The kind of a resource in the stack of <paramref name="urn"/>: "… urn:pulumi:dev::project".</summary>
-    public static string KindOf(ObjectSchema resource, Urn urn) =>
-        $"{resource.Token} {string.Join("::", urn.ToString().Split("::").Take(2))}";
+    /// <summary>The key of a strategy's plans in one stack: "… urn:pulumi:dev::project".</summary>
+    public static string KindOf(string strategy, Urn urn) =>
+        $"{strategy} {string.Join("::", urn.ToString().Split("::").Take(2))}";
 
     /// <summary>Stores a fingerprint.</summary>
     /// <param name="kind">The kind of resource.</param>

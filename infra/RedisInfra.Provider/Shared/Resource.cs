@@ -15,6 +15,9 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
 {
     public ObjectSchema Schema { get; } = ObjectSchema.Of<TDeclaration>();
 
+    /// <summary>The outputs beside the inputs. They are unknown in a preview, unless they are expected.</summary>
+    protected virtual IEnumerable<string> ComputedOutputs => Schema.Outputs;
+
     /// <summary>Reports what would be done. A preview doesn't fail because nothing exists yet.</summary>
     protected virtual Task PreviewAsync(Change<TInputs> change, CancellationToken cancellationToken) =>
         Task.CompletedTask;
@@ -120,7 +123,7 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
                 outputs[name] = secret.WithSecret(true);
         }
 
-        foreach (var name in Schema.Outputs)
+        foreach (var name in ComputedOutputs)
             outputs[name] = PropertyValue.Computed;
         foreach (var (name, value) in Expect(bag, inputs))
             outputs[name] = value;

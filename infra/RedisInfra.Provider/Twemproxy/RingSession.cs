@@ -20,8 +20,8 @@ internal sealed class RingSession : IAsyncDisposable
         ImmutableDictionary<string, ImmutableArray<Member>> members)
     {
         (_pods, _masters, _connections, _members) = (pods, masters, connections, members);
-        Serving = new RingSwitchover(connections, connections.Reach, inputs.Where, inputs.Ring);
-        Proxies = new KubernetesProxies(pods, inputs.Proxies, inputs.Ring.Name, connections.Time);
+        Serving = new RingSwitchover(connections, connections.Reach, inputs.Where, inputs.Spec.Ring);
+        Proxies = new KubernetesProxies(pods, inputs.Spec.Proxies, inputs.Spec.Ring.Name, connections.Time);
     }
 
     public RingSwitchover Serving { get; }
@@ -38,11 +38,11 @@ internal sealed class RingSession : IAsyncDisposable
         ProviderEnvironment environment, RingInputs inputs, RingInputs? old, ClusterAccess access, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
         var reach = new PodConnector(pods);
         var how = access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         // Shards that leave are in the old inputs only.
-        var members = (old ?? inputs).Members.SetItems(inputs.Members);
+        var members = (old ?? inputs).Spec.Members.SetItems(inputs.Spec.Members);
         var masters = new ShardMasters(reach, how, members);
         return new RingSession(pods, masters, new ClusterConnections(masters, how, environment.Time), inputs, members);
     }

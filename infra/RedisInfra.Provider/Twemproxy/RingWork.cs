@@ -8,8 +8,8 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Twemproxy;
 
-/// <summary>The common part of RingDrain and RingTopology: observes, previews and moves.</summary>
-internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, ObjectSchema resource)
+/// <summary>The common part of a pool's Drain and Topology: observes, previews and moves.</summary>
+internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, bool isDrain)
 {
     /// <summary>
     /// Moving the keys of a big pool takes long. A move that this limit stops continues with the next up.
@@ -20,16 +20,16 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
     public async Task<RingView?> LookAsync(
         RingSession session, RingInputs inputs, RingInputs? old, CancellationToken cancellationToken)
     {
-        var known = await session.StandingAsync(inputs.Ring.Servers.Concat(old?.Ring.Servers ?? []), cancellationToken);
+        var known = await session.StandingAsync(inputs.Spec.Shards.Concat(old?.Spec.Shards ?? []), cancellationToken);
         return known.Count == 0 ? null : await session.Serving.LookAsync(
-            known, old?.Ring, cancellationToken, await session.ExistsAsync(cancellationToken));
+            known, old?.Spec.Ring, cancellationToken, await session.ExistsAsync(cancellationToken));
     }
 
     /// <summary>The shards that aren't asked, because they have no pod.</summary>
     public static async Task<List<Unchecked>> UnseenAsync(
         RingSession session, RingInputs inputs, CancellationToken cancellationToken)
     {
-        var missing = inputs.Ring.Servers.Except(await session.StandingAsync(inputs.Ring.Servers, cancellationToken));
+        var missing = inputs.Spec.Shards.Except(await session.StandingAsync(inputs.Spec.Shards, cancellationToken));
         return [.. Unchecked.Of("the state", missing.Select(server => (server.Name, "there is no such pod")))];
     }
 
@@ -43,9 +43,9 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
             cancellationToken, environment.EngineGone, late.Token);
         var done = await session.Serving.RunAsync(view, session.Proxies, new RingMoveOptions
         {
-            Mode = inputs.OnChange == "remap" ? RingMoveMode.Cache : RingMoveMode.Exact,
+            Mode = inputs.Spec.OnChange == RingChangePolicy.Remap ? RingMoveMode.Cache : RingMoveMode.Exact,
             Replicas = ReplicaCounts(inputs, change.Old),
-            ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), inputs.Pool),
+            ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), inputs.Spec.Name),
             Report = line => log.Progress(urn, line),
             Progress = ProgressPace.Of<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
         }, any.Token);
@@ -57,7 +57,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
     public Task RefuseSkippedMoveAsync(
         Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
     {
-        var previewed = environment.Plans.Take(PlanKey(change.Urn), change.Inputs.Pool);
+        var previewed = environment.Plans.Take(PlanKey(change.Urn), change.Inputs.Spec.Name);
         return session.Serving.RefuseOtherThanShownAsync(view, previewed, cancellationToken);
     }
 
@@ -65,7 +65,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
     public Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
         var (urn, inputs, old) = (change.Urn, change.Inputs, change.Old);
-        environment.Plans.Take(PlanKey(urn), inputs.Pool); // an earlier preview is outdated
+        environment.Plans.Take(PlanKey(urn), inputs.Spec.Name); // an earlier preview is outdated
         return environment.TryAsync(
             Timeouts.Plan,
             async token =>
@@ -85,7 +85,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
                     await log.WarnAsync(urn, EffectKind.Data, refused.Message);
                 }
 
-                if (view?.CanBegin == (resource == ObjectSchema.Of<Components.RingDrain>()))
+                if (view?.CanBegin == isDrain)
                     await TellAsync(change, session, view, token);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("its shards", why)),
@@ -97,7 +97,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
     {
         var (urn, inputs) = (change.Urn, change.Inputs);
         if (!view.Steps.IsEmpty)
-            environment.Plans.Keep(PlanKey(urn), inputs.Pool, view.Fingerprint);
+            environment.Plans.Keep(PlanKey(urn), inputs.Spec.Name, view.Fingerprint);
         foreach (var step in view.Steps)
         {
             var text = step switch
@@ -116,16 +116,18 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
     /// those count that both declarations have.
     /// </summary>
     private static Dictionary<string, int> ReplicaCounts(RingInputs inputs, RingInputs? old) =>
-        inputs.Members.Concat((old ?? inputs).Members).GroupBy(shard => shard.Key, shard => shard.Value.Length - 1)
+        inputs.Spec.Members.Concat((old ?? inputs).Spec.Members)
+            .GroupBy(shard => shard.Key, shard => shard.Value.Length - 1)
             .ToDictionary(counts => counts.Key, counts => counts.Min());
 
-    private string PlanKey(Urn urn) => PlanMemory.KindOf(resource, urn);
+    private string PlanKey(Urn urn) =>
+        PlanMemory.KindOf(isDrain ? nameof(RingDrainStrategy) : nameof(RingTopologyStrategy), urn);
 
     private static async Task<string> PlanAsync(
         RingSession session, Change<RingInputs> change, RingView view, RingChangeStep.Move move,
         CancellationToken cancellationToken)
     {
-        var copiesKeys = change.Inputs.OnChange != "remap";
+        var copiesKeys = change.Inputs.Spec.OnChange != RingChangePolicy.Remap;
         var plan = await session.Serving.PlanAsync(move, view, copiesKeys, cancellationToken);
         if (plan is RingResult.Refused refused)
             change.RefuseWhatDoesNotFit(refused.Diagnostics);
@@ -136,7 +138,8 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, O
     private static string Summary(RingInputs inputs, RingMoveOutcome outcome) => outcome.Result switch
     {
         RingMoveResult.Moved => $"{Amounts.Count(outcome.Keys, "key")} "
-            + $"{(inputs.OnChange == "remap" ? "given up" : "moved")} in {Amounts.Time(outcome.Elapsed)}, "
+            + (inputs.Spec.OnChange == RingChangePolicy.Remap ? "given up" : "moved")
+            + $" in {Amounts.Time(outcome.Elapsed)}, "
             + $"{Amounts.Count(outcome.ChangedAgain)} of them once more because they changed; "
             + $"writers waited {outcome.Pause.TotalMilliseconds:0} ms",
         _ => "no key had to move; the proxies have the declared ring",

@@ -7,7 +7,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Zookeeper;
 
-/// <summary>The common part of ZookeeperDrain and ZookeeperTopology: previews and changes votes.</summary>
+/// <summary>The common part of an ensemble's Drain and Topology: previews and changes votes.</summary>
 internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>The time that a step may wait for a server that starts.</summary>
@@ -18,14 +18,14 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     /// <param name="joins">Whether servers also get votes, instead of only losing them.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task RunAsync(
-        Change<ZookeeperInputs> change, string password, bool joins, CancellationToken cancellationToken)
+        Change<ZookeeperInputs> change, string? password, bool joins, CancellationToken cancellationToken)
     {
         var (urn, inputs) = (change.Urn, change.Inputs);
         using var any = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, any.Token);
+        await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), any.Token);
         var resizer = new EnsembleResizer(Access(pods, password, Timeouts.Make), inputs.Where);
         var done = await resizer.RunAsync(
-            inputs.Servers, joins, s_limit, step => log.Progress(urn, step), any.Token);
+            inputs.Spec.Servers, joins, s_limit, step => log.Progress(urn, step), any.Token);
         if (done.Count > 0)
             await log.InfoAsync(urn, $"{inputs.Where}: {string.Join(", ", done)}: done");
     }
@@ -40,9 +40,9 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
             Timeouts.Plan,
             async token =>
             {
-                await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, token);
-                var access = Access(pods, old.Password, Timeouts.Preview);
-                var view = await new EnsembleResizer(access, inputs.Where).LookAsync(inputs.Servers, token);
+                await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), token);
+                var access = Access(pods, old.Access.Password, Timeouts.Preview);
+                var view = await new EnsembleResizer(access, inputs.Where).LookAsync(inputs.Spec.Servers, token);
                 if (view.Split is { } split)
                     await log.WarnAsync(urn, EffectKind.Data, split.ToString());
                 else if (view.Configuration is { } now)
@@ -57,13 +57,13 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     public async IAsyncEnumerable<Drift> WatchAsync(
         ZookeeperInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
         var resizer = new EnsembleResizer(
-            Access(pods, inputs.Password, Timeouts.Preview), inputs.Where);
+            Access(pods, inputs.Access.Password, Timeouts.Preview), inputs.Where);
         while (true)
         {
-            var view = await resizer.LookAsync(inputs.Servers, cancellationToken);
-            var silent = inputs.Servers.Where(server => view.Roles[server.Id] == ZookeeperRole.None).ToList();
+            var view = await resizer.LookAsync(inputs.Spec.Servers, cancellationToken);
+            var silent = inputs.Spec.Servers.Where(server => view.Roles[server.Id] == ZookeeperRole.None).ToList();
             if (silent.Count > 0)
             {
                 yield return Drift.Unknown(Unchecked.Of(
@@ -76,7 +76,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
             }
             else
             {
-                yield return ZookeeperPlanner.Plan(inputs.Where, now, view.Roles, inputs.Servers) switch
+                yield return ZookeeperPlanner.Plan(inputs.Where, now, view.Roles, inputs.Spec.Servers) switch
                 {
                     ZookeeperPlan.Refused refused => Drift.Stuck(refused.Findings),
                     ZookeeperPlan.Balanced => Drift.None,
@@ -89,14 +89,14 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     private async Task TellAsync(
         Urn urn, ZookeeperInputs inputs, ZookeeperConfiguration now, EnsembleView view, bool joins)
     {
-        if (ZookeeperPlanner.Plan(inputs.Where, now, view.Roles, inputs.Servers) is ZookeeperPlan.Refused refused)
+        if (ZookeeperPlanner.Plan(inputs.Where, now, view.Roles, inputs.Spec.Servers) is ZookeeperPlan.Refused refused)
         {
             foreach (var finding in refused.Findings)
                 await log.WarnAsync(urn, EffectKind.Data, finding.ToString());
             return;
         }
 
-        var all = ZookeeperPlanner.Steps(now, inputs.Servers);
+        var all = ZookeeperPlanner.Steps(now, inputs.Spec.Servers);
         var mine = all.Where(step => step is ZookeeperStep.Join == joins).ToList();
         if (mine.Count == 0)
             return;
@@ -107,6 +107,6 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
             $"{inputs.Where}: {string.Join(", then ", mine)}; votes {ZookeeperPlanner.Sizes(now, mine)}");
     }
 
-    private EnsembleAccess Access(IKubernetesPods pods, string password, TimeSpan timeout) => new(
-        new PodConnector(pods), password, timeout, environment.Time);
+    private EnsembleAccess Access(IKubernetesPods pods, string? password, TimeSpan timeout) => new(
+        new PodConnector(pods), password ?? "", timeout, environment.Time);
 }

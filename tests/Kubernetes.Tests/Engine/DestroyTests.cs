@@ -31,7 +31,7 @@ public sealed class DestroyTests
         await KillAsync(project, "up", Says("Service orders-nodes creating"), seen);
         await KillAsync(project, "up", Says("StatefulSet orders-shard-0 creating"), seen);
         await KillAsync(project, "up", Wait(3), seen);
-        await KillAsync(project, "up", Says("ClusterTopology orders-topology creating"), seen);
+        await KillAsync(project, "up", Says("Topology orders-topology creating"), seen);
         await KillAsync(project, "up", Wait(1.5), seen);
 
         (await project.UpAsync()).Succeeded();

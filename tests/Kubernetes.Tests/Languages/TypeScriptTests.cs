@@ -17,7 +17,7 @@ public sealed class TypeScriptTests(NodePackages packages) : IClassFixture<NodeP
         Assert.Contains("cluster_state:ok", await project.RedisAsync("orders-0-0", "cluster info"));
         var state = await node.StateAsync();
         Assert.DoesNotContain(password, up.Output + string.Concat(state.SelectMany(resources => resources)));
-        Assert.Contains("ClusterTopology::", $"{state["Secret shop"].Single()["dependencies"]}");
+        Assert.Contains("Topology::", $"{state["Secret shop"].Single()["dependencies"]}");
         Assert.Contains("RandomPassword::orders\"", $"{state["Secret orders-auth"].Single()["dependencies"]}");
         (await node.RunAsync("pulumi destroy --yes --skip-preview")).Succeeded();
     }

@@ -28,7 +28,7 @@ public sealed class LostDiskTests
             await cluster.IsWholeAsync(Poll.Healing);
         }
 
-        await KeepsClaimsAsync(project, "ClusterTopology", "data-orders-", LiveCluster.Members);
+        await KeepsClaimsAsync(project, "data-orders-", LiveCluster.Members);
         await using var reader = new KeyClient(cluster);
         for (var i = 0; i < Keys; i++)
             Assert.Equal($"{i}", await reader.GetAsync($"key:{i}"));
@@ -57,17 +57,17 @@ public sealed class LostDiskTests
             await set.FollowAsync(3);
         }
 
-        await KeepsClaimsAsync(project, "SentinelTopology", "data-cache-", 3);
+        await KeepsClaimsAsync(project, "data-cache-", 3);
         await client.HasAllAsync("key", Keys);
     }
 
-    private static async Task KeepsClaimsAsync(CliProject project, string type, string prefix, int count)
+    private static async Task KeepsClaimsAsync(CliProject project, string prefix, int count)
     {
         var before = await ClaimsAsync(project);
         Assert.Equal(count, before.Count(claim => claim.StartsWith(prefix, StringComparison.Ordinal)));
         var state = JsonNode.Parse(await File.ReadAllTextAsync(project.StateFile))!;
         var urn = state["checkpoint"]!["latest"]!["resources"]!.AsArray().Select(one => (string)one!["urn"]!)
-            .Single(one => one.Contains($"redisinfra:index:{type}::", StringComparison.Ordinal));
+            .Single(one => one.Contains("redisinfra:index:Topology::", StringComparison.Ordinal));
 
         (await project.RunAsync("up", "--yes", "--skip-preview", "--replace", urn)).Succeeded().Says("1 replaced");
 

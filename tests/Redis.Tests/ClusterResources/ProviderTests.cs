@@ -3,16 +3,17 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using Redis.Tests.Servers;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
 
 namespace Redis.Tests.ClusterResources;
 
-/// <summary>ClusterTopology against real servers, as an engine calls it.</summary>
+/// <summary>A cluster's Topology against real servers, as an engine calls it.</summary>
 public sealed class ProviderTests : IAsyncLifetime
 {
     private const string Password = "a-long-password";
-    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:ClusterTopology::cache-topology");
+    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:Topology::cache-topology");
     private readonly CancellationTokenSource _engineGone = new();
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(240));
     private readonly Lines _engine = new();
@@ -144,20 +145,8 @@ public sealed class ProviderTests : IAsyncLifetime
     private async Task<bool> DiffersAsync(CreateResponse created) => (await _provider.Diff(new DiffRequest(
         s_urn, created.Id!, Outputs(created), Inputs(), [], Inputs()), _deadline.Token)).Changes is true;
 
-    private ImmutableDictionary<string, PropertyValue> Inputs() => new Dictionary<string, PropertyValue>
-    {
-        ["clusterName"] = new("cache"),
-        ["password"] = new PropertyValue(Password).WithSecret(true),
-        ["nodeTimeoutMs"] = new(15000),
-        ["members"] = new([.. _servers.Members.Select(member => new PropertyValue(new Dictionary<string, PropertyValue>
-        {
-            ["name"] = new(member.Name),
-            ["shard"] = new(member.Shard),
-            ["index"] = new(member.Index),
-            ["host"] = new(member.Host),
-            ["port"] = new(member.Port),
-        }.ToImmutableDictionary()))]),
-    }.ToImmutableDictionary();
+    private ImmutableDictionary<string, PropertyValue> Inputs() =>
+        TopologyBag.Create(new ClusterSpec("cache", [.. _servers.Members]) { NodeTimeoutMs = 15000 }, Password);
 
     private static ImmutableDictionary<string, PropertyValue> Outputs(CreateResponse created) =>
         created.Outputs!.ToImmutableDictionary();

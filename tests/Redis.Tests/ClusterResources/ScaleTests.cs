@@ -6,17 +6,18 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
 
 namespace Redis.Tests.ClusterResources;
 
-/// <summary>ClusterDrain and ClusterTopology together, as an engine calls them when shards come and go.</summary>
+/// <summary>A cluster's Drain and Topology together, as an engine calls them when shards come and go.</summary>
 public sealed class ScaleTests : IAsyncLifetime
 {
     private const int Keys = 2000;
-    private const string Drain = "ClusterDrain::cache-drain";
-    private const string Topology = "ClusterTopology::cache-topology";
+    private const string Drain = "Drain::cache-drain";
+    private const string Topology = "Topology::cache-topology";
     private readonly CancellationTokenSource _engineGone = new();
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(240));
     private readonly string _plans = Directory.CreateTempSubdirectory("redisinfra-plans-").FullName;
@@ -206,15 +207,15 @@ public sealed class ScaleTests : IAsyncLifetime
     private async Task<ImmutableDictionary<string, PropertyValue>> UpNumberedAsync(
         ImmutableDictionary<string, PropertyValue>? state, int shards, int members)
     {
-        var inputs = Inputs(4, 2).SetItem("keepsShards", new PropertyValue(true)).SetItem("members", new PropertyValue(
-            [.. _servers.Members.Take(shards * members).Select((member, pod) => Described(
-                $"cache-{pod}", pod / members, pod % members, member.Host, member.Port))]));
+        var pods = _servers.Members.Take(shards * members).Select(
+            (member, pod) => new Member($"cache-{pod}", pod / members, pod % members, member.Host, member.Port));
+        var inputs = TopologyBag.Create(new ClusterSpec("cache", [.. pods]) { KeepsShards = true });
         var urn = new Urn($"urn:pulumi:dev::redis::redisinfra:index:{Drain}");
         var check = await _provider.Check(new CheckRequest(
             urn, state ?? ImmutableDictionary<string, PropertyValue>.Empty, inputs, []), _deadline.Token);
         var placed = check.Inputs!.ToImmutableDictionary();
         await StepAsync(Drain, state, placed, preview: false);
-        await StepAsync(Topology, state?.Remove("keepsShards"), placed.Remove("keepsShards"), preview: false);
+        await StepAsync(Topology, state, placed, preview: false);
         return placed;
     }
 
@@ -236,7 +237,7 @@ public sealed class ScaleTests : IAsyncLifetime
         var before = _engine.Kept.Count;
         var outputs = await StepAsync(Drain, old, inputs, preview: true);
         await StepAsync(Topology, old, inputs, preview: true);
-        outputs["safeMembers"].TryGetArray(out var names);
+        outputs["safePods"].TryGetArray(out var names);
         return ([.. names.Select(name => name.TryGetString(out var text) ? text : "")],
             string.Join('\n', _engine.Kept.Skip(before)));
     }
@@ -261,23 +262,11 @@ public sealed class ScaleTests : IAsyncLifetime
         return updated.Outputs!;
     }
 
-    private ImmutableDictionary<string, PropertyValue> Inputs(int shards, int replicas) =>
-        new Dictionary<string, PropertyValue>
-        {
-            ["clusterName"] = new("cache"),
-            ["members"] = new([.. _servers.Members.Where(member => member.Shard < shards && member.Index <= replicas)
-                .Select(member => Described(member.Name, member.Shard, member.Index, member.Host, member.Port))]),
-        }.ToImmutableDictionary();
-
-    private static PropertyValue Described(string name, int shard, int index, string host, int port) =>
-        new(new Dictionary<string, PropertyValue>
-        {
-            ["name"] = new(name),
-            ["shard"] = new(shard),
-            ["index"] = new(index),
-            ["host"] = new(host),
-            ["port"] = new(port),
-        }.ToImmutableDictionary());
+    private ImmutableDictionary<string, PropertyValue> Inputs(int shards, int replicas)
+    {
+        var members = _servers.Members.Where(member => member.Shard < shards && member.Index <= replicas);
+        return TopologyBag.Create(new ClusterSpec("cache", [.. members]));
+    }
 
     private async Task FillAsync()
     {

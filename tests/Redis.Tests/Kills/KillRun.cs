@@ -104,7 +104,7 @@ internal sealed class KillRun(MoveCluster cluster, Random random)
 
     /// <summary>
     /// Servers attach who has lost its last slot to whoever took it, of whatever shard. It goes back to its own, as
-    /// ClusterTopology has it. True when nothing had to be done.
+    /// Topology has it. True when nothing had to be done.
     /// </summary>
     private async Task<bool> PairAsync(ObservedCluster observed)
     {

@@ -5,6 +5,7 @@ using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Sentinel.Declared;
 
 namespace Redis.Tests.Sentinel;
 
@@ -13,13 +14,12 @@ public sealed class AgentlessSet : IAsyncDisposable
 {
     public const string Name = "cache";
     public const string Password = "for-this-test";
-    public const string SentinelPassword = "for-these-sentinels";
 
     public string Folder { get; } = ServerFolder.Create("redisinfra-set-");
     private readonly ClusterConnections _servers =
         new(new DirectConnector(), new ClusterAccess { Password = Password });
     private readonly ClusterConnections _sentinels =
-        new(new DirectConnector(), new ClusterAccess { Password = SentinelPassword });
+        new(new DirectConnector(), new ClusterAccess { Password = Password });
 
     public AgentlessSet() => Nodes = new SentinelNodes(_servers, _sentinels);
 
@@ -44,8 +44,8 @@ public sealed class AgentlessSet : IAsyncDisposable
                 port {port}
                 bind 127.0.0.1
                 logfile log
-                requirepass {SentinelPassword}
-                sentinel sentinel-pass {SentinelPassword}
+                requirepass {Password}
+                sentinel sentinel-pass {Password}
                 sentinel monitor {Name} 127.0.0.1 {Servers[0].Port} 2
                 sentinel auth-pass {Name} {Password}
 
@@ -76,22 +76,21 @@ public sealed class AgentlessSet : IAsyncDisposable
     /// <summary>What a program declares of them: all but those at the places that are named.</summary>
     public ImmutableDictionary<string, PropertyValue> Inputs(
         int quorum, IReadOnlyCollection<int>? withoutServers = null, IReadOnlyCollection<int>? withoutSentinels = null)
-        => new Dictionary<string, PropertyValue>
+    {
+        var members = Members("data", Servers, withoutServers ?? []);
+        var sentinels = Members("sentinel", Sentinels, withoutSentinels ?? []);
+        var set = new DeclaredSet(Name, members, sentinels, quorum)
         {
-            ["masterName"] = new(Name),
-            ["members"] = Members("data", Servers, withoutServers ?? []),
-            ["sentinels"] = Members("sentinel", Sentinels, withoutSentinels ?? []),
-            ["quorum"] = new(quorum),
-            ["downAfterMs"] = new(2000),
-            ["failoverTimeoutMs"] = new(10_000),
-            ["minReplicas"] = new(1),
-            ["password"] = new PropertyValue(Password).WithSecret(true),
-            ["sentinelPassword"] = new PropertyValue(SentinelPassword).WithSecret(true),
-        }.ToImmutableDictionary();
+            DownAfterMs = 2000,
+            FailoverTimeoutMs = 10_000,
+            MinReplicas = 1,
+        };
+        return TopologyBag.Create(set, Password);
+    }
 
     /// <summary>As all that ever were started say it.</summary>
     public Task<ObservedSet> LookAsync(CancellationToken cancellationToken) => SentinelSetReader.ReadAsync(
-        Nodes, Name, [], Sentinels.Select(one => new RedisInfra.Model.Sentinel.Declared.DeclaredMember("", At(one))),
+        Nodes, Name, [], Sentinels.Select(one => new DeclaredMember("", At(one))),
         cancellationToken);
 
     public Task AskAsync(RedisServer server, CancellationToken cancellationToken, params string[] words) =>
@@ -106,15 +105,10 @@ public sealed class AgentlessSet : IAsyncDisposable
         Directory.Delete(Folder, recursive: true);
     }
 
-    private static PropertyValue Members(
-        string name, IEnumerable<RedisServer> servers, IReadOnlyCollection<int> without) => new(
+    private static ImmutableArray<DeclaredMember> Members(
+        string name, List<RedisServer> servers, IReadOnlyCollection<int> without) =>
     [
-        .. servers.Select((server, index) => (server, index)).Where(one => !without.Contains(one.index)).Select(one =>
-            new PropertyValue(new Dictionary<string, PropertyValue>
-            {
-                ["name"] = new($"{name}-{one.index}"),
-                ["host"] = new("127.0.0.1"),
-                ["port"] = new(one.server.Port),
-            }.ToImmutableDictionary())),
-    ]);
+        .. Enumerable.Range(0, servers.Count).Except(without)
+            .Select(index => new DeclaredMember($"{name}-{index}", At(servers[index]))),
+    ];
 }

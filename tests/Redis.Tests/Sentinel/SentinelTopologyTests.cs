@@ -7,11 +7,11 @@ using RedisInfra.Provider.Shared;
 
 namespace Redis.Tests.Sentinel;
 
-/// <summary>SentinelDrain and SentinelTopology against real servers, as an engine calls them.</summary>
+/// <summary>The Drain and the Topology of a set against real servers, as an engine calls them.</summary>
 public sealed class SentinelTopologyTests : IAsyncLifetime
 {
-    private static readonly Urn s_topology = new("urn:pulumi:dev::redis::redisinfra:index:SentinelTopology::cache");
-    private static readonly Urn s_drain = new("urn:pulumi:dev::redis::redisinfra:index:SentinelDrain::cache");
+    private static readonly Urn s_topology = new("urn:pulumi:dev::redis::redisinfra:index:Topology::cache");
+    private static readonly Urn s_drain = new("urn:pulumi:dev::redis::redisinfra:index:Drain::cache");
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(400));
     private readonly Lines _engine = new();
     private readonly AgentlessSet _set = new();

@@ -20,7 +20,7 @@ internal sealed class SetWriter(AgentlessSet set)
         await using var servers = new ClusterConnections(
             new DirectConnector(), new ClusterAccess { Password = AgentlessSet.Password });
         await using var sentinels = new ClusterConnections(
-            new DirectConnector(), new ClusterAccess { Password = AgentlessSet.SentinelPassword });
+            new DirectConnector(), new ClusterAccess { Password = AgentlessSet.Password });
         var nodes = new SentinelNodes(servers, sentinels);
         var slowest = TimeSpan.Zero;
         string? master = null;

@@ -5,7 +5,7 @@ namespace RedisInfra.Cli.Tests.Engine;
 
 public sealed class PendingOperationsTests
 {
-    private const string Set = "kubernetes:apps/v1:StatefulSet", Topology = "redisinfra:index:ClusterTopology";
+    private const string Set = "kubernetes:apps/v1:StatefulSet", Topology = "redisinfra:index:Topology";
     private readonly JsonArray _resources = [Resource("redisinfra:index:ClusterIdentityCheck", "guard", "g")];
     private readonly JsonArray _pending = [];
     private readonly JsonObject _state;

@@ -15,7 +15,7 @@ public sealed class PreviewEffectsTests
     {
         Add("create", StatefulSet, "orders-0", null, Set(2, "a"));
         Add("same", StatefulSet, "orders-1", Set(2, "a"), Set(2, "a"));
-        Say(Add("create", "redisinfra:index:ClusterTopology", "orders-topology", null, "{}"), "forms a cluster");
+        Say(Add("create", "redisinfra:index:Topology", "orders-topology", null, "{}"), "forms a cluster");
 
         Assert.Empty(PreviewEffects.In(Preview));
         Assert.Equal("Effects: no data moves, and no pod restarts.\n", PreviewReview.ToText([]));
@@ -34,7 +34,7 @@ public sealed class PreviewEffectsTests
     {
         Add("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));
         Add("update", StatefulSet, "orders-1", Set(2, "a"), Set(2, "b"));
-        Say(Add("update", "redisinfra:index:ClusterTopology", "orders-topology", "{}", "{}"), "4,096 slots move\nso:");
+        Say(Add("update", "redisinfra:index:Topology", "orders-topology", "{}", "{}"), "4,096 slots move\nso:");
 
         Assert.Equal(
             ["data: orders: 4,096 slots move", "restart: orders: 4 pods restart, because of image"], Lines());
@@ -92,8 +92,8 @@ public sealed class PreviewEffectsTests
     public void In_Removed_SaysWhatBecomesOfItsData(string durability, string policy, string expected)
     {
         Add("delete", StatefulSet, "orders-0", Set(2, "a", durability), null);
-        Add("delete", "redisinfra:index:ClusterDrain", "orders-drain",
-            $$"""{ "kubernetes": { "claimPolicy": "{{policy}}" } }""", null);
+        Add("delete", "redisinfra:index:Drain", "orders-drain",
+            $$"""{ "kind": "cluster", "kubernetes": { "claimPolicy": "{{policy}}" } }""", null);
 
         Assert.Equal([expected], Lines());
     }
@@ -142,8 +142,8 @@ public sealed class PreviewEffectsTests
     [Fact]
     public void In_RefreshBeforeAnUpdate_TheUpdateCounts()
     {
-        Add("refresh", "redisinfra:index:ClusterTopology", "orders-topology", "{}", "{}");
-        Say(Add("update", "redisinfra:index:ClusterTopology", "orders-topology", "{}", "{}"), "4,096 slots move");
+        Add("refresh", "redisinfra:index:Topology", "orders-topology", "{}", "{}");
+        Say(Add("update", "redisinfra:index:Topology", "orders-topology", "{}", "{}"), "4,096 slots move");
 
         Assert.Equal(["data: orders: 4,096 slots move"], Lines());
     }

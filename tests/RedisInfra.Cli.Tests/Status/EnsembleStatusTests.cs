@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Zookeeper;
@@ -7,22 +6,7 @@ namespace RedisInfra.Cli.Tests.Status;
 
 public class EnsembleStatusTests
 {
-    private static readonly EnsembleRecord s_record = Assert.Single(StackRecords.Of(
-    [
-        new("urn:z", EnsembleRecord.ResourceType, "", (JsonObject)JsonNode.Parse("""
-            {
-              "ensemble": "zk", "servers": ["zk-0.n", "zk-1.n", "zk-2.n"], "password": "sesame",
-              "kubernetes": { "namespace": "shop", "context": "lab" }
-            }
-            """)!),
-    ]).Ensembles);
-
-    [Fact]
-    public void Of_ZookeeperTopology_IsAnEnsemble()
-    {
-        Assert.Equal(("zk", new PodPlace("shop", "lab", null)), (s_record.Name, s_record.Pods));
-        Assert.Equal([(1, "zk-0"), (2, "zk-1"), (3, "zk-2")], s_record.Servers.Select(one => (one.Id, one.Pod)));
-    }
+    private static readonly EnsembleSpec s_record = new("zk", [new(1, "zk-0.n"), new(2, "zk-1.n"), new(3, "zk-2.n")]);
 
     [Fact]
     public void Of_AllServe_IsOk()

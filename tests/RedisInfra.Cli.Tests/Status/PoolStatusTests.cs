@@ -15,7 +15,8 @@ public class PoolStatusTests
         IsRedis = true,
     };
 
-    private static readonly PoolRecord s_record = new("shop/main", new PodPlace("data", null, null), "x=y", s_ring);
+    private static readonly PoolSpec s_record = new(
+        "shop/main", s_ring.Servers, s_ring.Hash, s_ring.Distribution, RingChangePolicy.Move, "x=y");
 
     [Fact]
     public void Of_AllSayTheDeclaredRing_IsOk()

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Sentinel;
@@ -8,26 +7,9 @@ namespace RedisInfra.Cli.Tests.Status;
 
 public class SentinelStatusTests
 {
-    private static readonly SentinelRecord s_record = SentinelRecord.Parse((JsonObject)JsonNode.Parse("""
-        {
-          "masterName": "cache", "quorum": 2.0, "password": "sesame", "sentinelPassword": "poppy", "username": "admin",
-          "members": [{ "name": "cache-0", "host": "cache-0.n", "port": 6379.0 },
-                      { "name": "cache-1", "host": "cache-1.n", "port": 6379.0 }],
-          "sentinels": [{ "name": "cache-sentinel-0", "host": "s0.n", "port": 26379.0 }],
-          "kubernetes": { "namespace": "shop", "context": "lab" }
-        }
-        """)!);
-
-    [Fact]
-    public void Parse_AllInputs_AreRead()
-    {
-        Assert.Equal(("cache", 2), (s_record.Set.MasterName, s_record.Set.Quorum));
-        Assert.Equal(new DeclaredMember("cache-1", "cache-1.n:6379"), s_record.Set.Members[1]);
-        Assert.Equal(("admin", "sesame", "poppy"),
-            (s_record.Servers.User, s_record.Servers.Password, s_record.Sentinels.Password));
-        Assert.Equal(new PodPlace("shop", "lab", null), s_record.Pods);
-        Assert.DoesNotContain("sesame", s_record.ToString());
-    }
+    private static readonly DeclaredSet s_record = new(
+        "cache", [new("cache-0", "cache-0.n:6379"), new("cache-1", "cache-1.n:6379")],
+        [new("cache-sentinel-0", "s0.n:26379")], 2);
 
     [Fact]
     public void Show_AReplicaIsDown_SaysWhoAndWhat()

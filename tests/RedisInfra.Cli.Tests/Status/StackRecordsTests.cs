@@ -42,39 +42,53 @@ public class StackRecordsTests
         Assert.Empty(StackRecords.Of([new(Component, ServerRecord.ComponentType, "", [])]).Servers);
 
     [Fact]
-    public void Of_RingTopology_IsAPoolWithItsRing()
+    public void Of_TopologyOfAPool_HasItsRingWithCompleteHosts()
     {
         var records = StackRecords.Of(
         [
-            new("urn:t", PoolRecord.ResourceType, "", Json("""
+            new("urn:t", StackRecords.TopologyType, "", Json("""
                 {
-                  "pool": "shop/main", "hash": "fnv1a_64", "distribution": "ketama", "hashTag": "{}",
-                  "servers": ["a.n:6379:1 shop-main-0", "b.n:6379:2 shop-main-1"], "password": "sesame",
-                  "kubernetes": { "namespace": "data" }, "proxies": "x=y",
-                  "members": { "shop-main-1": "shop-main-1-0.n:6379,shop-main-1-1.n:6379" }
+                  "kind": "twemproxy", "domain": "data.svc", "password": "sesame", "username": "admin",
+                  "kubernetes": { "namespace": "data" },
+                  "spec": {
+                    "name": "shop/main", "hash": "fnv1a_64", "distribution": "ketama", "hashTag": "{}",
+                    "onChange": "move", "proxies": "x=y",
+                    "shards": [{ "name": "shop-main-0", "host": "shop-main-0.n", "port": 6379, "weight": 2 }]
+                  }
                 }
                 """)),
         ]);
 
         var pool = Assert.Single(records.Pools);
-        Assert.Equal(("shop/main", "main", "x=y"), (pool.Name, pool.Ring.Name, pool.Proxies));
-        Assert.Equal([1, 2], pool.Ring.Servers.Select(server => server.Weight));
-        Assert.Equal((RingHash.Fnv1aBits64, "{}"), (pool.Ring.Hash, pool.Ring.HashTag));
-        Assert.Equal(["shop-main-1-0", "shop-main-1-1"], pool.Members["shop-main-1"].Select(member => member.Name));
+        var ring = pool.Spec.Ring;
+        Assert.Equal(("shop/main", "main", "x=y"), (pool.Spec.Name, ring.Name, pool.Spec.Proxies));
+        Assert.Equal(new RingServer("shop-main-0", "shop-main-0.n.data.svc.", 6379, 2), Assert.Single(ring.Servers));
+        Assert.Equal((RingHash.Fnv1aBits64, "{}"), (ring.Hash, ring.HashTag));
+        Assert.Equal(("admin", "sesame"), (pool.Access.User, pool.Access.Password));
+        Assert.DoesNotContain("sesame", pool.ToString());
         Assert.True(records.UseCurrentContext);
     }
 
     [Fact]
-    public void Of_SentinelTopology_IsASet()
+    public void Of_TopologyOfASet_IsOnlyASet()
     {
         var records = StackRecords.Of(
         [
-            new("urn:s", SentinelRecord.ResourceType, "", Json("""
-                { "masterName": "cache", "quorum": 2.0, "kubernetes": { "namespace": "data", "context": "lab" } }
+            new("urn:s", StackRecords.TopologyType, "", Json("""
+                {
+                  "kind": "sentinel", "domain": "data.svc", "kubernetes": { "namespace": "data", "context": "lab" },
+                  "spec": {
+                    "masterName": "cache", "quorum": 2, "sentinels": [],
+                    "members": [{ "name": "cache-0", "endpoint": "cache-0.n:6379" }]
+                  }
+                }
                 """)),
         ]);
 
-        Assert.Equal("cache", Assert.Single(records.Sentinels).Set.MasterName);
+        var set = Assert.Single(records.Sentinels);
+        Assert.Equal("cache-0.n.data.svc:6379", Assert.Single(set.Spec.Members).Endpoint);
+        Assert.Equal(new PodPlace("data", "lab", null), set.Pods);
+        Assert.Empty(records.Clusters);
         Assert.False(records.UseCurrentContext);
     }
 

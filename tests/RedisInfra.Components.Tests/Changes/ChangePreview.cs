@@ -6,6 +6,8 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using Pulumi.Testing;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
@@ -18,7 +20,7 @@ internal static class ChangePreview
 {
     /// <summary>Resources that only check, or that act because of others.</summary>
     private static readonly string[] s_passive =
-        ["Preflight", "ClusterIdentityCheck", "BackupCheck", "DataCheck", "RingDrain", "RingTopology"];
+        ["Preflight", "ClusterIdentityCheck", "BackupCheck", "DataCheck", "twemproxy Drain", "twemproxy Topology"];
 
     public static async Task<ChangeKind> OfAsync(ClusterRun before, ClusterRun after)
     {
@@ -78,13 +80,13 @@ internal static class ChangePreview
 
     private static ChangeKind Of(MockResourceArgs old, MockResourceArgs? desired) => (KindOf(old), desired) switch
     {
-        ("RingDrain", null) => ChangeKind.LosesData,
+        ("twemproxy Drain", null) => ChangeKind.LosesData,
         (_, null) => ChangeKind.Live,
         ("StatefulSet" or "Deployment", _)
             when !Same(At(old, "spec", "template"), At(desired, "spec", "template")) => ChangeKind.Restart,
-        ("RingDrain", _) when Ring(old) != Ring(desired) =>
-            At(desired, "onChange") is "remap" ? ChangeKind.LosesData : ChangeKind.MovesData,
-        ("ClusterDrain", _) when Shards(old) != Shards(desired) => ChangeKind.MovesData,
+        ("twemproxy Drain", _) when Ring(old) != Ring(desired) =>
+            At(desired, "spec", "onChange") is "remap" ? ChangeKind.LosesData : ChangeKind.MovesData,
+        ("cluster Drain", _) when Shards(old) != Shards(desired) => ChangeKind.MovesData,
         ("DataCheck", _) when MaxMemory(desired) < MaxMemory(old)
             || (At(old, "spec", "persists"), At(desired, "spec", "persists")) is (true, false) => ChangeKind.LosesData,
         // The PVC templates of a StatefulSet are compared there.
@@ -127,15 +129,22 @@ internal static class ChangePreview
 
     /// <summary>Everything that decides where keys are: the servers without their hosts, and how keys are hashed.
     /// </summary>
-    private static string Ring(MockResourceArgs drain) => string.Join(
-        ' ',
-        Items(drain, "servers").Select(server => $"{server}".Split(':', 2)[1])
-            .Concat([At(drain, "hash"), At(drain, "hashTag"), At(drain, "distribution")]));
+    private static string Ring(MockResourceArgs drain)
+    {
+        var pool = Bag(drain.Inputs).Require<PoolSpec>("spec");
+        var shards = pool.Shards.Select(shard => $"{shard.Name}:{shard.Weight}");
+        return $"{string.Join(' ', shards)} {pool.Hash} {pool.HashTag} {pool.Distribution}";
+    }
 
     private static int Shards(MockResourceArgs drain) =>
-        Items(drain, "members").DistinctBy(member => At(member, "shard")).Count();
+        Bag(drain.Inputs).Require<ClusterSpec>("spec").Desired.Shards.Length;
 
-    private static string KindOf(MockResourceArgs resource) => resource.Type!.Split(':')[^1];
+    /// <summary>The last part of the type; for a drain or a topology with its kind: "cluster Drain".</summary>
+    private static string KindOf(MockResourceArgs resource)
+    {
+        var type = resource.Type!.Split(':')[^1];
+        return type is "Drain" or "Topology" ? $"{At(resource, "kind")} {type}" : type;
+    }
 
     private static long MaxMemory(MockResourceArgs check) => Convert.ToInt64(At(check, "spec", "maxMemory"), null);
 

@@ -45,12 +45,11 @@ public sealed class RedisClusterTests
                 "cache > kubernetes:policy/v1:PodDisruptionBudget cache-shard-2-budget",
                 "cache > random:index/randomPassword:RandomPassword cache-auth-random",
                 "cache > random:index/randomPassword:RandomPassword cache-own-random",
-                "cache > redisinfra:index:ClusterDrain cache-drain",
                 "cache > redisinfra:index:ClusterIdentityCheck cache-first-check",
                 "cache > redisinfra:index:ClusterIdentityCheck cache-last-check",
-                "cache > redisinfra:index:ClusterTopology cache-topology",
                 "cache > redisinfra:index:Credentials cache-access",
                 "cache > redisinfra:index:DataCheck cache-data-check",
+                "cache > redisinfra:index:Drain cache-drain",
                 "cache > redisinfra:index:GeneratedPassword cache-auth-password",
                 "cache > redisinfra:index:GeneratedPassword cache-own-password",
                 "cache > redisinfra:index:PodFiles cache-agent",
@@ -60,6 +59,7 @@ public sealed class RedisClusterTests
                 "cache > redisinfra:index:Preflight cache-preflight",
                 "cache > redisinfra:index:Rollout cache-rollout",
                 "cache > redisinfra:index:StableIps cache-ips",
+                "cache > redisinfra:index:Topology cache-topology",
                 "cache > redisinfra:index:Volumes cache-shard-0-volumes",
                 "cache > redisinfra:index:Volumes cache-shard-1-volumes",
                 "cache > redisinfra:index:Volumes cache-shard-2-volumes",
@@ -97,9 +97,9 @@ public sealed class RedisClusterTests
 
         Assert.Contains(
             await OutputUtilities.GetDependenciesAsync(cluster.ConnectionString),
-            resource => resource is ClusterTopology);
+            resource => resource is Topology);
         Assert.Contains(
-            await OutputUtilities.GetDependenciesAsync(cluster.Endpoint), resource => resource is ClusterTopology);
+            await OutputUtilities.GetDependenciesAsync(cluster.Endpoint), resource => resource is Topology);
     }
 
     [Theory]
@@ -133,8 +133,7 @@ public sealed class RedisClusterTests
                         SecretArgs secret => secret.StringData.Apply(data => data["password"]),
                         PodFiles.Args binding when transformed.Resource.GetResourceName() == "cache-binding" =>
                             binding.Files!.Apply(files => files["password"]),
-                        ClusterTopologyArgs topology => topology.Password,
-                        ClusterDrainArgs drain => drain.Password,
+                        TopologyArgs topology => topology.Password,
                         Credentials.Args access => access.Users.Apply(users => users["users"]),
                         _ => null,
                     };

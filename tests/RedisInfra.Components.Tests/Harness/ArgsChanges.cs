@@ -199,17 +199,10 @@ internal static class ArgsChanges
             request => ManifestYaml.WriteJson(((IDictionary)request.Inputs["spec"])["template"]!));
 
     /// <summary>The digests of the pod templates that a topology gets, by the names of their StatefulSets.</summary>
-    private static Dictionary<string, string> Digests(ClusterRun run)
-    {
-        var verified = Workloads("Topology").SelectMany(digests => ((IEnumerable)digests).Cast<string>()).ToList();
-        return Workloads("Rollout").SelectMany(digests => (IReadOnlyDictionary<string, object>)digests)
-            .Where(digest => verified.Contains(digest.Value))
-            .ToDictionary(digest => digest.Key, digest => (string)digest.Value);
-
-        IEnumerable<object> Workloads(string type) => run.Mocks.Requests
-            .Where(request => request.Type!.EndsWith(type, StringComparison.Ordinal))
-            .Select(request => request.Inputs.GetValueOrDefault("workloads")).OfType<object>();
-    }
+    private static Dictionary<string, string> Digests(ClusterRun run) => run.Mocks.Requests
+        .Where(request => request.Type == "redisinfra:index:Topology" && request.Inputs.ContainsKey("workloads"))
+        .SelectMany(request => (IReadOnlyDictionary<string, object>)request.Inputs["workloads"])
+        .ToDictionary(digest => digest.Key, digest => (string)digest.Value);
 
     /// <summary>The changes of the access from outside of the Kubernetes cluster.</summary>
     public static Dictionary<string, Action<T>> OfExternal<T>(Action<T, RedisExternalArgs> set) => new()

@@ -2,7 +2,11 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json;
 using Pulumi.Testing;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Resources;
+using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Components.Tests.Harness;
 
@@ -23,17 +27,8 @@ internal sealed class RecordingMocks : IMocks
         {
             "random:index/randomPassword:RandomPassword" or "redisinfra:index:GeneratedPassword" =>
                 state.SetItem("result", GeneratedPassword),
-            // What isn't known yet is left out of inputs here.
-            "redisinfra:index:ClusterDrain" when state.ContainsKey("members") => state
-                .SetItem("safeMembers", Names(state))
-                .SetItem("unreached", ImmutableArray<object>.Empty),
-            "redisinfra:index:RingDrain" when state.TryGetValue("servers", out var servers) =>
-                state.SetItem("shards", ((IEnumerable<object>)servers).Count()),
-            "redisinfra:index:SentinelDrain" when state.TryGetValue("members", out var members)
-                && state.TryGetValue("sentinels", out var sentinels) => state
-                .SetItem("memberCount", ((IEnumerable<object>)members).Count())
-                .SetItem("sentinelCount", ((IEnumerable<object>)sentinels).Count()),
-            "redisinfra:index:ClusterTopology" => state
+            "redisinfra:index:Drain" => state.SetItem("safePods", SafePods(state)),
+            "redisinfra:index:Topology" => state
                 .SetItem("state", "ok")
                 .SetItem("slotsAssigned", 16384)
                 .SetItem("masters", 3)
@@ -43,9 +38,18 @@ internal sealed class RecordingMocks : IMocks
         return Task.FromResult<(string?, object)>((args.Name, state));
     }
 
-    private static ImmutableArray<object> Names(ImmutableDictionary<string, object> inputs) =>
-        [.. ((IEnumerable<object>)inputs["members"]).Select(member =>
-            ((ImmutableDictionary<string, object>)member)["name"])];
+    private static ImmutableArray<object> SafePods(ImmutableDictionary<string, object> inputs)
+    {
+        var spec = JsonSerializer.SerializeToNode(inputs["spec"]);
+        IEnumerable<string> pods = inputs["kind"] switch
+        {
+            "cluster" => SpecJson.Read<ClusterSpec>(spec).Pods,
+            "twemproxy" => SpecJson.Read<PoolSpec>(spec).Pods,
+            "zookeeper" => SpecJson.Read<EnsembleSpec>(spec).Pods,
+            _ => SpecJson.Read<DeclaredSet>(spec).AllPods,
+        };
+        return [.. pods];
+    }
 
     public Task<object> CallAsync(MockCallArgs args) =>
         throw new InvalidOperationException($"nothing here calls functions, and yet {args.Token} was");

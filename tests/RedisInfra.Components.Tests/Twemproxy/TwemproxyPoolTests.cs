@@ -1,7 +1,10 @@
 using System.Collections;
+using System.Text.Json;
 using Pulumi;
 using Pulumi.Utilities;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Model.Resources;
+using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Components.Tests.Twemproxy;
 
@@ -46,15 +49,15 @@ public sealed class TwemproxyPoolTests
                 "cache > redisinfra:index:ClusterIdentityCheck cache-last-check",
                 "cache > redisinfra:index:Credentials cache-access",
                 "cache > redisinfra:index:DataCheck cache-alpha-data-check",
+                "cache > redisinfra:index:Drain cache-alpha-drain",
                 "cache > redisinfra:index:GeneratedPassword cache-own-password",
                 "cache > redisinfra:index:PodFiles cache-agent",
                 "cache > redisinfra:index:PodFiles cache-alpha-config",
                 "cache > redisinfra:index:PodFiles cache-binding-alpha",
                 "cache > redisinfra:index:PodFiles cache-proxy-config",
                 "cache > redisinfra:index:Preflight cache-preflight",
-                "cache > redisinfra:index:RingDrain cache-alpha-drain",
-                "cache > redisinfra:index:RingTopology cache-alpha-topology",
                 "cache > redisinfra:index:Rollout cache-alpha-rollout",
+                "cache > redisinfra:index:Topology cache-alpha-topology",
             ],
             tree.Order(StringComparer.Ordinal));
     }
@@ -97,9 +100,7 @@ public sealed class TwemproxyPoolTests
         Assert.Contains("   - cache-alpha-1:6379:1 cache-alpha-1\n", ProxyRun.ConfigOf(run));
         const string domain = "cache-alpha-1-nodes.default.svc.cluster.local:6379";
         string[] members = [$"cache-alpha-1-0.{domain}", $"cache-alpha-1-1.{domain}"];
-        Assert.Equal(
-            string.Join(',', members),
-            ProxyRun.Map(run.Mocks.InputsOf("cache-alpha-topology")["members"])["cache-alpha-1"]);
+        Assert.Equal(members, DeclaredPool(run).Members["cache-alpha-1"].Select(member => member.Endpoint));
         Assert.Equal(
             string.Join(',', members),
             (await OutputUtilities.GetValueAsync(ProxyRun.PoolOf(run).Shards))["alpha"][1]);
@@ -148,4 +149,25 @@ public sealed class TwemproxyPoolTests
         await OutputUtilities.GetDependenciesAsync(
             ProxyRun.PoolOf(await ProxyRun.OfAsync(Variants.Scenario())).Endpoints),
         resource => resource.GetResourceName() == "cache-service");
+
+    /// <summary>The provider writes its ring into the shards, and a proxy compares that with its own file.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task Declare_ShardsOfTheTopology_AreThoseOfTheProxies(int replicas)
+    {
+        var args = Variants.Scenario();
+        args.Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = 2, ReplicasPerShard = replicas }];
+
+        var run = await ProxyRun.OfAsync(args);
+
+        Assert.All(DeclaredPool(run).Shards, shard => Assert.Contains($"   - {shard}\n", ProxyRun.ConfigOf(run)));
+    }
+
+    private static PoolSpec DeclaredPool(ClusterRun run)
+    {
+        var inputs = run.Mocks.InputsOf("cache-alpha-topology");
+        var spec = SpecJson.Read<PoolSpec>(JsonSerializer.SerializeToNode(inputs["spec"]));
+        return spec.WithDomain((string)inputs["domain"]);
+    }
 }

@@ -2,14 +2,15 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Cluster;
 
-/// <summary>What a ClusterDrain does without any server: checks, names, and previews that reach nobody.</summary>
+/// <summary>What a cluster's Drain does without any server: checks, names, and previews that reach nobody.</summary>
 public sealed class ClusterDrainTests : IDisposable
 {
-    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:ClusterDrain::cache-drain");
+    private static readonly Urn s_urn = TopologyBags.Drain;
     private readonly string _plans = Directory.CreateTempSubdirectory("redisinfra-plans-").FullName;
     private readonly FakeEngine _engine = new();
     private readonly FakePods _pods = new("data-cache-0-0", "data-cache-3-0", "data-cache-3-1");
@@ -31,15 +32,22 @@ public sealed class ClusterDrainTests : IDisposable
         Assert.Empty(await CheckAsync(Inputs(s1, r1), Inputs(s2, r2)));
 
     [Fact]
-    public async Task Check_EverythingWrong_AllToldAtOnce() =>
-        Assert.Equal(["clusterName RI3103", "members RI3101", "nodeTimeoutMs RI3102", "password RI3106"],
-            await CheckAsync([], Inputs(2, 1).Remove("clusterName").SetItem("nodeTimeoutMs", new PropertyValue(1000))
-                .SetItem("password", new PropertyValue("short"))));
+    public async Task Preview_NamespaceIsUnknown_StillKnowsShardsAndSafePods()
+    {
+        var declared = Keeping(3, 3).SetItem("domain", PropertyValue.Computed)
+            .SetItem("kubernetes", Bags.Map(("namespace", PropertyValue.Computed)));
+        var response = await _provider.Check(new CheckRequest(s_urn, Keeping(3, 2), declared, []), default);
+
+        var updated = await UpdateAsync(Keeping(3, 2), response.Inputs!.ToImmutableDictionary(), preview: true);
+
+        Assert.Equal("001122012", Shards(updated.Outputs!));
+        Assert.Equal(9, TopologyBags.SafePods(updated.Outputs!).Length);
+    }
 
     /// <summary>With two replicas instead of one, pod 2 is declared in another shard.</summary>
     [Fact]
     public async Task Check_MembersWouldChangeTheirShards_Refused() =>
-        Assert.Equal(["members RI3310"], await CheckAsync(Single(3, 2), Single(3, 3)));
+        Assert.Equal(["spec RI3310"], await CheckAsync(Single(3, 2), Single(3, 3)));
 
     /// <summary>One StatefulSet for all: who stands keeps the shard, new pods fill the places.</summary>
     [Theory]
@@ -79,14 +87,13 @@ public sealed class ClusterDrainTests : IDisposable
 
         Assert.Contains("cache-6, cache-7, cache-8 leave, cache-2 moves from shard 0 to 2, cache-5 moves from shard 1 "
             + "to 2; unknown until deployed", _engine.Lines[0].Message);
-        Assert.True(outputs["safeMembers"].TryGetArray(out var names));
-        Assert.Equal(6, names.Length);
+        Assert.Equal(6, TopologyBags.SafePods(outputs).Length);
         Assert.Equal("002112", Shards(outputs));
     }
 
     [Fact]
     public async Task Check_AllMembersWouldBeOthers_Refused() =>
-        Assert.Equal(["members RI3541"], await CheckAsync(Inputs(3, 1), Single(3, 2)));
+        Assert.Equal(["spec RI3541"], await CheckAsync(Inputs(3, 1), Single(3, 2)));
 
     [Fact]
     public async Task Update_NobodyCanBeReached_PreviewSaysUnknownAndNamesWhoMayStay()
@@ -95,8 +102,7 @@ public sealed class ClusterDrainTests : IDisposable
 
         Assert.Contains("cache-3-0, cache-3-1 leave; unknown until deployed", _engine.Lines[0].Message);
         Assert.Single(_engine.Unchecked);
-        Assert.True(outputs["safeMembers"].TryGetArray(out var names));
-        Assert.Equal(6, names.Length);
+        Assert.Equal(6, TopologyBags.SafePods(outputs).Length);
     }
 
     [Fact]
@@ -105,8 +111,7 @@ public sealed class ClusterDrainTests : IDisposable
         var outputs = (await UpdateAsync(Inputs(3, 1), Inputs(4, 1), preview: false)).Outputs!;
 
         Assert.Empty(_engine.Lines);
-        Assert.True(outputs["safeMembers"].TryGetArray(out var names));
-        Assert.Equal(8, names.Length);
+        Assert.Equal(8, TopologyBags.SafePods(outputs).Length);
     }
 
     [Fact]
@@ -120,26 +125,20 @@ public sealed class ClusterDrainTests : IDisposable
     }
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(int shards, int replicas) =>
-        Bags.Valid(shards, replicas).RemoveRange(["nodeTimeoutMs", "workloads"])
-            .SetItem("kubernetes", Bags.Kubernetes());
+        TopologyBags.Create(TopologyBags.Cluster(shards, replicas));
 
-    private static ImmutableDictionary<string, PropertyValue> Single(int shards, int members) =>
-        Inputs(3, 1).SetItem("members", Bags.List([.. Enumerable.Range(0, shards * members).Select(pod =>
-            Bags.Member($"cache-{pod}", pod / members, pod % members, $"cache-{pod}.cache-nodes.prod.svc", 6379))]));
+    private static ImmutableDictionary<string, PropertyValue> Single(int shards, int members, bool keepsShards = false)
+    {
+        var pods = Enumerable.Range(0, shards * members)
+            .Select(pod => new Member($"cache-{pod}", pod / members, pod % members, $"cache-{pod}.cache-nodes", 6379));
+        return TopologyBags.Create(new ClusterSpec("cache", [.. pods]) { KeepsShards = keepsShards });
+    }
 
     private static ImmutableDictionary<string, PropertyValue> Keeping(int shards, int members) =>
-        Single(shards, members).SetItem("keepsShards", new PropertyValue(true));
+        Single(shards, members, keepsShards: true);
 
-    private static string Shards(IDictionary<string, PropertyValue> bag)
-    {
-        Assert.True(bag["members"].TryGetArray(out var items));
-        return string.Concat(items.Select(item =>
-        {
-            Assert.True(item.TryGetMap(out var map));
-            Assert.True(map!["shard"].TryGetNumber(out var shard));
-            return (int)shard;
-        }));
-    }
+    private static string Shards(IDictionary<string, PropertyValue> bag) =>
+        string.Concat(bag.ToImmutableDictionary().Require<ClusterSpec>("spec").Members.Select(member => member.Shard));
 
     private async Task<List<string>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs)

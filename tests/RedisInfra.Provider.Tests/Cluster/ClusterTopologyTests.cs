@@ -9,7 +9,7 @@ namespace RedisInfra.Provider.Tests.Cluster;
 
 public sealed class ClusterTopologyTests
 {
-    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:ClusterTopology::cache-topology");
+    private static readonly Urn s_urn = TopologyBags.Topology;
     private readonly FakeEngine _engine = new();
     private readonly FakePods _pods = new("data-cache-0-0-0", "data-cache-0-1-0");
     private readonly RedisInfraProvider _provider;
@@ -18,62 +18,42 @@ public sealed class ClusterTopologyTests
         TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None));
 
     [Fact]
-    public async Task Check_Valid_NoFailures() => Assert.Empty(await CheckAsync(Bags.Valid()));
+    public async Task Check_Valid_NoFailures() => Assert.Empty(await CheckAsync(Inputs()));
 
     [Fact]
-    public async Task Check_NothingKnownYet_NoFailures() => Assert.Empty(await CheckAsync(Bags.Valid()
-        .SetItem("members", PropertyValue.Computed).SetItem("password", PropertyValue.Computed.WithSecret(true))
+    public async Task Check_NothingKnownYet_NoFailures() => Assert.Empty(await CheckAsync(Inputs()
+        .SetItem("spec", PropertyValue.Computed).SetItem("password", PropertyValue.Computed.WithSecret(true))
         .SetItem("kubernetes", PropertyValue.Computed).SetItem("workloads", Bags.List(PropertyValue.Computed))));
 
     [Fact]
-    public async Task Check_EverythingWrong_AllToldAtOnceWithTheirPlaces()
+    public async Task Check_MalformedRecord_IsOneError()
     {
-        var failures = await CheckAsync(Bags.Of(
-            ("members", Bags.List(
-                Bags.Member("a", 0, 0, "h", 0),
-                Bags.Map(("name", new PropertyValue("b")), ("colour", new PropertyValue("red"))))),
-            ("password", new PropertyValue("short")),
-            ("nodeTimeoutMs", new PropertyValue(3)),
-            ("replicas", new PropertyValue(1)),
-            ("kubernetes", Bags.Map(("claimPolicy", new PropertyValue("keep"))))));
+        var failures = await CheckAsync(Inputs().SetItem("spec", Bags.Map(("members", new PropertyValue("all")))));
 
-        Assert.Equal(
-        [
-            "clusterName RI3103", "kubernetes.claimPolicy RI3109", "kubernetes.namespace RI3103",
-                "members[0].port RI3103",
-            "members[1].colour RI3102", "members[1].host RI3103", "members[1].index RI3103", "members[1].port RI3103",
-            "members[1].shard RI3103", "nodeTimeoutMs RI3103", "password RI3106", "replicas RI3102",
-        ], failures);
+        Assert.Equal("RI3103", Assert.Single(failures).Trim());
     }
 
-    [Theory]
-    [InlineData(2, "RI3101")]
-    [InlineData(1, "RI3101")]
-    public async Task Check_FewerThanThreeShards_Refused(int shards, string code) =>
-        Assert.Equal([$"members {code}"], await CheckAsync(Bags.Valid(shards)));
-
     [Fact]
-    public async Task Check_MembersThatDontFitTogether_AllTold()
+    public async Task Read_OnlyAnId_RefusesTheImport()
     {
-        var failures = await CheckAsync(Bags.Valid().SetItem("members", Bags.List(
-            Bags.Member("a", 0, 0, "h1", 1), Bags.Member("a", 1, 0, "h2", 1),
-            Bags.Member("c", 2, 1, "h2", 1), Bags.Member("d", 4, 0, "h4", 1))));
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(
+            () => _provider.Read(new ReadRequest(s_urn, "prod/cache", [], []), default));
 
-        Assert.Equal(["members RI3104", "members RI3104", "members RI3105", "members RI3105"], failures);
+        Assert.True(Assert.Single(refusal.Diagnostics).Is(ProviderErrors.CannotImport));
     }
 
     [Fact]
     public async Task Diff_Same_NoInputDiffersWhateverIsSecret() =>
-        Assert.Empty((await DiffAsync(Bags.Valid(), Bags.Valid()
+        Assert.Empty((await DiffAsync(Inputs(), Inputs()
             .SetItem("password", new PropertyValue("a-long-password")))).Diffs!);
 
     [Fact]
     public async Task Diff_NewPasswordOrWorkload_AnUpdate()
     {
-        var changed = Bags.Valid().SetItem("password", new PropertyValue("another-password"))
+        var changed = Inputs().SetItem("password", new PropertyValue("another-password"))
             .SetItem("workloads", Bags.List(PropertyValue.Computed));
 
-        var diff = await DiffAsync(Bags.Valid(), changed);
+        var diff = await DiffAsync(Inputs(), changed);
 
         Assert.True(diff.Changes);
         Assert.Empty(diff.Replaces!);
@@ -83,11 +63,11 @@ public sealed class ClusterTopologyTests
     [Fact]
     public async Task Diff_AnotherNameOrNamespace_AReplacement()
     {
-        var old = Bags.Valid().SetItem("kubernetes", Bags.Kubernetes("prod"));
-        var changed = old.SetItem("clusterName", new PropertyValue("other")).SetItem("kubernetes",
-            Bags.Kubernetes("test"));
+        var old = Inputs().SetItem("kubernetes", Bags.Kubernetes("prod"));
+        var changed = TopologyBags.Create(TopologyBags.Cluster() with { Name = "other" })
+            .SetItem("kubernetes", Bags.Kubernetes("test"));
 
-        Assert.Equal(["clusterName", "kubernetes"], (await DiffAsync(old, changed)).Replaces);
+        Assert.Equal(["spec", "kubernetes"], (await DiffAsync(old, changed)).Replaces);
         Assert.Empty((await DiffAsync(
             old, old.SetItem("kubernetes", Bags.Kubernetes("prod", "delete")))).Replaces!);
     }
@@ -95,7 +75,7 @@ public sealed class ClusterTopologyTests
     [Fact]
     public async Task Create_PreviewBeforeAnythingExists_SaysWhatWillBeFormed()
     {
-        var inputs = Bags.Valid().SetItem("kubernetes", Bags.Kubernetes());
+        var inputs = Inputs();
 
         var created = await _provider.Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: true), default);
 
@@ -113,7 +93,7 @@ public sealed class ClusterTopologyTests
     [Fact]
     public async Task Create_PreviewWithAnUnknownPassword_DoesntFail()
     {
-        var inputs = Bags.Valid().SetItem("password", PropertyValue.Computed);
+        var inputs = Inputs().SetItem("password", PropertyValue.Computed);
 
         var created = await _provider.Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: true), default);
 
@@ -124,8 +104,8 @@ public sealed class ClusterTopologyTests
     [Fact]
     public async Task Update_PreviewOfFewerReplicasWhileMembersAreSilent_SaysThatItCouldntCheck()
     {
-        var old = Bags.Valid().SetItem("kubernetes", Bags.Kubernetes());
-        var inputs = Bags.Valid(replicas: 0).SetItem("kubernetes", Bags.Kubernetes());
+        var old = Inputs();
+        var inputs = Inputs(replicas: 0);
 
         await _provider.Update(
             new UpdateRequest(s_urn, "prod/cache", old, inputs, TimeSpan.Zero, [], preview: true, old), default);
@@ -136,7 +116,7 @@ public sealed class ClusterTopologyTests
     [Fact]
     public async Task Create_MembersNeverAnswer_FailsInTimeAndSaysHowToGoOn()
     {
-        var inputs = Bags.Valid().SetItem("kubernetes", Bags.Kubernetes());
+        var inputs = Inputs();
 
         var failed = await Assert.ThrowsAnyAsync<Exception>(() => _provider.Create(
             new CreateRequest(s_urn, inputs, TimeSpan.FromMilliseconds(300), preview: false), default));
@@ -193,6 +173,9 @@ public sealed class ClusterTopologyTests
         Assert.True(gone.IsCancellationRequested);
     }
 
+    private static ImmutableDictionary<string, PropertyValue> Inputs(int replicas = 1) =>
+        TopologyBags.Create(TopologyBags.Cluster(replicas: replicas) with { NodeTimeoutMs = 15000 });
+
     private Task<DiffResponse> DiffAsync(
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> declared) =>
         _provider.Diff(new DiffRequest(s_urn, "prod/cache", old, declared, [], old), CancellationToken.None);
@@ -206,5 +189,5 @@ public sealed class ClusterTopologyTests
     }
 
     private Task<ReadResponse> ReadAsync() => _provider.Read(new ReadRequest(s_urn, "prod/cache",
-        Bags.Valid(), Bags.Valid().SetItem("kubernetes", Bags.Kubernetes())), default);
+        Inputs(), Inputs()), default);
 }

@@ -6,11 +6,11 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Sentinel;
 
-/// <summary>SentinelDrain and SentinelTopology as an engine meets them, without any server.</summary>
+/// <summary>The Drain and the Topology of a set as an engine meets them, without any server.</summary>
 public sealed class SentinelTopologyTests : IDisposable
 {
-    private static readonly Urn s_topology = new("urn:pulumi:dev::redis::redisinfra:index:SentinelTopology::cache");
-    private static readonly Urn s_drain = new("urn:pulumi:dev::redis::redisinfra:index:SentinelDrain::cache");
+    private static readonly Urn s_topology = TopologyBags.Topology;
+    private static readonly Urn s_drain = TopologyBags.Drain;
     private readonly string _plans = Directory.CreateTempSubdirectory("redisinfra-plans-").FullName;
     private readonly FakeEngine _engine = new();
     private readonly RedisInfraProvider _provider;
@@ -28,37 +28,12 @@ public sealed class SentinelTopologyTests : IDisposable
     public async Task Check_Good_SaysNothing()
     {
         Assert.Empty(await CheckAsync(Set()));
-        Assert.Empty(await CheckAsync(Set().SetItem("members", PropertyValue.Computed)));
+        Assert.Empty(await CheckAsync(Set().SetItem("domain", PropertyValue.Computed)));
     }
 
     [Fact]
-    public async Task Check_CountsThatCannotWork_AllRefusedAtTheirProperties()
+    public async Task Diff_AnotherNamespace_Replaces_AllElseUpdates()
     {
-        var bad = Set(members: 1, sentinels: 2, quorum: 3).SetItem("minReplicas", new PropertyValue(1));
-
-        Assert.Equal(
-            ["members RI3530", "minReplicas RI3531", "quorum RI3529", "sentinels RI3528"], await CheckAsync(bad));
-        Assert.Equal(["sentinels RI3528"], await CheckAsync(Set(sentinels: 4, quorum: 3)));
-        Assert.Equal(["quorum RI3529"], await CheckAsync(Set(quorum: 1)));
-        Assert.Equal(["quorum RI3529"], await CheckAsync(Set(quorum: 3)));
-        Assert.Empty(await CheckAsync(Set(sentinels: 5, quorum: 4)));
-        Assert.Equal(["masterName RI3548"], await CheckAsync(Set().SetItem("masterName", new PropertyValue("c*"))));
-    }
-
-    [Fact]
-    public async Task Check_EverythingWrong_AllToldAtOnce()
-    {
-        var found = await CheckAsync(Set().Remove("quorum").SetItem("color", new PropertyValue("red"))
-            .SetItem("sentinels", Bags.List(new PropertyValue("here"))).SetItem("downAfterMs", new PropertyValue(1)));
-
-        Assert.Equal(
-            ["color RI3102", "downAfterMs RI3103", "quorum RI3103", "sentinels[0] RI3103"], found);
-    }
-
-    [Fact]
-    public async Task Diff_AnotherNameOrNamespace_Replaces_AllElseUpdates()
-    {
-        Assert.Equal(["masterName"], await ReplacesAsync(Set().SetItem("masterName", new PropertyValue("other"))));
         Assert.Equal(["kubernetes"], await ReplacesAsync(Set().SetItem("kubernetes", Bags.Kubernetes("test"))));
         Assert.Empty(await ReplacesAsync(Set(members: 5, sentinels: 5, quorum: 3)));
     }
@@ -110,24 +85,15 @@ public sealed class SentinelTopologyTests : IDisposable
         Assert.Equal(2, _engine.Unchecked.Count());
     }
 
-    private static (int Members, int Sentinels) Counts(IDictionary<string, PropertyValue> outputs) =>
-        (Number(outputs["memberCount"]), Number(outputs["sentinelCount"]));
+    private static (int Members, int Sentinels) Counts(IDictionary<string, PropertyValue> outputs)
+    {
+        var pods = TopologyBags.SafePods(outputs);
+        var sentinels = pods.Count(pod => pod.StartsWith("cache-sentinel-", StringComparison.Ordinal));
+        return (pods.Length - sentinels, sentinels);
+    }
 
-    private static int Number(PropertyValue value) => value.TryGetNumber(out var number) ? (int)number : -1;
-
-    private static ImmutableDictionary<string, PropertyValue> Set(
-        int members = 3, int sentinels = 3, int quorum = 2) => Bags.Of(
-        ("masterName", new PropertyValue("cache")), ("members", Members("cache", members, 6379)),
-        ("sentinels", Members("cache-sentinel", sentinels, 26379)), ("quorum", new PropertyValue(quorum)),
-        ("password", new PropertyValue("a-long-password")), ("kubernetes", Bags.Kubernetes()));
-
-    private static PropertyValue Members(string name, int count, int port) => Bags.List(
-    [
-        .. Enumerable.Range(0, count).Select(index => PropertyValues.Map(
-            ("name", new PropertyValue($"{name}-{index}")),
-            ("host", new PropertyValue($"{name}-{index}.{name}-nodes.prod.svc.cluster.local")),
-            ("port", new PropertyValue(port)))),
-    ]);
+    private static ImmutableDictionary<string, PropertyValue> Set(int members = 3, int sentinels = 3, int quorum = 2) =>
+        TopologyBags.Create(TopologyBags.Set(members, sentinels, quorum));
 
     private async Task<List<string>> ReplacesAsync(ImmutableDictionary<string, PropertyValue> desired)
     {

@@ -18,10 +18,10 @@ public sealed class ClaimKeeperTests
 
     public static TheoryData<string, string> Kinds => new()
     {
-        { "ClusterDrain", "Redis Cluster \"cache\"" },
-        { "SentinelDrain", "Sentinel set \"cache\"" },
-        { "RingDrain", "pool \"cache/alpha\"" },
-        { "ZookeeperDrain", "ZookeeperEnsemble \"cache\"" },
+        { "cluster", "Redis Cluster \"cache\"" },
+        { "sentinel", "Sentinel set \"cache\"" },
+        { "twemproxy", "pool \"cache/alpha\"" },
+        { "zookeeper", "ZookeeperEnsemble \"cache\"" },
     };
 
     [Theory]
@@ -61,13 +61,13 @@ public sealed class ClaimKeeperTests
     }
 
     [Theory]
-    [InlineData("ClusterTopology")]
-    [InlineData("SentinelTopology")]
-    [InlineData("RingTopology")]
-    [InlineData("ZookeeperTopology")]
+    [InlineData("cluster")]
+    [InlineData("sentinel")]
+    [InlineData("twemproxy")]
+    [InlineData("zookeeper")]
     public async Task Delete_ATopology_GoesBeforeTheWorkloadAndTouchesNoClaim(string kind)
     {
-        await DeleteAsync(kind, Bags.Kubernetes(policy: "delete"));
+        await DeleteAsync(kind, Bags.Kubernetes(policy: "delete"), TopologyBags.Topology);
 
         Assert.Empty(_pods.Deleted);
     }
@@ -84,10 +84,10 @@ public sealed class ClaimKeeperTests
                 + "server in nfs.example:/export/cache-0", Assert.Single(_engine.Lines).Message);
     }
 
-    private Task DeleteAsync(string kind, PropertyValue kubernetes)
+    private Task DeleteAsync(string kind, PropertyValue kubernetes, Urn? resource = null)
     {
-        var inputs = TopologyBags.Of(kind).SetItem("kubernetes", kubernetes);
-        var urn = new Urn($"urn:pulumi:dev::redis::redisinfra:index:{kind}::cache");
+        var inputs = TopologyBags.ForKind(kind).SetItem("kubernetes", kubernetes);
+        var urn = resource ?? TopologyBags.Drain;
         return _provider.Delete(
             new DeleteRequest(urn, "prod/cache", inputs, TimeSpan.Zero, inputs), CancellationToken.None);
     }

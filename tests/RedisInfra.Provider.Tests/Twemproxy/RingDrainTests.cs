@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Twemproxy;
@@ -9,7 +11,7 @@ namespace RedisInfra.Provider.Tests.Twemproxy;
 /// <summary>What a preview says when the ring of a twemproxy pool changes.</summary>
 public sealed class RingDrainTests : IDisposable
 {
-    private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:RingDrain::cache-alpha-drain");
+    private static readonly Urn s_urn = TopologyBags.Drain;
     private readonly string _plans = Directory.CreateTempSubdirectory("redisinfra-plans-").FullName;
     private readonly FakeEngine _engine = new();
     private readonly RedisInfraProvider _provider;
@@ -44,8 +46,8 @@ public sealed class RingDrainTests : IDisposable
     [InlineData("hashTag", "[]", "hash tag was \"{}\", is \"[]\"", 75)]
     public async Task Check_Remap_Warned(string name, string value, string what, int percent)
     {
-        Assert.Empty(await CheckAsync(Ring(), Ring(onChange: "remap").SetItem(name, new PropertyValue(value))));
-        Assert.Empty(await CheckAsync(Ring(), Ring(onChange: "move").SetItem(name, new PropertyValue(value))));
+        Assert.Empty(await CheckAsync(Ring(), With(Ring(onChange: "remap"), name, new(value))));
+        Assert.Empty(await CheckAsync(Ring(), With(Ring(onChange: "move"), name, new(value))));
 
         var warning = Assert.Single(_engine.Lines).Message;
         Assert.StartsWith("RI3462 pool \"cache/alpha\": ", warning);
@@ -72,7 +74,7 @@ public sealed class RingDrainTests : IDisposable
     [Fact]
     public async Task Check_Weight_MovesWhatPointsOfAllShardsDo()
     {
-        var heavy = Ring(onChange: "remap").SetItem("servers", Servers([2, 1, 1, 1]));
+        var heavy = With(Ring(onChange: "remap"), "shards", InputValues.Write(Servers([2, 1, 1, 1])));
         await CheckAsync(Ring(onChange: "remap"), heavy);
 
         // From a quarter to two fifths, and the others have 128 points each, not 160.
@@ -84,9 +86,8 @@ public sealed class RingDrainTests : IDisposable
     [InlineData("modula")]
     public async Task Check_OrderOfServers_SaysNothing(string distribution)
     {
-        var ring = Ring().SetItem("distribution", new PropertyValue(distribution));
-        var turned = ring.SetItem("servers", Bags.List(
-            [.. Enumerable.Range(0, 4).Reverse().Select(index => Server(index, 1))]));
+        var ring = With(Ring(), "distribution", new(distribution));
+        var turned = With(ring, "shards", InputValues.Write(Servers([1, 1, 1, 1]).Reverse()));
 
         Assert.Empty(await CheckAsync(ring, turned));
         Assert.Empty(_engine.Lines);
@@ -96,25 +97,15 @@ public sealed class RingDrainTests : IDisposable
     [Fact]
     public async Task Check_ShardsGetReplicas_RefusedUnlessTheirKeysAreGivenUp()
     {
-        var members = PropertyValues.Map(
-            [.. Enumerable.Range(0, 4).Select(i => ($"cache-alpha-{i}", new PropertyValue("a.b:6379,c.d:6379")))]);
+        Member[] pair = [new("a", 0, 0, "a.b", 6379), new("c", 0, 1, "c.d", 6379)];
+        var members = InputValues.Write(Enumerable.Range(0, 4).ToDictionary(i => $"cache-alpha-{i}", _ => pair));
 
         Assert.Contains("RI3469", Assert.Single(
-            await CheckAsync(Ring(onChange: "move"), Ring(onChange: "move").SetItem("members", members))));
+            await CheckAsync(Ring(onChange: "move"), With(Ring(onChange: "move"), "members", members))));
         Assert.Contains("RI3469", Assert.Single(
-            await CheckAsync(Ring(onChange: "move").SetItem("members", members), Ring(onChange: "move"))));
-        Assert.Empty(await CheckAsync(Ring(onChange: "remap"), Ring(onChange: "remap").SetItem("members", members)));
-        Assert.Contains("RI3103", Assert.Single(await CheckAsync([], Ring().SetItem("members",
-            PropertyValues.Map(("cache-alpha-0", new PropertyValue("a.b")))))));
+            await CheckAsync(With(Ring(onChange: "move"), "members", members), Ring(onChange: "move"))));
+        Assert.Empty(await CheckAsync(Ring(onChange: "remap"), With(Ring(onChange: "remap"), "members", members)));
     }
-
-    [Fact]
-    public async Task Check_EverythingWrong_AllToldAtOnce() => Assert.Equal(
-        ["RI3102", "RI3103", "RI3103", "RI3103", "RI3103", "RI3103"],
-        (await CheckAsync([], Ring().Remove("pool").SetItem("onChange", new PropertyValue("maybe"))
-            .SetItem("hash", new PropertyValue("sha1")).SetItem("distribution", new PropertyValue("even"))
-            .SetItem("servers", Bags.List(new PropertyValue("a:0"))).SetItem("color", new PropertyValue("red"))))
-            .Select(reason => reason[..6]).Order(StringComparer.Ordinal));
 
     [Fact]
     public async Task CreateAndUpdate_TellHowManyShardsThereMayBe()
@@ -122,24 +113,28 @@ public sealed class RingDrainTests : IDisposable
         var created = await _provider.Create(
             new CreateRequest(s_urn, Ring(), TimeSpan.Zero, preview: false), CancellationToken.None);
 
-        Assert.Equal("cache/alpha", created.Id);
-        Assert.True(created.Outputs!["shards"].TryGetNumber(out var shards));
-        Assert.Equal(4, shards);
+        Assert.Equal("prod/cache/alpha", created.Id);
+        Assert.Equal(4, TopologyBags.SafePods(created.Outputs!).Length);
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Ring(
-        int shards = 4, string onChange = "refuse") => Bags.Of(
-        ("pool", new PropertyValue("cache/alpha")), ("hash", new PropertyValue("fnv1a_64")),
-        ("distribution", new PropertyValue("ketama")), ("hashTag", new PropertyValue("{}")),
-        ("servers", Servers(Enumerable.Repeat(1, shards))), ("onChange", new PropertyValue(onChange)),
-        ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))),
-        ("proxies", new PropertyValue("app=cache")));
+    private static ImmutableDictionary<string, PropertyValue> Ring(int shards = 4, string onChange = "refuse")
+    {
+        var spec = new PoolSpec(
+            "cache/alpha", Servers(Enumerable.Repeat(1, shards)), RingHash.Fnv1aBits64, RingDistribution.Ketama,
+            Enum.Parse<RingChangePolicy>(onChange, ignoreCase: true), "app=cache");
+        return TopologyBags.Create(spec with { HashTag = "{}" });
+    }
 
-    private static PropertyValue Servers(IEnumerable<int> weights) => Bags.List(
-        [.. weights.Select((weight, index) => Server(index, weight))]);
+    /// <summary>The inputs with another value for one property of the record.</summary>
+    private static ImmutableDictionary<string, PropertyValue> With(
+        ImmutableDictionary<string, PropertyValue> inputs, string name, PropertyValue value)
+    {
+        Assert.True(inputs["spec"].TryGetMap(out var spec));
+        return inputs.SetItem("spec", new(spec.SetItem(name, value)));
+    }
 
-    private static PropertyValue Server(int index, int weight) =>
-        new($"cache-alpha-{index}.cache-shards.prod.svc.:6379:{weight} cache-alpha-{index}");
+    private static ImmutableArray<RingServer> Servers(IEnumerable<int> weights) =>
+        [.. weights.Select((weight, i) => new RingServer($"cache-alpha-{i}", $"cache-alpha-{i}.shards", 6379, weight))];
 
     private async Task<List<string>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs) =>

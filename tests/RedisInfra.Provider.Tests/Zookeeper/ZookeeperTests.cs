@@ -9,9 +9,8 @@ namespace RedisInfra.Provider.Tests.Zookeeper;
 /// <summary>What can be said of an ensemble that nobody can reach.</summary>
 public sealed class ZookeeperTests
 {
-    private static readonly Urn s_drain = new("urn:pulumi:dev::redis::redisinfra:index:ZookeeperDrain::zk-drain");
-    private static readonly Urn s_topology =
-        new("urn:pulumi:dev::redis::redisinfra:index:ZookeeperTopology::zk-topology");
+    private static readonly Urn s_drain = TopologyBags.Drain;
+    private static readonly Urn s_topology = TopologyBags.Topology;
     private readonly FakeEngine _engine = new();
     private readonly RedisInfraProvider _provider;
 
@@ -25,21 +24,14 @@ public sealed class ZookeeperTests
     public async Task Check_OddSize_SaysNothing(int size) => Assert.Empty(await CheckAsync(Ensemble(size)));
 
     [Fact]
-    public async Task Check_EverythingWrong_AllToldAtOnce() => Assert.Equal(
-        ["RI3102", "RI3103", "RI3103", "RI3103", "RI3601"],
-        (await CheckAsync(Ensemble(4).Remove("ensemble").Remove("password").Remove("kubernetes")
-            .SetItem("color", new PropertyValue("red"))))
-            .Select(reason => reason[..6]).Order(StringComparer.Ordinal));
-
-    [Fact]
     public async Task Drain_FirstAndWhenGrowing_TellsTheSizeWithoutAskingAnybody()
     {
         var created = await _provider.Create(
             new CreateRequest(s_drain, Ensemble(3), TimeSpan.Zero, preview: false), CancellationToken.None);
         var grown = await UpdateAsync(s_drain, Ensemble(3), Ensemble(5), preview: false);
 
-        Assert.Equal("zk", created.Id);
-        Assert.Equal((3.0, 5.0), (SizeOf(created.Outputs!), SizeOf(grown.Outputs!)));
+        Assert.Equal("prod/cache", created.Id);
+        Assert.Equal((3, 5), (SizeOf(created.Outputs!), SizeOf(grown.Outputs!)));
         Assert.Empty(_engine.Lines);
     }
 
@@ -58,17 +50,12 @@ public sealed class ZookeeperTests
         bool preview) => _provider.Update(
         new UpdateRequest(urn, "zk", old, desired, TimeSpan.Zero, [], preview, old), CancellationToken.None);
 
-    private static double SizeOf(IDictionary<string, PropertyValue> outputs) =>
-        outputs["size"].TryGetNumber(out var size) ? size : 0;
+    private static int SizeOf(IDictionary<string, PropertyValue> outputs) => TopologyBags.SafePods(outputs).Length;
 
     private async Task<List<string>> CheckAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
         [.. ((await _provider.Check(new CheckRequest(s_drain, [], inputs, []), CancellationToken.None)).Failures ?? [])
             .Select(failure => failure.Reason)];
 
-    private static ImmutableDictionary<string, PropertyValue> Ensemble(int size) => Bags.Of(
-        ("ensemble", new PropertyValue("zk")),
-        ("servers", Bags.List([.. Enumerable.Range(0, size).Select(
-            index => new PropertyValue($"zk-{index}.zk-servers.prod.svc.cluster.local"))])),
-        ("password", new PropertyValue("a-long-password")),
-        ("kubernetes", PropertyValues.Map(("namespace", new PropertyValue("prod")))));
+    private static ImmutableDictionary<string, PropertyValue> Ensemble(int size) =>
+        TopologyBags.Create(TopologyBags.Ensemble(size));
 }

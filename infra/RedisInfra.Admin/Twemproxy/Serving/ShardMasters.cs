@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Serving;
 
@@ -19,17 +18,6 @@ public sealed class ShardMasters(
 {
     private readonly ClusterConnections _asking = new(reach, access);
     private readonly ConcurrentDictionary<string, Member> _found = new(StringComparer.Ordinal);
-
-    /// <summary>
-    /// Reads a shard's servers from "host:port,host:port"; null if the text has another form. The pod's name is the
-    /// first part of the host.
-    /// </summary>
-    public static ImmutableArray<Member>? ReadServers(string text)
-    {
-        var servers = text.Split(',').Select(one => RingServerText.Read($"{one}:1", out _)).ToList();
-        return servers.Contains(null) ? null : [.. servers.OfType<RingServer>().Select(
-            (server, index) => new Member(server.Host.Split('.')[0], 0, index, server.Host, server.Port))];
-    }
 
     /// <inheritdoc/>
     public bool CanReachAnnounced => reach.CanReachAnnounced;

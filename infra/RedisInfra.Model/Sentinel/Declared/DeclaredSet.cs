@@ -1,16 +1,33 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using RedisInfra.Model.Resources;
 
 namespace RedisInfra.Model.Sentinel.Declared;
 
-/// <summary>A declared set: servers, the Sentinels that watch them, and their settings.</summary>
+/// <summary>
+/// A declared set: servers, the Sentinels that watch them, and their settings. It is the input record of the set's
+/// Drain and Topology.
+/// </summary>
 /// <param name="MasterName">The Sentinels' name for the master.</param>
 /// <param name="Members">The servers.</param>
 /// <param name="Sentinels">The Sentinels.</param>
 /// <param name="Quorum">Number of Sentinels that must agree that the master is down.</param>
 public sealed record DeclaredSet(
     string MasterName, ImmutableArray<DeclaredMember> Members, ImmutableArray<DeclaredMember> Sentinels, int Quorum)
+    : ITopologySpec<DeclaredSet>
 {
+    /// <inheritdoc/>
+    public static string Kind => "sentinel";
+
+    /// <inheritdoc/>
+    public string Name => MasterName;
+
+    /// <inheritdoc/>
+    public IEnumerable<string> Pods => Members.Select(member => member.Name);
+
+    /// <summary>The names of the pods of servers and Sentinels.</summary>
+    public IEnumerable<string> AllPods => Pods.Concat(Sentinels.Select(sentinel => sentinel.Name));
+
     /// <summary>
     /// Time in milliseconds without an answer after which a server counts as down; null for no change.
     /// </summary>
@@ -39,6 +56,37 @@ public sealed record DeclaredSet(
     /// <summary>The options of each server, named as in CONFIG SET.</summary>
     public IEnumerable<(string Option, string Value)> ServerOptions => Given(
         ("min-replicas-to-write", MinReplicas), ("min-replicas-max-lag", MinReplicasMaxLagSeconds));
+
+    /// <inheritdoc/>
+    public DeclaredSet WithDomain(string domain) =>
+        this with { Members = WithDomain(Members, domain), Sentinels = WithDomain(Sentinels, domain) };
+
+    /// <summary>The servers and Sentinels of <paramref name="old"/> that aren't in this set.</summary>
+    public ImmutableArray<DeclaredMember> Leaving(DeclaredSet? old)
+    {
+        if (old is null)
+            return [];
+        return
+        [
+            .. SentinelDrainPlanner.Leaving(old.Members, Members),
+            .. SentinelDrainPlanner.Leaving(old.Sentinels, Sentinels),
+        ];
+    }
+
+    /// <summary>The declared name of the server or Sentinel at an address; the address if there is none.</summary>
+    /// <param name="endpoint">The address.</param>
+    /// <param name="others">Servers and Sentinels that aren't declared any more.</param>
+    public string NameOf(string endpoint, IEnumerable<DeclaredMember>? others = null) =>
+        Members.Concat(Sentinels).Concat(others ?? [])
+            .FirstOrDefault(member => member.Endpoint == endpoint)?.Name ?? endpoint;
+
+    private static ImmutableArray<DeclaredMember> WithDomain(ImmutableArray<DeclaredMember> members, string domain) =>
+    [
+        .. members.Select(member => member with
+        {
+            Endpoint = member.Endpoint.Insert(member.Endpoint.LastIndexOf(':'), $".{domain}"),
+        }),
+    ];
 
     private static IEnumerable<(string Option, string Value)> Given(params (string Option, int? Value)[] all) =>
         from one in all

@@ -1,44 +1,8 @@
-# ClusterDrain cache-drain
-clusterName: cache
-kubernetes:
-  namespace: default
-  claimPolicy: retain
-  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
-  deployment: cache
-members:
-- {name: cache-0-0, host: cache-0-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 0}
-- {name: cache-0-1, host: cache-0-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 0}
-- {name: cache-1-0, host: cache-1-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 1}
-- {name: cache-1-1, host: cache-1-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 1}
-- {name: cache-2-0, host: cache-2-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 2}
-- {name: cache-2-1, host: cache-2-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 2}
-password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-username: redisinfra-provider
----
 # ClusterIdentityCheck cache-first-check
 {kubernetes: {namespace: default, deployment: cache}, spec: {mark: cache-mark, markUid: "", subject: RedisCluster "cache"}}
 ---
 # ClusterIdentityCheck cache-last-check
 {kubernetes: {namespace: default, deployment: cache}, spec: {subject: RedisCluster "cache"}}
----
-# ClusterTopology cache-topology
-clusterName: cache
-kubernetes:
-  namespace: default
-  claimPolicy: retain
-  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
-  deployment: cache
-members:
-- {name: cache-0-0, host: cache-0-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 0}
-- {name: cache-0-1, host: cache-0-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 0}
-- {name: cache-1-0, host: cache-1-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 1}
-- {name: cache-1-1, host: cache-1-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 1}
-- {name: cache-2-0, host: cache-2-0.cache-nodes.default.svc.cluster.local, index: 0, port: 6379, shard: 2}
-- {name: cache-2-1, host: cache-2-1.cache-nodes.default.svc.cluster.local, index: 1, port: 6379, shard: 2}
-nodeTimeoutMs: 15000
-password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-username: redisinfra-provider
-workloads: [(digest), (digest), (digest)]
 ---
 # ConfigMap cache-mark
 apiVersion: v1
@@ -206,6 +170,27 @@ template:
         - {key: ca.crt, path: ca.crt}
         secretName: cache-access
 workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
+---
+# Drain cache-drain
+kind: cluster
+domain: default.svc.cluster.local
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+spec:
+  name: cache
+  keepsShards: false
+  members:
+  - {name: cache-0-0, host: cache-0-0.cache-nodes, index: 0, port: 6379, shard: 0}
+  - {name: cache-0-1, host: cache-0-1.cache-nodes, index: 1, port: 6379, shard: 0}
+  - {name: cache-1-0, host: cache-1-0.cache-nodes, index: 0, port: 6379, shard: 1}
+  - {name: cache-1-1, host: cache-1-1.cache-nodes, index: 1, port: 6379, shard: 1}
+  - {name: cache-2-0, host: cache-2-0.cache-nodes, index: 0, port: 6379, shard: 2}
+  - {name: cache-2-1, host: cache-2-1.cache-nodes, index: 1, port: 6379, shard: 2}
+username: redisinfra-provider
 ---
 # GeneratedPassword cache-auth-password
 {initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: auth}}
@@ -865,6 +850,29 @@ spec:
       name: data
       labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
+---
+# Topology cache-topology
+kind: cluster
+domain: default.svc.cluster.local
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+spec:
+  name: cache
+  keepsShards: false
+  members:
+  - {name: cache-0-0, host: cache-0-0.cache-nodes, index: 0, port: 6379, shard: 0}
+  - {name: cache-0-1, host: cache-0-1.cache-nodes, index: 1, port: 6379, shard: 0}
+  - {name: cache-1-0, host: cache-1-0.cache-nodes, index: 0, port: 6379, shard: 1}
+  - {name: cache-1-1, host: cache-1-1.cache-nodes, index: 1, port: 6379, shard: 1}
+  - {name: cache-2-0, host: cache-2-0.cache-nodes, index: 0, port: 6379, shard: 2}
+  - {name: cache-2-1, host: cache-2-1.cache-nodes, index: 1, port: 6379, shard: 2}
+  nodeTimeoutMs: 15000
+username: redisinfra-provider
+workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
 ---
 # Volumes cache-shard-0-volumes
 {kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-0-0, cache-0-1], workload: cache-0}}

@@ -214,6 +214,33 @@ spec:
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
 ---
+# Drain cache-drain
+kind: sentinel
+domain: default.svc.cluster.local
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+spec:
+  downAfterMs: 5000
+  failoverTimeoutMs: 60000
+  masterName: cache
+  members:
+  - {name: cache-0, endpoint: 'cache-0.cache-nodes:6379'}
+  - {name: cache-1, endpoint: 'cache-1.cache-nodes:6379'}
+  - {name: cache-2, endpoint: 'cache-2.cache-nodes:6379'}
+  minReplicas: 1
+  minReplicasMaxLagSeconds: 10
+  parallelSyncs: 1
+  quorum: 2
+  sentinels:
+  - {name: cache-sentinel-0, endpoint: 'cache-sentinel-0.cache-sentinels:26379'}
+  - {name: cache-sentinel-1, endpoint: 'cache-sentinel-1.cache-sentinels:26379'}
+  - {name: cache-sentinel-2, endpoint: 'cache-sentinel-2.cache-sentinels:26379'}
+username: redisinfra-provider
+---
 # GeneratedPassword cache-auth-password
 {initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: auth}}
 ---
@@ -618,60 +645,6 @@ metadata:
 stringData: {password: (the password)}
 type: Opaque
 ---
-# SentinelDrain cache-drain
-downAfterMs: 5000
-failoverTimeoutMs: 60000
-kubernetes:
-  namespace: default
-  claimPolicy: retain
-  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
-  deployment: cache
-masterName: cache
-members:
-- {name: cache-0, host: cache-0.cache-nodes.default.svc.cluster.local, port: 6379}
-- {name: cache-1, host: cache-1.cache-nodes.default.svc.cluster.local, port: 6379}
-- {name: cache-2, host: cache-2.cache-nodes.default.svc.cluster.local, port: 6379}
-minReplicas: 1
-minReplicasMaxLagSeconds: 10
-parallelSyncs: 1
-password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-quorum: 2
-sentinelPassword: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-sentinelUsername: redisinfra-provider
-sentinels:
-- {name: cache-sentinel-0, host: cache-sentinel-0.cache-sentinels.default.svc.cluster.local, port: 26379}
-- {name: cache-sentinel-1, host: cache-sentinel-1.cache-sentinels.default.svc.cluster.local, port: 26379}
-- {name: cache-sentinel-2, host: cache-sentinel-2.cache-sentinels.default.svc.cluster.local, port: 26379}
-username: redisinfra-provider
-workloads: []
----
-# SentinelTopology cache-topology
-downAfterMs: 5000
-failoverTimeoutMs: 60000
-kubernetes:
-  namespace: default
-  claimPolicy: retain
-  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
-  deployment: cache
-masterName: cache
-members:
-- {name: cache-0, host: cache-0.cache-nodes.default.svc.cluster.local, port: 6379}
-- {name: cache-1, host: cache-1.cache-nodes.default.svc.cluster.local, port: 6379}
-- {name: cache-2, host: cache-2.cache-nodes.default.svc.cluster.local, port: 6379}
-minReplicas: 1
-minReplicasMaxLagSeconds: 10
-parallelSyncs: 1
-password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-quorum: 2
-sentinelPassword: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-sentinelUsername: redisinfra-provider
-sentinels:
-- {name: cache-sentinel-0, host: cache-sentinel-0.cache-sentinels.default.svc.cluster.local, port: 26379}
-- {name: cache-sentinel-1, host: cache-sentinel-1.cache-sentinels.default.svc.cluster.local, port: 26379}
-- {name: cache-sentinel-2, host: cache-sentinel-2.cache-sentinels.default.svc.cluster.local, port: 26379}
-username: redisinfra-provider
-workloads: [(digest), (digest)]
----
 # Service cache-nodes
 apiVersion: v1
 kind: Service
@@ -958,6 +931,34 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
   updateStrategy: {type: OnDelete}
+---
+# Topology cache-topology
+kind: sentinel
+domain: default.svc.cluster.local
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+spec:
+  downAfterMs: 5000
+  failoverTimeoutMs: 60000
+  masterName: cache
+  members:
+  - {name: cache-0, endpoint: 'cache-0.cache-nodes:6379'}
+  - {name: cache-1, endpoint: 'cache-1.cache-nodes:6379'}
+  - {name: cache-2, endpoint: 'cache-2.cache-nodes:6379'}
+  minReplicas: 1
+  minReplicasMaxLagSeconds: 10
+  parallelSyncs: 1
+  quorum: 2
+  sentinels:
+  - {name: cache-sentinel-0, endpoint: 'cache-sentinel-0.cache-sentinels:26379'}
+  - {name: cache-sentinel-1, endpoint: 'cache-sentinel-1.cache-sentinels:26379'}
+  - {name: cache-sentinel-2, endpoint: 'cache-sentinel-2.cache-sentinels:26379'}
+username: redisinfra-provider
+workloads: {cache: (digest), cache-sentinel: (digest)}
 ---
 # Volumes cache-member-volumes
 {kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-0, cache-1, cache-2], workload: cache}}

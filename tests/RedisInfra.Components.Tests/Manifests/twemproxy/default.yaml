@@ -249,6 +249,29 @@ spec:
           - {key: proxy-ca.crt, path: ca.crt}
           secretName: cache-access
 ---
+# Drain cache-main-drain
+kind: twemproxy
+domain: default.svc.cluster.local
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+spec:
+  name: cache/main
+  distribution: ketama
+  hash: fnv1a_64
+  hashTag: '{}'
+  members: {}
+  onChange: move
+  proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=twemproxy
+  shards:
+  - {name: cache-main-0, host: cache-main-0.cache-shards, port: 6379, weight: 1}
+  - {name: cache-main-1, host: cache-main-1.cache-shards, port: 6379, weight: 1}
+  - {name: cache-main-2, host: cache-main-2.cache-shards, port: 6379, weight: 1}
+username: redisinfra-provider
+---
 # GeneratedPassword cache-auth-password
 {initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: auth}}
 ---
@@ -449,47 +472,6 @@ spec:
 # RandomPassword cache-own-random
 {length: 32, special: false}
 ---
-# RingDrain cache-main-drain
-distribution: ketama
-hash: fnv1a_64
-hashTag: '{}'
-kubernetes:
-  namespace: default
-  claimPolicy: retain
-  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
-  deployment: cache
-members: {}
-onChange: move
-password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-pool: cache/main
-proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=twemproxy
-servers:
-- cache-main-0.cache-shards.default.svc.cluster.local.:6379:1 cache-main-0
-- cache-main-1.cache-shards.default.svc.cluster.local.:6379:1 cache-main-1
-- cache-main-2.cache-shards.default.svc.cluster.local.:6379:1 cache-main-2
-username: redisinfra-provider
----
-# RingTopology cache-main-topology
-distribution: ketama
-hash: fnv1a_64
-hashTag: '{}'
-kubernetes:
-  namespace: default
-  claimPolicy: retain
-  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
-  deployment: cache
-members: {}
-onChange: move
-password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
-pool: cache/main
-proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=twemproxy
-servers:
-- cache-main-0.cache-shards.default.svc.cluster.local.:6379:1 cache-main-0
-- cache-main-1.cache-shards.default.svc.cluster.local.:6379:1 cache-main-1
-- cache-main-2.cache-shards.default.svc.cluster.local.:6379:1 cache-main-2
-username: redisinfra-provider
-workloads: [(digest)]
----
 # Rollout cache-main-rollout
 allowsLoss: false
 kubernetes: {namespace: default, deployment: cache}
@@ -677,6 +659,30 @@ spec:
         app.kubernetes.io/name: redis
         redisinfra.io/pool: main
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
+---
+# Topology cache-main-topology
+kind: twemproxy
+domain: default.svc.cluster.local
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
+  deployment: cache
+password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
+spec:
+  name: cache/main
+  distribution: ketama
+  hash: fnv1a_64
+  hashTag: '{}'
+  members: {}
+  onChange: move
+  proxies: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=twemproxy
+  shards:
+  - {name: cache-main-0, host: cache-main-0.cache-shards, port: 6379, weight: 1}
+  - {name: cache-main-1, host: cache-main-1.cache-shards, port: 6379, weight: 1}
+  - {name: cache-main-2, host: cache-main-2.cache-shards, port: 6379, weight: 1}
+username: redisinfra-provider
+workloads: {cache-main: (digest)}
 ---
 # Volumes cache-main-volumes
 kubernetes: {namespace: default, deployment: cache}

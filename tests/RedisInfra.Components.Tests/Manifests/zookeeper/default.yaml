@@ -120,6 +120,17 @@ template:
     - {name: access, projected: {defaultMode: 288, sources: [{secret: {name: zk-auth, items: [{key: password, path: admin}]}}]}}
 workloads: {zk: (digest)}
 ---
+# Drain zk-drain
+kind: zookeeper
+domain: default.svc.cluster.local
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=zookeeper,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra
+  deployment: zk
+password: (the password)
+spec: {name: zk, servers: [{host: zk-0.zk-servers, id: 1, votes: true}, {host: zk-1.zk-servers, id: 2, votes: true}, {host: zk-2.zk-servers, id: 3, votes: true}]}
+---
 # GeneratedPassword zk-auth-password
 {initial: (the password), kubernetes: {namespace: default, deployment: zk}, spec: {key: auth}}
 ---
@@ -414,27 +425,18 @@ spec:
       labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
 ---
+# Topology zk-topology
+kind: zookeeper
+domain: default.svc.cluster.local
+kubernetes:
+  namespace: default
+  claimPolicy: retain
+  claimSelector: app.kubernetes.io/name=zookeeper,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra
+  deployment: zk
+password: (the password)
+spec: {name: zk, servers: [{host: zk-0.zk-servers, id: 1, votes: true}, {host: zk-1.zk-servers, id: 2, votes: true}, {host: zk-2.zk-servers, id: 3, votes: true}]}
+workloads: {zk: (digest)}
+---
 # Volumes zk-server-volumes
 kubernetes: {namespace: default, deployment: zk}
 spec: {claims: [{name: data, size: 8Gi}, {name: log, size: 8Gi}], pods: [zk-0, zk-1, zk-2], workload: zk}
----
-# ZookeeperDrain zk-drain
-ensemble: zk
-kubernetes:
-  namespace: default
-  claimPolicy: retain
-  claimSelector: app.kubernetes.io/name=zookeeper,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra
-  deployment: zk
-password: (the password)
-servers: [zk-0.zk-servers.default.svc.cluster.local, zk-1.zk-servers.default.svc.cluster.local, zk-2.zk-servers.default.svc.cluster.local]
----
-# ZookeeperTopology zk-topology
-ensemble: zk
-kubernetes:
-  namespace: default
-  claimPolicy: retain
-  claimSelector: app.kubernetes.io/name=zookeeper,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra
-  deployment: zk
-password: (the password)
-servers: [zk-0.zk-servers.default.svc.cluster.local, zk-1.zk-servers.default.svc.cluster.local, zk-2.zk-servers.default.svc.cluster.local]
-workloads: [(digest)]

@@ -15,17 +15,20 @@ using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Topologies;
 
 namespace RedisInfra.Provider.Cluster;
 
 /// <summary>
-/// redisinfra:index:ClusterTopology: forms the declared cluster, or brings the existing one in line with it.
+/// The Topology of a Redis Cluster: forms the declared cluster, or brings the existing one in line with it.
 /// </summary>
-internal sealed class ClusterTopologyResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.ClusterTopology, TopologyInputs>
+internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, EngineLog log)
+    : TopologyStrategy<Components.Topology, ClusterSpec>
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
+
+    protected override bool IsIdentifiedByName => true;
 
     public override async IAsyncEnumerable<Drift> WatchAsync(
         DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -36,9 +39,9 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
             environment, inputs, Timeouts.Preview, cancellationToken);
         while (true)
         {
-            var observed = await session.Connections.ObserveAsync(inputs.Desired, cancellationToken);
+            var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
             yield return observed.Silent.Any() ? Drift.Unknown(TopologySession.Unseen(observed.Silent))
-                : DriftOf(observed, inputs.Desired, WasAdopted(request.OldOutputs) is true);
+                : DriftOf(observed, inputs.Spec.Desired, WasAdopted(request.OldOutputs) is true);
         }
     }
 
@@ -62,11 +65,11 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
         observed.Live.Any(view => view.Self is { IsMaster: true, Slots.IsEmpty: true });
 
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
-        PropertyBag bag, TopologyInputs? inputs) => TopologyOutputs.Expect(inputs?.Desired);
+        PropertyBag bag, ClusterInputs? inputs) => TopologyOutputs.Expect(inputs?.Spec.Desired);
 
     protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EffectKind.Data, EngineLog.Unknown);
 
-    protected override Task PreviewAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
+    protected override Task PreviewAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         if (WasAdopted(change.OldOutputs) is { } adopted)
             change.Outputs["adopted"] = new PropertyValue(adopted);
@@ -74,12 +77,12 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
             change.Urn, change.Inputs, change.Old, cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         await MakeAsync(change, either.Token);
         await new ClaimKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, change.Inputs.Kubernetes, change.Old?.Names, change.Inputs.Names, cancellationToken);
+            change.Urn, change.Inputs.Kubernetes, change.Old?.Spec.Pods, change.Inputs.Spec.Pods, cancellationToken);
     }
 
     /// <summary>
@@ -89,13 +92,11 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
         var bag = request.Inputs;
-        if (bag.Find("members") is null)
-            throw new DiagnosticException(ProviderErrors.CannotImport.At($"ClusterTopology {request.Id}"));
         var inputs = Require(bag);
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Read, cancellationToken);
-        var observed = await session.Connections.ObserveAsync(inputs.Desired, cancellationToken);
-        var plan = FormationPlan.Plan(observed, inputs.Desired);
+        var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
+        var plan = FormationPlan.Plan(observed, inputs.Spec.Desired);
         if (plan is FormationResult.Steps { IsResumed: false } || await session.ArePodsGoneAsync(cancellationToken))
             return new ReadResponse { Id = "" };
         var silent = observed.Silent.ToList();
@@ -104,7 +105,7 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
             var who = string.Join("; ", silent.Select(view =>
                 $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})"));
             throw new UnreachableException(ProviderErrors.CannotRefresh.At(
-                $"Redis Cluster \"{inputs.Desired.Name}\"", $"The state of these members can't be read: {who}."));
+                inputs.Where, $"The state of these members can't be read: {who}."));
         }
         var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(10))
@@ -120,13 +121,13 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
     private static bool? WasAdopted(PropertyBag outputs) =>
         outputs.Find("adopted") is { } value && value.TryGetBool(out var adopted) ? adopted : null;
 
-    private async Task MakeAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
+    private async Task MakeAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         var (urn, inputs) = (change.Urn, change.Inputs);
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Make, cancellationToken);
-        var dead = await FindDeadAsync(urn, session, inputs.Desired, cancellationToken);
-        var desired = inputs.Desired.Without(dead);
+        var dead = await FindDeadAsync(urn, session, inputs.Spec.Desired, cancellationToken);
+        var desired = inputs.Spec.Desired.Without(dead);
         var former = new ClusterFormer(session.Connections, desired, new FormerOptions
         {
             Timeout = change.TimeoutOr(s_timeout),
@@ -170,16 +171,17 @@ internal sealed class ClusterTopologyResource(ProviderEnvironment environment, E
     }
 
     private async Task RefuseOtherThanShownAsync(
-        Urn urn, TopologySession session, TopologyInputs inputs, CancellationToken cancellationToken)
+        Urn urn, TopologySession session, ClusterInputs inputs, CancellationToken cancellationToken)
     {
-        if (environment.Plans.Take(PlanMemory.KindOf(Schema, urn), inputs.Id) is not { } expected)
+        var expected = environment.Plans.Take(PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn), inputs.Id);
+        if (expected is null)
             return;
         var found = ClusterFingerprint.OfShards(
-            await session.Connections.ObserveAsync(inputs.Desired, cancellationToken));
+            await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken));
         if (found == expected)
             return;
         throw new DiagnosticException(ServerErrors.PlanOutdated.At(
-            $"Redis Cluster \"{inputs.Desired.Name}\"",
+            inputs.Where,
             $"The shards own other slots than when the plan was shown ({found}, not {expected})."));
     }
 

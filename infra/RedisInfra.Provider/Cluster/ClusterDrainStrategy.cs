@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Pulumi;
-using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Removal;
@@ -14,16 +13,17 @@ using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Resources;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Topologies;
 
 namespace RedisInfra.Provider.Cluster;
 
 /// <summary>
-/// redisinfra:index:ClusterDrain: moves slots and master roles away from members before their pods are removed. Its
-/// output names the members that remain; the workloads take their sizes from it.
+/// The Drain of a Redis Cluster: moves slots and master roles away from members before their pods are removed.
 /// </summary>
-internal sealed class ClusterDrainResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.ClusterDrain, TopologyInputs>
+internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, EngineLog log)
+    : DrainStrategy<ClusterSpec>(new ClaimKeeper(environment, log))
 {
     private const string Moving = "the slots and keys that move";
 
@@ -31,37 +31,40 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     private static readonly TimeSpan s_settleWithin = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(200);
 
+    protected override bool IsIdentifiedByName => true;
+
+    /// <summary>Assigns the members to shards, and refuses impossible changes. Hosts may still be unknown.</summary>
     protected override Task<PropertyBag> CheckAsync(
-        CheckRequest request, TopologyInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
+        CheckRequest request, ClusterInputs? inputs, List<CheckFailure> failures,
+        CancellationToken cancellationToken)
     {
-        var (old, declared) = (request.OldInputs, request.NewInputs);
-        if (DrainChecks.IsAnother(old, declared))
-            return Task.FromResult(declared);
-        var placed = failures.Count > 0 ? declared : MemberPlaces.Keep(old, declared);
-        failures.AddRange(DrainChecks.Of(old, placed));
-        return Task.FromResult(placed);
+        var bag = request.NewInputs;
+        if (failures.Count > 0 || SpecIn(request.OldInputs) is not { } old || SpecIn(bag) is not { } declared)
+            return Task.FromResult(bag);
+        var isAnotherCluster = old.Name != declared.Name || !PropertyValues.SameNamespace(request.OldInputs, bag);
+        if (isAnotherCluster)
+            return Task.FromResult(bag);
+
+        if (declared.KeepsShards)
+        {
+            declared = declared.WithShardsFrom(old);
+            bag = bag.SetItem(SpecJson.InputName, InputValues.Write(declared));
+        }
+
+        failures.AddRange(DrainChecks.FindRefusals(old, declared));
+        return Task.FromResult(bag);
     }
 
-    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag, TopologyInputs? inputs)
-    {
-        // Hosts and passwords may still be unknown here.
-        if (MemberPlaces.Find(bag) is { } places)
-            yield return ("safeMembers", PropertyValues.Texts(places.Select(place => place.Name)));
-        if (inputs is not null)
-            yield return ("unreached", PropertyValues.List([]));
-    }
-
-    protected override async Task PreviewAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
+    protected override async Task PreviewAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: true, cancellationToken);
         if (RequestOf(change) is not { } request)
             return;
-        change.Outputs["unreached"] = PropertyValue.Computed;
         await PreviewAsync(change, change.Old!, request, cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: false, cancellationToken);
@@ -71,28 +74,23 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
             return;
         }
 
-        var outcome = await DrainAsync(change, change.Old!, request, cancellationToken);
-        change.Outputs["unreached"] = PropertyValues.Texts(outcome.Unreached.Select(member => member.Name));
+        await DrainAsync(change, change.Old!, request, cancellationToken);
     }
 
-    protected override Task RemoveAsync(Urn urn, TopologyInputs inputs, CancellationToken cancellationToken) =>
-        new ClaimKeeper(environment, log).EndAsync(
-            urn, $"Redis Cluster \"{inputs.Desired.Name}\"", inputs.Kubernetes, inputs.Names, cancellationToken);
-
     protected override async IAsyncEnumerable<Drift> WatchAsync(
-        TopologyInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+        ClusterInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         yield return await HasOpenSlotsAsync(inputs, cancellationToken) ? Drift.Work : Drift.None;
     }
 
     /// <summary>False also if members don't answer: the topology reports that.</summary>
-    private Task<bool> HasOpenSlotsAsync(TopologyInputs inputs, CancellationToken cancellationToken) =>
+    private Task<bool> HasOpenSlotsAsync(ClusterInputs inputs, CancellationToken cancellationToken) =>
         environment.AskAsync(
             Timeouts.Preview,
             async token =>
             {
                 await using var session = await TopologySession.OpenAsync(environment, inputs, Timeouts.Preview, token);
-                var observed = await session.Connections.ObserveAsync(inputs.Desired, token);
+                var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, token);
                 return !observed.Silent.Any() && OpenSlotPlan.IsOpen(observed);
             },
             _ => Task.CompletedTask, cancellationToken);
@@ -101,7 +99,7 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     /// Finishes the open slots of an interrupted move before pods restart, because replicas don't know them. A failure
     /// doesn't stop the update, which may correct its cause, such as a full disk.
     /// </summary>
-    private async Task CloseSlotsAsync(Change<TopologyInputs> change, CancellationToken cancellationToken)
+    private async Task CloseSlotsAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         if (change.Old is null)
             return;
@@ -113,7 +111,8 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         try
         {
             var options = MoveLine.Options(log, change);
-            if (await StoppedMove.FinishAsync(session.Connections, before.Desired, options, either.Token) is { } after)
+            var after = await StoppedMove.FinishAsync(session.Connections, before.Spec.Desired, options, either.Token);
+            if (after is not null)
                 ExpectInTopology(change.Urn, before, after);
         }
         catch (Exception exception)
@@ -124,26 +123,26 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     }
 
     /// <summary>Replaces what the preview of the topology has seen, after slots have moved here.</summary>
-    private void ExpectInTopology(Urn urn, TopologyInputs before, ObservedCluster after) => environment.Plans.Replace(
-        PlanMemory.KindOf(ObjectSchema.Of<Components.ClusterTopology>(), urn), before.Id,
+    private void ExpectInTopology(Urn urn, ClusterInputs before, ObservedCluster after) => environment.Plans.Replace(
+        PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn), before.Id,
         ClusterFingerprint.OfShards(after));
 
-    private string PlanKey(Urn urn) => PlanMemory.KindOf(Schema, urn);
+    private string PlanKey(Urn urn) => PlanMemory.KindOf(nameof(ClusterDrainStrategy), urn);
 
     /// <summary>Null when no member leaves or changes its shard.</summary>
-    private static RemovalRequest? RequestOf(Change<TopologyInputs> change)
+    private static RemovalRequest? RequestOf(Change<ClusterInputs> change)
     {
-        if (change.Old?.Desired is not { } before)
+        if (change.Old?.Spec.Desired is not { } before)
             return null;
-        var changes = MemberChanges.Of(before.Members, change.Inputs.Desired.Members);
+        var changes = MemberChanges.Of(before.Members, change.Inputs.Spec.Desired.Members);
         return !changes.Any ? null : changes.Request(before.Name, before.Members) with
         {
-            Retiring = change.Inputs.Kubernetes is null ? [] : [.. changes.Leaving.Except(change.Inputs.Names)],
+            Retiring = change.Inputs.Kubernetes is null ? [] : [.. changes.Leaving.Except(change.Inputs.Spec.Pods)],
         };
     }
 
-    private async Task<DrainOutcome> DrainAsync(
-        Change<TopologyInputs> change, TopologyInputs before, RemovalRequest request,
+    private async Task DrainAsync(
+        Change<ClusterInputs> change, ClusterInputs before, RemovalRequest request,
         CancellationToken cancellationToken)
     {
         var urn = change.Urn;
@@ -162,11 +161,10 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
         await log.InfoAsync(urn, Summary(outcome, request));
         if (!outcome.Unreached.IsEmpty)
             await log.WarnAsync(urn, Unreached(request, outcome.Unreached).ToString());
-        return outcome;
     }
 
     private Task PreviewAsync(
-        Change<TopologyInputs> change, TopologyInputs before, RemovalRequest request,
+        Change<ClusterInputs> change, ClusterInputs before, RemovalRequest request,
         CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Plan,
@@ -215,12 +213,12 @@ internal sealed class ClusterDrainResource(ProviderEnvironment environment, Engi
     /// tell whether these nodes should leave.
     /// </summary>
     private Task RefuseUndeclaredAsync(
-        Change<TopologyInputs> change, bool preview, CancellationToken cancellationToken) =>
+        Change<ClusterInputs> change, bool preview, CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Preview,
             async token =>
             {
-                var desired = change.Inputs.Desired;
+                var desired = change.Inputs.Spec.Desired;
                 await using var session = await TopologySession.OpenAsync(
                     environment, change.Inputs, Timeouts.Preview, token);
                 var observed = await session.Connections.ObserveAsync(desired, token);

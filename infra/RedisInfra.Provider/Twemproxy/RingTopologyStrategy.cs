@@ -3,17 +3,18 @@ using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Topologies;
 
 namespace RedisInfra.Provider.Twemproxy;
 
 /// <summary>
-/// redisinfra:index:RingTopology: runs after the shards' workload has changed and before the proxies' does. It makes
-/// the moves that need new shards, and notes on all shards which ring is served.
+/// The Topology of a twemproxy pool: runs after the shards' workload has changed and before the proxies' does. It makes
+/// the moves that need new shards, and records in all shards which ring is served.
 /// </summary>
-internal sealed class RingTopologyResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.RingTopology, RingInputs>
+internal sealed class RingTopologyStrategy(ProviderEnvironment environment, EngineLog log)
+    : TopologyStrategy<Components.Topology, PoolSpec>
 {
-    private readonly RingWork _work = new(environment, log, ObjectSchema.Of<Components.RingTopology>());
+    private readonly RingWork _work = new(environment, log, isDrain: false);
 
     /// <summary>
     /// Reports work when another ring is served than the declared one. A shard that lost its disk needs nothing: its
@@ -60,15 +61,15 @@ internal sealed class RingTopologyResource(ProviderEnvironment environment, Engi
         }
 
         await new ClaimKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, inputs.Kubernetes, change.Old?.Shards, inputs.Shards, cancellationToken);
+            change.Urn, inputs.Kubernetes, change.Old?.Spec.Pods, inputs.Spec.Pods, cancellationToken);
     }
 
     private static Diagnostic Missing(RingInputs inputs, RingView? view)
     {
         var missing = (view?.Steps ?? []).SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
-            .Select(server => server.Name).Union(inputs.Shards)
+            .Select(server => server.Name).Union(inputs.Spec.Pods)
             .Where(shard => view?.Standing.Contains(shard) is not true).ToList();
-        var undeclared = missing.Except(inputs.Shards).ToList();
+        var undeclared = missing.Except(inputs.Spec.Pods).ToList();
         if (undeclared.Count == 0)
             return ServerErrors.Unreachable.At(inputs.Where, $"{Amounts.List(missing)} can't be reached.");
 

@@ -1,23 +1,23 @@
 using Pulumi;
-using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Changes;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Resources;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Topologies;
 
 namespace RedisInfra.Provider.Twemproxy;
 
 /// <summary>
-/// redisinfra:index:RingDrain: runs before the shards' workload changes. When all shards of the declared ring exist
-/// already, it moves the keys and switches the proxies, so that no key is lost with a removed shard. Its output is the
-/// number of shards for the workload.
+/// The Drain of a twemproxy pool. When all shards of the declared ring exist already, it moves the keys and switches
+/// the proxies, so that no key is lost with a removed shard.
 /// </summary>
-internal sealed class RingDrainResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.RingDrain, RingInputs>
+internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineLog log)
+    : DrainStrategy<PoolSpec>(new ClaimKeeper(environment, log))
 {
-    private readonly RingWork _work = new(environment, log, ObjectSchema.Of<Components.RingDrain>());
+    private readonly RingWork _work = new(environment, log, isDrain: true);
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, RingInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
@@ -26,9 +26,6 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
             await CompareAsync(request.Urn, old, inputs, failures);
         return request.NewInputs;
     }
-
-    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag, RingInputs? inputs) =>
-        inputs is null ? [] : [("shards", new PropertyValue(inputs.Ring.Servers.Length))];
 
     protected override Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken) =>
         _work.PreviewAsync(change, cancellationToken);
@@ -48,14 +45,10 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
             RefuseLoss(inputs, view);
     }
 
-    protected override Task RemoveAsync(Urn urn, RingInputs inputs, CancellationToken cancellationToken) =>
-        new ClaimKeeper(environment, log).EndAsync(
-            urn, inputs.Where, inputs.Kubernetes, inputs.Shards, cancellationToken);
-
     /// <summary>Refuses to remove shards whose keys can't be moved first.</summary>
     private static void RefuseLoss(RingInputs inputs, RingView view)
     {
-        var stays = inputs.Ring.Servers.Select(server => server.Name).ToHashSet();
+        var stays = inputs.Spec.Shards.Select(server => server.Name).ToHashSet();
         var needed = view.Steps.SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
             .Select(server => server.Name).ToHashSet();
         if (needed.IsSubsetOf(stays))
@@ -72,34 +65,34 @@ internal sealed class RingDrainResource(ProviderEnvironment environment, EngineL
     /// </summary>
     private static void RefuseOtherServers(RingInputs old, RingInputs desired, List<CheckFailure> failures)
     {
-        var others = desired.Ring.Servers.Select(server => server.Name)
-            .Where(name => old.Ring.Servers.Any(server => server.Name == name)
-                && old.Members.ContainsKey(name) != desired.Members.ContainsKey(name)).ToList();
+        var others = desired.Spec.Shards.Select(server => server.Name)
+            .Where(name => old.Spec.Shards.Any(server => server.Name == name)
+                && old.Spec.Members.ContainsKey(name) != desired.Spec.Members.ContainsKey(name)).ToList();
         if (others.Count == 0)
             return;
         var names = Amounts.List(others);
-        var change = desired.Members.IsEmpty ? "lose all replicas" : "get replicas";
+        var change = desired.Spec.Members.IsEmpty ? "lose all replicas" : "get replicas";
         var refusal = TwemproxyErrors.ShardsChangePods.At(
             desired.Where,
             $"{names} would {change}.",
             remedy: $"Declare another pool, and let clients write to it. {DestructiveAdvice.RemapRing(names)}.");
-        failures.Add(new CheckFailure("members", refusal.ToString()));
+        failures.Add(new CheckFailure(SpecJson.InputName, refusal.ToString()));
     }
 
     private async Task CompareAsync(Urn urn, RingInputs old, RingInputs desired, List<CheckFailure> failures)
     {
-        if (desired.OnChange != "remap")
+        if (desired.Spec.OnChange != RingChangePolicy.Remap)
             RefuseOtherServers(old, desired, failures);
-        var differences = RingForecast.Differences(old.Ring, desired.Ring);
-        if (differences.IsEmpty || desired.OnChange == "move")
+        var differences = RingForecast.Differences(old.Spec.Ring, desired.Spec.Ring);
+        if (differences.IsEmpty || desired.Spec.OnChange == RingChangePolicy.Move)
             return;
         var text = $"The ring changes: {string.Join("; ", differences)}.";
-        var share = RingForecast.Share(old.Ring, desired.Ring);
-        if (desired.OnChange == "refuse")
+        var share = RingForecast.Share(old.Spec.Ring, desired.Spec.Ring);
+        if (desired.Spec.OnChange == RingChangePolicy.Refuse)
         {
             var refusal = TwemproxyErrors.RingChangeRefused.At(
                 desired.Where, text, cause: $"Then {share} would belong to other shards, and onRingChange is refuse.");
-            failures.Add(new CheckFailure("servers", refusal.ToString()));
+            failures.Add(new CheckFailure(SpecJson.InputName, refusal.ToString()));
             return;
         }
 

@@ -1,13 +1,15 @@
+using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Topologies;
 
 namespace RedisInfra.Provider.Zookeeper;
 
 /// <summary>
-/// redisinfra:index:ZookeeperTopology: gives the declared servers their votes, one at a time, after the workload has
-/// changed. A new ensemble begins with the vote of server 1 alone.
+/// The Topology of a ZooKeeper ensemble: gives the declared servers their votes, one at a time. A new ensemble begins
+/// with the vote of server 1 alone.
 /// </summary>
-internal sealed class ZookeeperTopologyResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.ZookeeperTopology, ZookeeperInputs>
+internal sealed class ZookeeperTopologyStrategy(ProviderEnvironment environment, EngineLog log)
+    : TopologyStrategy<Components.Topology, EnsembleSpec>
 {
     private readonly ZookeeperWork _work = new(environment, log);
 
@@ -20,8 +22,8 @@ internal sealed class ZookeeperTopologyResource(ProviderEnvironment environment,
 
     protected override async Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
-        await _work.RunAsync(change, change.Inputs.Password, joins: true, cancellationToken);
+        await _work.RunAsync(change, change.Inputs.Access.Password, joins: true, cancellationToken);
         await new ClaimKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, change.Inputs.Kubernetes, change.Old?.Pods, change.Inputs.Pods, cancellationToken);
+            change.Urn, change.Inputs.Kubernetes, change.Old?.Spec.Pods, change.Inputs.Spec.Pods, cancellationToken);
     }
 }

@@ -1,0 +1,27 @@
+using Pulumi;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// Runs after the workloads have changed. It gives new servers their slots, keys or votes, and verifies that the
+/// servers work together as declared.
+/// </summary>
+internal sealed class Topology(string name, TopologyArgs args, CustomResourceOptions? options = null)
+    : RedisInfraResource<Topology, TopologyArgs>(name, args, options)
+{
+    /// <summary>For a cluster or a Sentinel set: "ok" if all servers agree, otherwise "degraded".</summary>
+    [Output("state")]
+    public Output<string> State { get; private set; } = null!;
+
+    /// <summary>For a cluster: the number of slots that have an owner.</summary>
+    [Output("slotsAssigned")]
+    public Output<int> SlotsAssigned { get; private set; } = null!;
+
+    /// <summary>For a cluster: the number of masters with slots.</summary>
+    [Output("masters")]
+    public Output<int> Masters { get; private set; } = null!;
+
+    /// <summary>For a cluster or a Sentinel set: the number of replicas.</summary>
+    [Output("replicas")]
+    public Output<int> Replicas { get; private set; } = null!;
+}

@@ -1,0 +1,11 @@
+using RedisInfra.Admin.Nodes;
+using RedisInfra.Model.Resources;
+
+namespace RedisInfra.Cli.Status;
+
+/// <summary>A cluster, Sentinel set, pool or ensemble in a stack's state.</summary>
+/// <param name="Spec">The input record of its Topology, with complete hosts.</param>
+/// <param name="Access">The provider's login.</param>
+/// <param name="Pods">The Kubernetes cluster and the namespace of its pods.</param>
+internal sealed record DeployedTopology<TSpec>(TSpec Spec, ClusterAccess Access, PodPlace Pods)
+    where TSpec : ITopologySpec<TSpec>;

@@ -1,0 +1,94 @@
+using Pulumi;
+using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Topologies;
+
+namespace RedisInfra.Provider.Sentinel;
+
+/// <summary>
+/// The Drain of a Sentinel set: members that leave aren't promoted any more, and if the master leaves, a switchover
+/// comes first.
+/// </summary>
+internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, EngineLog log)
+    : DrainStrategy<DeclaredSet>(new ClaimKeeper(environment, log))
+{
+    private readonly SentinelWork _work = new(environment, log);
+
+    protected override bool IsIdentifiedByName => true;
+
+    protected override IEnumerable<string> SafePods(DeclaredSet spec) => spec.AllPods;
+
+    protected override Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
+    {
+        var (inputs, old) = (change.Inputs, change.Old);
+        if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
+            return Task.CompletedTask;
+        SentinelSetPlan Plan(ObservedSet seen)
+        {
+            if (seen.Master is { } master)
+                environment.Plans.Keep(PlanKey(change.Urn), old.Id, old.Spec.NameOf(master.Endpoint));
+            return SentinelDrainPlanner.Plan(seen, old.Spec, inputs.Spec);
+        }
+
+        return _work.PreviewAsync(change, inputs.Spec.Leaving(old.Spec), old.Spec,
+            $"{Names(old, inputs)} leave; the steps before that are unknown until deployed", Plan, cancellationToken);
+    }
+
+    /// <summary>Does nothing for a new set: it has no earlier members that could leave.</summary>
+    protected override Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken) =>
+        change.Old is not { } old || change.Inputs.Spec.Leaving(old.Spec).IsEmpty ? Task.CompletedTask
+            : DrainAsync(change, old, cancellationToken);
+
+    private string PlanKey(Urn urn) => PlanMemory.KindOf(nameof(SentinelDrainStrategy), urn);
+
+    private async Task DrainAsync(
+        Change<SentinelInputs> change, SentinelInputs old, CancellationToken cancellationToken)
+    {
+        var (urn, inputs) = (change.Urn, change.Inputs);
+        var shown = environment.Plans.Take(PlanKey(urn), old.Id);
+        SentinelSetPlan Plan(ObservedSet seen)
+        {
+            if (seen.Master is { } master)
+            {
+                var found = old.Spec.NameOf(master.Endpoint);
+                if (shown is not null && found != shown)
+                    return new SentinelSetPlan.Refused([Other(inputs, shown, found)]);
+                shown = null; // later steps may change the master
+            }
+            return SentinelDrainPlanner.Plan(seen, old.Spec, inputs.Spec);
+        }
+
+        await using var session = await OpenAsync(old, inputs, cancellationToken);
+        var outcome = await _work.RunAsync(change, session, old.Spec, Plan, cancellationToken);
+        var handed = outcome.Done.Any(step => step is SentinelSetStep.HandOver) ? "the master handed over, " : "";
+        await log.InfoAsync(urn, $"{inputs.Spec.Where}: {Names(old, inputs)} can be removed: {handed}the master is "
+            + $"{inputs.Spec.NameOf(outcome.Seen.Master?.Endpoint ?? "")}");
+    }
+
+    /// <summary>
+    /// Servers still have the passwords that they were started with, unless an earlier run has set the new ones.
+    /// </summary>
+    private async Task<SentinelSession> OpenAsync(
+        SentinelInputs old, SentinelInputs inputs, CancellationToken cancellationToken)
+    {
+        var others = old.Spec.Members.Concat(old.Spec.Sentinels).ToList();
+        var session = await SentinelSession.OpenAsync(
+            environment, inputs with { Access = old.Access, Kubernetes = old.Kubernetes }, others, Timeouts.Make,
+            cancellationToken);
+        if (old.Access == inputs.Access)
+            return session;
+        var seen = await session.LookAsync(inputs.Spec, old.Spec, cancellationToken);
+        if (!seen.Servers.Any(one => one.IsDenied) && !seen.Sentinels.Any(one => one.IsDenied))
+            return session;
+        await session.DisposeAsync();
+        return await SentinelSession.OpenAsync(environment, inputs, others, Timeouts.Make, cancellationToken);
+    }
+
+    private static Diagnostic Other(SentinelInputs inputs, string shown, string found) =>
+        ServerErrors.PlanOutdated.At(inputs.Where, $"The master is {found}, and the plan was shown for {shown}.");
+
+    private static string Names(SentinelInputs old, SentinelInputs inputs) =>
+        Amounts.List(inputs.Spec.Leaving(old.Spec).Select(one => one.Name), 8);
+}

@@ -1,0 +1,22 @@
+using RedisInfra.Model.Zookeeper;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Topologies;
+
+namespace RedisInfra.Provider.Zookeeper;
+
+/// <summary>The Drain of a ZooKeeper ensemble: takes the votes away from servers that leave, one at a time.</summary>
+internal sealed class ZookeeperDrainStrategy(ProviderEnvironment environment, EngineLog log)
+    : DrainStrategy<EnsembleSpec>(new ClaimKeeper(environment, log))
+{
+    private readonly ZookeeperWork _work = new(environment, log);
+
+    protected override Task PreviewAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken) =>
+        Shrinks(change) ? _work.PreviewAsync(change, joins: false, cancellationToken) : Task.CompletedTask;
+
+    protected override Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken) =>
+        Shrinks(change) ? _work.RunAsync(change, change.Old!.Access.Password, joins: false, cancellationToken)
+            : Task.CompletedTask;
+
+    private static bool Shrinks(Change<ZookeeperInputs> change) =>
+        change.Old?.Spec.Servers.Length > change.Inputs.Spec.Servers.Length;
+}
