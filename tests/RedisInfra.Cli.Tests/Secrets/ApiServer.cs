@@ -16,7 +16,11 @@ internal sealed class ApiServer : IDisposable
 
     private static readonly Dictionary<string, string[]> s_kinds = new()
     {
-        ["api/v1"] = ["Namespace", "Secret", "ConfigMap", "Service", "ServiceAccount", "Pod", "PersistentVolumeClaim"],
+        ["api/v1"] =
+            ["Namespace", "Node", "Secret", "ConfigMap", "Service", "ServiceAccount", "Pod", "PersistentVolumeClaim"],
+        ["apis/storage.k8s.io/v1"] = ["StorageClass"],
+        ["apis/networking.k8s.io/v1"] = ["NetworkPolicy"],
+        ["apis/batch/v1"] = ["Job", "CronJob"],
         ["apis/apps/v1"] = ["StatefulSet", "Deployment", "ReplicaSet", "ControllerRevision"],
         ["apis/policy/v1"] = ["PodDisruptionBudget"],
         ["apis/monitoring.coreos.com/v1"] = ["ServiceMonitor", "PrometheusRule"],
@@ -105,6 +109,9 @@ internal sealed class ApiServer : IDisposable
         var names = path.Split('/').Length - version.Split('/').Length;
         switch (request.HttpMethod)
         {
+            // The preflight then skips its checks of nodes, storage classes and versions.
+            case "GET" when path is "api/v1/nodes" or "apis" || path.Contains("/storageclass"):
+                return (HttpStatusCode.Forbidden, Failure($"{path} is forbidden"));
             case "GET" when names == 0:
                 return (HttpStatusCode.OK, new JsonObject { ["resources"] = KindsOf(version) });
             case "GET" when path.EndsWith("/portforward", StringComparison.Ordinal):
@@ -146,7 +153,7 @@ internal sealed class ApiServer : IDisposable
         {
             ["kind"] = kind,
             ["name"] = kind.ToLowerInvariant() + "s",
-            ["namespaced"] = kind != "Namespace",
+            ["namespaced"] = kind is not ("Namespace" or "Node" or "StorageClass"),
         }),
     ]);
 
