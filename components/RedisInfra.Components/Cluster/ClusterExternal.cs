@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Cluster.Members;
 
 namespace RedisInfra.Components;
 
@@ -9,10 +10,7 @@ namespace RedisInfra.Components;
 /// The Services for clients outside of the Kubernetes cluster, one for each member, and what members report of them.
 /// They exist before the pods, so that a new member has its address before it owns slots.
 /// </summary>
-/// <param name="File">
-/// The file for the pods, with a line "POD HOST" for each member; with node ports "POD HOST IP PORT TLSPORT", where IP
-/// is the address at which other members find these ports.
-/// </param>
+/// <param name="File">The file for the pods, with an <see cref="ExternalAddress"/> for each member.</param>
 /// <param name="Hosts">The names and addresses of the members for these clients.</param>
 /// <param name="Endpoints">The same with ports, without members that leave.</param>
 internal sealed record ClusterExternal(
@@ -47,7 +45,8 @@ internal sealed record ClusterExternal(
         var addresses = LoadBalancerAddresses.Of(scope, services);
         var port = PortsOf(scope).Of(ServerDefaults.Port);
         return new ClusterExternal(
-            addresses.Apply(all => string.Concat(all.Select(one => $"{one.Service} {one.Host}\n"))),
+            addresses.Apply(
+                all => MemberLists.Write(all.Select(found => new ExternalAddress(found.Service, found.Host)))),
             addresses.Apply(all => all.Select(one => one.Host).ToImmutableArray()),
             addresses.Apply(all => all.Where(one => services.ContainsKey(one.Service))
                 .Select(one => $"{one.Host}:{port}").ToImmutableArray()));
@@ -58,17 +57,18 @@ internal sealed record ClusterExternal(
         var host = scope.Namespace.Apply(_ => args.Host!.ToOutput());
         var members = scope.Layout.Members.Select(
             member => (Member: member, Port: NodePortOf(scope.Spec, args.FirstNodePort!.Value, member))).ToList();
-        var lines = new List<Output<string>>();
+        var addresses = new List<Output<ExternalAddress>>();
         foreach (var (member, port) in members)
         {
             Client(scope, args, member, args.Published(Ports(scope, port)));
             var service = Inner(scope, member, Ports(scope, port));
-            lines.Add(Output.Tuple(host, service.Spec).Apply(
-                pair => $"{member.Pod} {pair.Item1} {pair.Item2?.ClusterIP} {port} {port + 1}\n"));
+            addresses.Add(Output.Tuple(host, service.Spec).Apply(
+                pair => new ExternalAddress(member.Pod, pair.Item1, pair.Item2?.ClusterIP, port, port + 1)));
         }
 
         return new ClusterExternal(
-            Output.All(lines).Apply(all => string.Concat(all)), host.Apply(name => ImmutableArray.Create(name)),
+            Output.All(addresses).Apply(all => MemberLists.Write(all)),
+            host.Apply(name => ImmutableArray.Create(name)),
             host.Apply(name => members.Select(one => $"{name}:{PortsOf(scope).Of(one.Port)}")
                 .ToImmutableArray()));
     }

@@ -10,6 +10,7 @@ internal sealed class ClusterFiles(ServerFiles server)
 {
     private const string NodesFile = $"{PodLayout.DataFolder}/nodes.conf";
     private const string ReplicationIdFile = $"{PodLayout.DataFolder}/redisinfra-replication-id";
+    private const string MembersFile = $"{PodLayout.SetFolder}/{PodLayout.Members}";
     private const string BusPortFile = $"{PodLayout.RunFolder}/bus";
 
     private readonly Pod _pod = server.Pod;
@@ -17,10 +18,10 @@ internal sealed class ClusterFiles(ServerFiles server)
     /// <inheritdoc cref="StartInput.ReplicationId"/>
     public string? ReplicationId { get => field ??= ReadOptional(ReplicationIdFile); private set; }
 
-    public MemberNames Names => MemberNames.Parse(_pod.Host, _pod.ReadMountedList(PodLayout.Members)) with
+    public MemberNames Names => MemberNames.Create(_pod.Host, DeclaredMembers) with
     {
         Domain = _pod.Host[_pod.Name.Length..],
-        External = ExternalAddress.Parse(server.Access.External),
+        External = MemberLists.ReadAddresses(server.Access.External),
     };
 
     /// <summary>The IP of the member's Service. It changes if that Service is created again.</summary>
@@ -31,6 +32,8 @@ internal sealed class ClusterFiles(ServerFiles server)
         {
             Before = server.State.Given,
         };
+
+    private IReadOnlyList<ListedMember> DeclaredMembers => MemberLists.ReadMembers(_pod.ReadMounted(MembersFile));
 
     public TimeSpan NodeTimeout => TimeSpan.FromMilliseconds(
         long.Parse(server.Declared(ClusterSettings.NodeTimeout, "15000"), CultureInfo.InvariantCulture));

@@ -1,8 +1,9 @@
 namespace RedisInfra.Model.Changes;
 
 /// <summary>
-/// What a change does to data or pods. Only messages get from a provider into a preview, so an effect travels as one
-/// that names its kind: "4,096 slots move [effect: data]".
+/// What a change does to data or pods. It travels from the provider to the command line as a message that names its
+/// kind: "4,096 slots move [effect: data]". An output couldn't carry it, because Check and Diff find effects too, and
+/// have no outputs. Users of plain <c>pulumi</c> also read the mark. Only this type writes and reads it.
 /// </summary>
 /// <param name="Kind">Its kind.</param>
 /// <param name="Text">What happens. Lines after the first are details.</param>

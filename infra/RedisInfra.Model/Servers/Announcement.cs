@@ -32,15 +32,15 @@ public sealed record Announcement(string Pod, string PodIp, string? StableIp, st
     /// <param name="config">The pod's redis.conf.</param>
     public Dictionary<string, string> Directives(string host, MountedAccess access, string config)
     {
-        var all = ExternalAddress.Parse(access.External);
+        var all = MemberLists.ReadAddresses(access.External);
         var own = all.FirstOrDefault(one => one.Pod == Pod);
         var ip = own?.Ip ?? StableIp ?? PodIp;
         var directives = new Dictionary<string, string>
         {
             ["cluster-announce-hostname"] = own?.Host ?? host,
             ["cluster-announce-ip"] = ip,
-            ["cluster-announce-port"] = own?.Port ?? "0",
-            ["cluster-announce-tls-port"] = own?.TlsPort ?? "0",
+            ["cluster-announce-port"] = $"{own?.Port ?? 0}",
+            ["cluster-announce-tls-port"] = $"{own?.TlsPort ?? 0}",
             [BusDirective] = ip == PodIp ? Bus : BusPort,
         };
 

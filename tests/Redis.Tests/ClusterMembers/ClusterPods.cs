@@ -4,6 +4,7 @@ using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Servers;
 
@@ -35,11 +36,12 @@ internal sealed class ClusterPods : IAsyncDisposable
         Connections = new ClusterConnections(new DirectConnector(), new ClusterAccess { Password = LocalPod.Password });
 
         // 0177 is 127, but as a text it is another name.
-        var external = All.Where(_ => isExternal).Select(pod => $"{pod.Address} 0177{pod.Address[3..]}\n");
+        var external = All.Where(_ => isExternal)
+            .Select(pod => new ExternalAddress(pod.Address, $"0177{pod.Address[3..]}"));
         foreach (var pod in All)
         {
-            Join(pod, Desired.Members.Select(member => $"{member.Shard} {member.Host}"));
-            pod.Mount(others: ("external", string.Concat(external)));
+            Join(pod, Desired.Members.Select(member => new ListedMember(member.Shard, member.Host)));
+            pod.Mount(others: ("external", MemberLists.Write(external)));
         }
     }
 
@@ -54,13 +56,13 @@ internal sealed class ClusterPods : IAsyncDisposable
     public static IEnumerable<string> Keys(string tag) =>
         Enumerable.Range(0, 100).Select(number => $"{{{tag}}}:{number}");
 
-    /// <summary>Gives a pod its name, and the lines of its list of members.</summary>
-    public static void Join(LocalPod pod, IEnumerable<string> members)
+    /// <summary>Gives a pod its name, and its list of members.</summary>
+    public static void Join(LocalPod pod, IEnumerable<ListedMember> members)
     {
         foreach (var name in new[] { "POD_NAME", PodLayout.Host, PodLayout.PodIp })
             pod.Environment[name] = pod.Address;
         var folder = Directory.CreateDirectory(pod.PathOf(PodLayout.SetFolder)).FullName;
-        File.WriteAllLines($"{folder}/{PodLayout.Members}", members);
+        File.WriteAllText($"{folder}/{PodLayout.Members}", MemberLists.Write(members));
     }
 
     /// <summary>Members see each other at the addresses from which they connect.</summary>

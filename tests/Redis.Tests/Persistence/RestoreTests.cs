@@ -221,7 +221,7 @@ public sealed class RestoreTests : IDisposable
     public async Task Persistence_ChangedInACluster_KeepsEveryKey(string before, string after)
     {
         await using var server = new LocalPod { Kind = ServerKind.Cluster };
-        ClusterPods.Join(server, [$"0 {server.Address}"]);
+        ClusterPods.Join(server, [new(0, server.Address)]);
         await StartAsync(before);
         await server.SendAsync(_deadline.Token, RespCommand.Of("CLUSTER", "ADDSLOTSRANGE", "0", "16383"));
         await UntilAsync(server, ["CLUSTER", "INFO"], "cluster_state:ok");

@@ -1,6 +1,7 @@
 using System.Text;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Model.Agents;
+using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Agent.Tests.Cluster;
@@ -25,7 +26,8 @@ internal sealed class ShardWorld : World
         foreach (var member in Members)
         {
             member.Declare(Persistence, $"cluster-node-timeout {NodeTimeout}");
-            member.MountList(PodLayout.Members, [.. Members.Select(peer => $"0 {peer.Host}"), $"1 {Others.Host}"]);
+            member.MountList(PodLayout.Members, [MemberLists.Write(
+                Members.Select(peer => new ListedMember(0, peer.Host)).Append(new(1, Others.Host)))]);
             member.SaveNodes(Others.Known);
         }
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Observation;
 
@@ -16,14 +15,13 @@ public sealed record MemberNames(string Host, IReadOnlyList<string> ShardPeers, 
     /// <summary>The members that report another name than that of their pod.</summary>
     public IReadOnlyList<ExternalAddress> External { get; init; } = [];
 
-    /// <summary>Reads lines "SHARD HOST".</summary>
-    public static MemberNames Parse(string host, IEnumerable<string> lines)
+    /// <summary>Groups the declared members as the pod with the name <paramref name="host"/> sees them.</summary>
+    public static MemberNames Create(string host, IReadOnlyList<ListedMember> members)
     {
-        var all = lines.Select(line => line.Split(' ')).Where(words => words.Length == 2).ToList();
-        var own = all.Find(words => words[1] == host)?[0];
-        return new(
-            host, [.. all.Where(words => words[0] == own && words[1] != host).Select(words => words[1])],
-            [.. all.Where(words => words[0] != own).Select(words => words[1])]);
+        var ownShard = members.FirstOrDefault(member => member.Host == host)?.Shard;
+        var peers = members.Where(member => member.Shard == ownShard && member.Host != host);
+        var others = members.Where(member => member.Shard != ownShard);
+        return new(host, [.. peers.Select(member => member.Host)], [.. others.Select(member => member.Host)]);
     }
 
     /// <summary>The name of a node's pod, or its IP if it reports no name.</summary>
@@ -38,7 +36,7 @@ public sealed record MemberNames(string Host, IReadOnlyList<string> ShardPeers, 
     {
         var nodePorts = External.FirstOrDefault(address => address.Ip is not null && address.IsOf(node));
         if (nodePorts is not null)
-            return node with { Port = int.Parse(nodePorts.TlsPort, CultureInfo.InvariantCulture) };
+            return node with { Port = nodePorts.TlsPort };
         return node.Port is 0 or PodLayout.ServerPort ? node with { Port = PodLayout.ServerPort + 1 } : node;
     }
 }

@@ -341,13 +341,33 @@ version: (digest)
 ---
 # PodFiles cache-set
 files:
-  members: |
-    0 cache-0-0.cache-nodes.default.svc.cluster.local
-    0 cache-0-1.cache-nodes.default.svc.cluster.local
-    1 cache-1-0.cache-nodes.default.svc.cluster.local
-    1 cache-1-1.cache-nodes.default.svc.cluster.local
-    2 cache-2-0.cache-nodes.default.svc.cluster.local
-    2 cache-2-1.cache-nodes.default.svc.cluster.local
+  members: |-
+    [
+      {
+        "shard": 0,
+        "host": "cache-0-0.cache-nodes.default.svc.cluster.local"
+      },
+      {
+        "shard": 0,
+        "host": "cache-0-1.cache-nodes.default.svc.cluster.local"
+      },
+      {
+        "shard": 1,
+        "host": "cache-1-0.cache-nodes.default.svc.cluster.local"
+      },
+      {
+        "shard": 1,
+        "host": "cache-1-1.cache-nodes.default.svc.cluster.local"
+      },
+      {
+        "shard": 2,
+        "host": "cache-2-0.cache-nodes.default.svc.cluster.local"
+      },
+      {
+        "shard": 2,
+        "host": "cache-2-1.cache-nodes.default.svc.cluster.local"
+      }
+    ]
 kubernetes: {namespace: default, deployment: cache}
 spec:
   name: cache-set
