@@ -59,10 +59,9 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new StableIpsResource(environment, log),
             new MonitoringObjectsResource(environment, log),
             new BackupCheckResource(environment, log),
-            new RestoreCheckResource(environment, log),
-            new RestoreResource(environment, log),
-            new TakeoverCheckResource(environment, log),
-            new TakeoverResource(environment, log),
+            new StrategyResource(
+                new RestoreCheckStrategy(environment, log), new TakeoverCheckStrategy(environment, log)),
+            new StrategyResource(new RestoreStrategy(environment, log), new TakeoverStrategy(environment, log)),
             new AliasesResource(environment, log),
             new StrategyResource(
                 new ClusterDrainStrategy(environment, log), new SentinelDrainStrategy(environment, log),

@@ -40,10 +40,12 @@ internal sealed class RestoreJob
                     Ring = ring,
                 },
             });
-        var check = ArgsOf(BackupLayout.PlanCommand, alias: null);
-        (check.Pods, check.Needs) = (source.Pods, _pod.Needs.ToArray());
-        _check = new RestoreCheck($"{_pod.Name}-check", check, scope.Child([.. scope.Children]));
+        var check = CreateArgs(Spec, BackupLayout.PlanCommand, alias: null);
+        check.Needs = _pod.Needs.ToArray();
+        _check = new DataImportCheck($"{_pod.Name}-check", check, scope.Child([.. scope.Children]));
     }
+
+    private Output<RestoreSpec> Spec => _settings.Apply(settings => new RestoreSpec(_pod.Name, settings, _source.Pods));
 
     /// <summary>The last part of the names of its objects.</summary>
     public static string RoleOf(string? pool) => pool is null ? "restore" : $"{pool}-restore";
@@ -56,9 +58,13 @@ internal sealed class RestoreJob
     /// <param name="alias">The address for a server's name that doesn't exist yet.</param>
     public Resource Run(Resource servers, HostAliasArgs? alias = null)
     {
-        var args = ArgsOf(BackupLayout.RestoreCommand, alias);
-        (args.ServerImage, args.ServerMemory) = (_args.ServerImage, Inputs.Text(_args.ServerMemory));
-        return new Restore(_pod.Name, args, _scope.Child(_check, servers));
+        // The check doesn't need the temporary server, so a preview can check while its settings are unknown.
+        var image = Inputs.OrNull(_args.ServerImage?.ToOutput());
+        var memory = Inputs.OrNull(Inputs.Text(_args.ServerMemory)?.ToOutput());
+        var spec = Output.Tuple(Spec, image, memory)
+            .Apply(values => values.Item1 with { ServerImage = values.Item2, ServerMemory = values.Item3 });
+        var args = CreateArgs(spec, BackupLayout.RestoreCommand, alias);
+        return new DataImport(_pod.Name, args, _scope.Child(_check, servers));
     }
 
     /// <summary>The number of databases that clients of a deployment can use.</summary>
@@ -76,10 +82,11 @@ internal sealed class RestoreJob
             out var number) ? number : null;
     }
 
-    private Restore.Args ArgsOf(string command, HostAliasArgs? alias) => new()
+    private DataImport.Args CreateArgs(Output<RestoreSpec> spec, string command, HostAliasArgs? alias)
     {
-        Name = _pod.Name,
-        Kubernetes = _scope.Kubernetes,
-        Job = _pod.JobOf(_source, command, _settings, alias),
-    };
+        var args = DataImport.Args.Create(RestoreSpec.Kind, spec);
+        args.Kubernetes = _scope.Kubernetes;
+        args.Job = _pod.JobOf(_source, command, _settings, alias);
+        return args;
+    }
 }

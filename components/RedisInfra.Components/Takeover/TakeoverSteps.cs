@@ -12,8 +12,8 @@ namespace RedisInfra.Components;
 internal sealed class TakeoverSteps
 {
     private readonly RedisScope _scope;
-    private readonly Output<string> _routes;
-    private readonly Output<string>? _request;
+    private readonly Output<AliasRoutes> _routes;
+    private readonly Output<TakeoverRequest>? _request;
     private readonly Input<string>? _ofSentinels;
     private readonly Resource? _check;
 
@@ -31,12 +31,11 @@ internal sealed class TakeoverSteps
     {
         var args = scope.Shared;
         (_scope, _ofSentinels) = (scope, sentinels?.Password);
-        _routes = Output.Tuple(scope.Namespace, args.ClusterDomain.ToOutput()).Apply(place => JsonSerializer.Serialize(
-            new(args.Aliases, place.Item1, place.Item2, data, sentinels?.Route)
+        _routes = Output.Tuple(scope.Namespace, args.ClusterDomain.ToOutput()).Apply(place =>
+            new AliasRoutes(args.Aliases, place.Item1, place.Item2, data, sentinels?.Route)
             {
                 IsRehearsal = args.TakeOver is { Rehearse: true },
-            },
-            TakeoverJson.Default.AliasRoutes));
+            });
         if (args.TakeOver is not { } source)
             return;
         _request = Output.Tuple(
@@ -61,8 +60,8 @@ internal sealed class TakeoverSteps
                     MasterName = sentinels?.MasterName,
                     Users = [.. (args as RedisServerArgs)?.Users.Select(user => user.Name) ?? []],
                 });
-            }).Apply(request => JsonSerializer.Serialize(request, TakeoverJson.Default.TakeoverRequest));
-        _check = new TakeoverCheck(scope.ChildName("takeover-check"), Args(), scope.Child([.. scope.Children]));
+            });
+        _check = new DataImportCheck(scope.ChildName("takeover-check"), Args(), scope.Child([.. scope.Children]));
     }
 
     /// <summary>A Service as an alias copies it. Its ports are those of <see cref="ServerPorts.OfService"/>.</summary>
@@ -89,10 +88,11 @@ internal sealed class TakeoverSteps
     public Resource[] Run(params Resource[] served)
     {
         if (_check is not null)
-            served = [new Takeover(_scope.ChildName("takeover"), Args(), _scope.Child([.. _scope.Children]))];
+            served = [new DataImport(_scope.ChildName("takeover"), Args(), _scope.Child([.. _scope.Children]))];
         if (_scope.Aliases.Count == 0)
             return served;
-        var args = new Aliases.Args { Kubernetes = _scope.Kubernetes, Routes = _routes };
+        var routes = _routes.Apply(value => JsonSerializer.Serialize(value, TakeoverJson.Default.AliasRoutes));
+        var args = new Aliases.Args { Kubernetes = _scope.Kubernetes, Routes = routes };
         return [new Aliases(_scope.ChildName("aliases"), args, _scope.Child(served))];
     }
 
@@ -115,19 +115,18 @@ internal sealed class TakeoverSteps
             Target = target,
         };
 
-    private Takeover.Args Args()
+    private DataImport.Args Args()
     {
-        var (own, source) = (_scope.Shared, _scope.Shared.TakeOver!);
-        return new()
-        {
-            Kubernetes = _scope.Kubernetes,
-            Routes = _routes,
-            Request = _request!,
-            Password = Hidden(source.Password ?? own.Password),
-            SentinelPassword = Hidden(source.SentinelPassword),
-            OwnPasswords = AllOf(own.Password, own.PreviousPassword),
-            OwnSentinelPasswords = AllOf(_ofSentinels),
-        };
+        var own = _scope.Shared;
+        var source = own.TakeOver!;
+        var spec = Output.Tuple(_request!, _routes).Apply(values => new TakeoverSpec(values.Item1, values.Item2));
+        var args = DataImport.Args.Create(TakeoverSpec.Kind, spec);
+        args.Kubernetes = _scope.Kubernetes;
+        args.Password = Hidden(source.Password ?? own.Password);
+        args.SentinelPassword = Hidden(source.SentinelPassword);
+        args.OwnPasswords = AllOf(own.Password, own.PreviousPassword);
+        args.OwnSentinelPasswords = AllOf(_ofSentinels);
+        return args;
 
         static InputList<string> AllOf(params Input<string>?[] passwords) =>
             Output.CreateSecret(Output.All(passwords.OfType<Input<string>>()));

@@ -12,6 +12,7 @@ internal static partial class PreviewEffects
 {
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet", Deployment = "kubernetes:apps/v1:Deployment";
     private const string ConfigMap = "kubernetes:core/v1:ConfigMap";
+    private const string DataImportCheck = "redisinfra:index:DataImportCheck";
 
     /// <summary>Finds the effects of a preview.</summary>
     public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview)
@@ -41,10 +42,7 @@ internal static partial class PreviewEffects
         from message in preview.Messages
         let effect = Effect.In(message.Text)
         where effect is not null && (effect.Kind != EffectKind.Data
-            || preview.StepOf(message.Urn) is not
-            {
-                Op: "create", Type: not ("redisinfra:index:RestoreCheck" or "redisinfra:index:TakeoverCheck"),
-            })
+            || preview.StepOf(message.Urn) is not { Op: "create", Type: not DataImportCheck })
         select new PreviewEffect(effect.Kind, preview.DeploymentOf(message), effect.Text);
 
     /// <summary>Pods restart when the template of their workload changes.</summary>

@@ -6,7 +6,6 @@ namespace RedisInfra.Model.Takeover;
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UseStringEnumConverter = true,
     IgnoreReadOnlyProperties = true, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
-[JsonSerializable(typeof(TakeoverRequest))]
 [JsonSerializable(typeof(TakeoverRecord))]
 [JsonSerializable(typeof(AliasRoutes))]
 public sealed partial class TakeoverJson : JsonSerializerContext;

@@ -1,5 +1,6 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using RedisInfra.Components;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
@@ -7,24 +8,24 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Backups;
 
-/// <summary>The inputs of a RestoreCheck or of a Restore, and the objects that both share.</summary>
-/// <param name="Kubernetes">The cluster and the namespace.</param>
-/// <param name="Job">The declared Job of this step.</param>
-internal sealed record RestoreInputs(KubernetesSettings Kubernetes, BackupJob Job) : IInputs<RestoreInputs>
+/// <summary>A declared restore, and the objects that its check and its import share.</summary>
+internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs) : IInputs<RestoreInputs>
 {
     private const string Entry = "record";
 
-    public string Id => $"{Kubernetes.Namespace}/{Job.Name}";
+    public string Id => $"{Kubernetes.Namespace}/{Spec.Name}";
 
-    public string Pods { get; private init; } = "";
+    public RestoreSpec Spec => inputs.Spec;
 
-    public ImmutableArray<string> Needs { get; private init; } = [];
+    public KubernetesSettings Kubernetes => inputs.Kubernetes;
 
-    public string? ServerImage { get; private init; }
+    /// <summary>The declared Job of this step.</summary>
+    public BackupJob Job { get; } =
+        new(inputs.Kubernetes.Namespace, inputs.Spec.Name, inputs.Require<JsonNode>(nameof(DataImport.Args.Job)));
 
-    public string? ServerMemory { get; private init; }
+    public IReadOnlyList<string> Needs => inputs.Find<string[]>(nameof(DataImport.Args.Needs)) ?? [];
 
-    public BackupSettings Settings => Job.Settings!;
+    public BackupSettings Settings => Spec.Settings;
 
     /// <summary>What makes it this restore. No other setting makes it run again.</summary>
     public string Request =>
@@ -35,17 +36,8 @@ internal sealed record RestoreInputs(KubernetesSettings Kubernetes, BackupJob Jo
 
     public ObjectText RecordPlace => new("v1", "Secret", Job.Namespace, Job.Name, "");
 
-    public static RestoreInputs? Read(InputReader reader)
-    {
-        var (name, spec, kubernetes) = (reader.Text("name"), reader.Json("job"), KubernetesSettings.Read(reader));
-        var (pods, needs) = (reader.Text("pods") ?? "", reader.Texts("needs"));
-        var (image, memory) = (reader.Text("serverImage"), reader.Text("serverMemory"));
-        if (!reader.IsComplete || spec is null)
-            return null;
-        var job = new BackupJob(kubernetes!.Namespace, name!, spec);
-        return job.Settings?.Restore is null ? null
-            : new(kubernetes, job) { Pods = pods, Needs = needs, ServerImage = image, ServerMemory = memory };
-    }
+    public static RestoreInputs? Read(InputReader reader) =>
+        reader.ReadRecord<RestoreSpec>() is { } read ? new(read) : null;
 
     /// <summary>The Job for the backup of a plan, instead of the latest one.</summary>
     public BackupJob JobFor(RestorePlan plan) =>

@@ -24,12 +24,12 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             "template": { "spec": { "schedulingGates": [ { "name": "redisinfra.io/taken-over" } ] } } } }
         """;
 
-    private readonly AliasServices _aliases = new(client, inputs.Aliases);
+    private readonly AliasServices _aliases = new(client, new AliasInputs(inputs.Kubernetes, inputs.Routes));
 
     /// <summary>The record as this run knows it. The API server refuses to replace another version.</summary>
     private JsonObject? _known;
 
-    private KubernetesSettings Own => inputs.Aliases.Kubernetes;
+    private KubernetesSettings Own => inputs.Kubernetes;
 
     private TakeoverRequest Request => inputs.Request;
 
@@ -44,8 +44,8 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         {
             Directory = directory,
             Pods = Tunnels(directory),
-            Login = inputs.Passwords.OfServers is { Length: > 0 } password ? new(Request.User, password) : null,
-            SentinelLogin = inputs.Passwords.OfSentinels is { Length: > 0 } other ? new(null, other) : null,
+            Login = inputs.Password is { Length: > 0 } password ? new(Request.User, password) : null,
+            SentinelLogin = inputs.SentinelPassword is { Length: > 0 } other ? new(null, other) : null,
             Tls = Request.TlsSecret is { } secret
                 ? TlsSettings.Of(await client.SecretAsync(Request.Namespace, secret, token))
                 : Request.Tls ? new() : null,

@@ -1,43 +1,38 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json;
 using Pulumi;
 using RedisInfra.Admin.Takeover;
+using RedisInfra.Components;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Takeover;
 
-/// <summary>The inputs of a TakeoverCheck or of a Takeover.</summary>
-internal sealed class TakeoverInputs(AliasInputs aliases, TakeoverRequest request) : IInputs<TakeoverInputs>
+/// <summary>A declared takeover, which its check and its import carry out in parts.</summary>
+internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs) : IInputs<TakeoverInputs>
 {
-    public string Id => aliases.Id;
+    public string Id => inputs.Id;
 
-    public AliasInputs Aliases => aliases;
+    public KubernetesSettings Kubernetes => inputs.Kubernetes;
 
-    public TakeoverRequest Request => request;
+    public AliasRoutes Routes => inputs.Spec.Routes;
 
-    /// <summary>The passwords of the source; null or empty for none.</summary>
-    public (string? OfServers, string? OfSentinels) Passwords { get; private init; }
+    public TakeoverRequest Request => inputs.Spec.Request;
+
+    /// <summary>The password of the source; null or empty for none.</summary>
+    public string? Password => inputs.Find<string>(nameof(DataImport.Args.Password));
+
+    /// <summary>The password of the source's Sentinels; null or empty for none.</summary>
+    public string? SentinelPassword => inputs.Find<string>(nameof(DataImport.Args.SentinelPassword));
 
     /// <summary>The declared passwords of the deployment's default user.</summary>
-    public IReadOnlyList<string> OwnPasswords { get; private init; } = [];
+    public IReadOnlyList<string> OwnPasswords => inputs.Find<string[]>(nameof(DataImport.Args.OwnPasswords)) ?? [];
 
-    /// <summary>The same for its Sentinels.</summary>
-    public IReadOnlyList<string> OwnSentinelPasswords { get; private init; } = [];
+    /// <summary>The passwords of the deployment's Sentinels. By default, they are those of its servers.</summary>
+    public IReadOnlyList<string> OwnSentinelPasswords =>
+        inputs.Find<string[]>(nameof(DataImport.Args.OwnSentinelPasswords)) is [_, ..] own ? own : OwnPasswords;
 
-    public static TakeoverInputs? Read(InputReader reader)
-    {
-        var (request, own) = (reader.Text("request"), reader.Texts("ownPasswords"));
-        var ofSentinels = reader.Texts("ownSentinelPasswords");
-        var passwords = (reader.Text("password"), reader.Text("sentinelPassword"));
-        return AliasInputs.Read(reader) is not { } aliases ? null
-            : new(aliases, JsonSerializer.Deserialize(request!, TakeoverJson.Default.TakeoverRequest)!)
-            {
-                Passwords = passwords,
-                OwnPasswords = own,
-                OwnSentinelPasswords = ofSentinels is [] ? own : ofSentinels,
-            };
-    }
+    public static TakeoverInputs? Read(InputReader reader) =>
+        reader.ReadRecord<TakeoverSpec>() is { } read ? new(read) : null;
 
     /// <summary>Does a part of the takeover. It stops when the engine ends.</summary>
     public async Task RunAsync(
@@ -45,8 +40,8 @@ internal sealed class TakeoverInputs(AliasInputs aliases, TakeoverRequest reques
         CancellationToken token)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(token, environment.EngineGone);
-        await using var client = await environment.OpenClient(aliases.Kubernetes, either.Token);
-        var run = new TakeoverRun(new KubernetesSite(client, this, environment.Time), request, environment.Time)
+        await using var client = await environment.OpenClient(Kubernetes, either.Token);
+        var run = new TakeoverRun(new KubernetesSite(client, this, environment.Time), Request, environment.Time)
         {
             Report = urn is { } at ? ProgressPace.Of<string>(text => log.Progress(at, text)) : _ => { },
             Warn = warning => urn is { } own ? log.WarnAsync(own, $"{warning}") : Task.CompletedTask,

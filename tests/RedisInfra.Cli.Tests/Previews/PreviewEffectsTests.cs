@@ -24,7 +24,8 @@ public sealed class PreviewEffectsTests
     [Fact]
     public void In_RestoreIntoANewDeployment_IsShown()
     {
-        Say(Add("create", "redisinfra:index:RestoreCheck", "orders-restore-check", null, "{}"), "restores a backup");
+        Say(Add("create", "redisinfra:index:DataImportCheck", "orders-restore-check", null, "{}"),
+            "restores a backup");
 
         Assert.EndsWith("restores a backup", Assert.Single(Lines()));
     }

@@ -1,6 +1,9 @@
+using System.Text.Json;
 using Pulumi;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
+using RedisInfra.Model.Resources;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components.Tests.Takeover;
 
@@ -37,6 +40,23 @@ public sealed class TakeoverTests
             var args = new RedisTakeOverArgs { Service = "old" };
             change(args);
             Assert.True(declared.Add(ArgsChanges.Declared(await ServerRun.OfAsync(new() { TakeOver = args }))), name);
+        }
+    }
+
+    [Fact]
+    public async Task Declare_Takeover_BothStepsGetTheRecordWithoutThePassword()
+    {
+        var source = new RedisTakeOverArgs { Service = "old", Password = "sesame", MaxPause = TimeSpan.FromSeconds(3) };
+        var run = await ServerRun.OfAsync(new() { TakeOver = source, Aliases = ["old"] });
+
+        foreach (var step in (string[])["cache-takeover-check", "cache-takeover"])
+        {
+            var json = JsonSerializer.SerializeToNode(run.Mocks.InputsOf(step)["spec"])!;
+            var spec = SpecJson.Read<TakeoverSpec>(json);
+            Assert.Equal(("the Service default/old", source.MaxPause), (spec.Request.Source, spec.Request.MaxPause));
+            Assert.Equal([("default", "old")], spec.Routes.Places);
+            Assert.Equal(6379, Assert.Single(spec.Routes.Data!.Ports).Number);
+            Assert.DoesNotContain("sesame", json.ToJsonString(), StringComparison.Ordinal);
         }
     }
 

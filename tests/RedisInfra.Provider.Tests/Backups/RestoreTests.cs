@@ -5,6 +5,7 @@ using Pulumi.Experimental;
 using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
 using static RedisInfra.Provider.Tests.Bags;
 
 namespace RedisInfra.Provider.Tests.Backups;
@@ -14,8 +15,8 @@ public sealed class RestoreTests
 {
     private const string Job = "Job prod/cache-restore";
 
-    private static readonly Urn s_check = new("urn:pulumi:dev::redis::redisinfra:index:RestoreCheck::check");
-    private static readonly Urn s_restore = new("urn:pulumi:dev::redis::redisinfra:index:Restore::restore");
+    private static readonly Urn s_check = new("urn:pulumi:dev::redis::redisinfra:index:DataImportCheck::check");
+    private static readonly Urn s_restore = new("urn:pulumi:dev::redis::redisinfra:index:DataImport::restore");
 
     private static readonly RestorePlan s_plan =
         new("backup one: 5 keys in 1 KiB", TimeSpan.FromSeconds(9), (100 << 20) + 1) { Id = "one" };
@@ -113,8 +114,7 @@ public sealed class RestoreTests
     public async Task Restore_TemporaryServer_OnlyGetsADeclaredImage(bool isDeclared, string image, string memory)
     {
         await CheckAsync(s_latest);
-        var inputs = !isDeclared ? Inputs(s_latest)
-            : Inputs(s_latest).Add("serverImage", new(image)).Add("serverMemory", new(memory));
+        var inputs = isDeclared ? Inputs(s_latest, image, memory) : Inputs(s_latest);
 
         await _cluster.Provider(_engine).Create(new(s_restore, inputs, default, false), default);
 
@@ -147,7 +147,7 @@ public sealed class RestoreTests
         await FailToRestoreAsync();
         _cluster.Standing[Job]["status"] =
             JsonNode.Parse($$"""{ "conditions": [{ "type": "Complete", "status": "{{hasSucceeded}}" }] }""");
-        var (old, more) = (CheckInputs(s_latest), CheckInputs(s_latest with { Servers = [new("1", "b", 6379)] }));
+        var (old, more) = (Inputs(s_latest), Inputs(s_latest with { Servers = [new("1", "b", 6379)] }));
 
         await _cluster.Provider(_engine).Update(new(s_check, "id", old, more, default, [], false, old), default);
 
@@ -202,7 +202,8 @@ public sealed class RestoreTests
         Assert.DoesNotContain("empty", Output);
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs(BackupSettings settings)
+    private static ImmutableDictionary<string, PropertyValue> Inputs(
+        BackupSettings settings, string? image = null, string? memory = null)
     {
         var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(BackupJson.Line(settings))));
         var server = Map(("name", new("server")), ("resources", Map(("requests", Map()), ("limits", Map()))));
@@ -210,11 +211,11 @@ public sealed class RestoreTests
             ("serviceAccountName", new("cache-restore")), ("initContainers", List(server)),
             ("containers", List(Map(("env", List(variable))))));
         var template = Map(("metadata", Map(("labels", Map(("a", new("b")))))), ("spec", pod));
-        return Of(("name", new("cache-restore")), ("kubernetes", Deployment()), ("job", Map(("template", template))));
+        var spec = new RestoreSpec("cache-restore", settings, "a=b") { ServerImage = image, ServerMemory = memory };
+        return Of(
+            ("kind", new(RestoreSpec.Kind)), ("spec", InputValues.Write(spec)), ("kubernetes", Deployment()),
+            ("job", Map(("template", template))));
     }
-
-    private static ImmutableDictionary<string, PropertyValue> CheckInputs(BackupSettings settings) =>
-        Inputs(settings).Add("pods", new("a=b"));
 
     private void Fail(string why, bool isRefused = true)
     {
@@ -240,16 +241,16 @@ public sealed class RestoreTests
 
     private async Task<bool?> HasWorkAsync()
     {
-        var inputs = CheckInputs(s_latest);
+        var inputs = Inputs(s_latest);
         return (await _cluster.Provider(_engine).Diff(new(s_check, "id", inputs, inputs, [], inputs), default)).Changes;
     }
 
     private Task CheckAsync(BackupSettings settings, bool preview = false) =>
-        _cluster.Provider(_engine).Create(new(s_check, CheckInputs(settings), default, preview), default);
+        _cluster.Provider(_engine).Create(new(s_check, Inputs(settings), default, preview), default);
 
     private Task DeleteAsync()
     {
-        var inputs = CheckInputs(s_latest);
+        var inputs = Inputs(s_latest);
         return _cluster.Provider(_engine).Delete(new(s_check, "id", inputs, default, inputs), default);
     }
 

@@ -5,13 +5,15 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>
-/// redisinfra:index:Restore: runs the Job that copies the keys. It outlives an update that is killed, and the next one
-/// waits for it. The RestoreCheck deletes what is left, because a restore that has failed isn't in the state.
+/// The DataImport of a restore: runs the Job that copies the keys. It outlives an update that is killed, and the
+/// next one waits for it. The check deletes what is left, because a failed restore isn't in the state.
 /// </summary>
-internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.Restore, RestoreInputs>
+internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.DataImport, RestoreInputs>, IStrategy
 {
     private const long Mebibyte = 1 << 20;
+
+    public string Kind => RestoreSpec.Kind;
 
     protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
         inputs.WatchAsync(environment, cancellationToken);
@@ -45,8 +47,8 @@ internal sealed class RestoreResource(ProviderEnvironment environment, EngineLog
         var inputs = change.Inputs;
         var plan = record.Plan;
         var job = inputs.JobFor(plan).WithServer(
-            inputs.ServerImage,
-            inputs.ServerMemory ?? $"{(plan.ServerMemory + Mebibyte - 1) / Mebibyte}Mi");
+            inputs.Spec.ServerImage,
+            inputs.Spec.ServerMemory ?? $"{(plan.ServerMemory + Mebibyte - 1) / Mebibyte}Mi");
         try
         {
             return await objects.RunAsync(

@@ -1,11 +1,14 @@
+using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Takeover;
 
-/// <summary>redisinfra:index:Takeover: copies the keys and switches the clients, when the servers work.</summary>
-internal sealed class TakeoverResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.Takeover, TakeoverInputs>
+/// <summary>The DataImport of a takeover: copies the keys and switches the clients, when the servers work.</summary>
+internal sealed class TakeoverStrategy(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.DataImport, TakeoverInputs>, IStrategy
 {
+    public string Kind => TakeoverSpec.Kind;
+
     protected override IAsyncEnumerable<Drift> WatchAsync(TakeoverInputs inputs, CancellationToken cancellationToken) =>
         inputs.WatchAsync(environment, log, cancellationToken);
 

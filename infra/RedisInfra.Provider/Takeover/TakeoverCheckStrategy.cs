@@ -8,13 +8,15 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Takeover;
 
 /// <summary>
-/// redisinfra:index:TakeoverCheck: comes before the servers, and refuses a takeover that can't be done. It also cleans
-/// up after one that was interrupted, which isn't in the state, as early as possible: the source may be fenced.
+/// The DataImportCheck of a takeover: comes before the servers, and refuses a takeover that can't be done. It also
+/// cleans up after an interrupted takeover, which isn't in the state, as early as possible: the source may be fenced.
 /// </summary>
-internal sealed class TakeoverCheckResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.TakeoverCheck, TakeoverInputs>
+internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.DataImportCheck, TakeoverInputs>, IStrategy
 {
     private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(2);
+
+    public string Kind => TakeoverSpec.Kind;
 
     protected override IAsyncEnumerable<Drift> WatchAsync(TakeoverInputs inputs, CancellationToken cancellationToken) =>
         inputs.WatchAsync(environment, log, cancellationToken);
@@ -42,7 +44,7 @@ internal sealed class TakeoverCheckResource(ProviderEnvironment environment, Eng
 
     protected override Task RemoveAsync(Urn urn, TakeoverInputs inputs, CancellationToken cancellationToken) =>
         environment.CleanUpAsync(
-            inputs.Aliases.Kubernetes,
+            inputs.Kubernetes,
             _ => inputs.RunAsync(environment, log, urn, (run, token) => run.ForgetAsync(token), cancellationToken),
             why => log.UncheckedAsync(urn, new Unchecked("what is left of the takeover", why)), cancellationToken);
 

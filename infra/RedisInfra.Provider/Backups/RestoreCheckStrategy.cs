@@ -12,14 +12,16 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>
-/// redisinfra:index:RestoreCheck: comes before the servers, and refuses a restore that can't be done. It asks a Job,
+/// The DataImportCheck of a restore: comes before the servers, and refuses a restore that can't be done. It asks a Job,
 /// also in a preview, because only pods can reach the target.
 /// </summary>
-internal sealed class RestoreCheckResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.RestoreCheck, RestoreInputs>
+internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.DataImportCheck, RestoreInputs>, IStrategy
 {
     /// <summary>A node may have to pull three images.</summary>
     private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(3);
+
+    public string Kind => RestoreSpec.Kind;
 
     protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
         inputs.WatchAsync(environment, cancellationToken);
@@ -142,7 +144,7 @@ internal sealed class RestoreCheckResource(ProviderEnvironment environment, Engi
     {
         await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, token);
         var answers = new ServerAnswers([], []);
-        foreach (var pod in (await pods.PodsAsync(inputs.Pods, token)).Where(pod => !pod.IsOver))
+        foreach (var pod in (await pods.PodsAsync(inputs.Spec.Pods, token)).Where(pod => !pod.IsOver))
         {
             var report = await environment.AskAsync(
                 Timeouts.Read,

@@ -1,0 +1,50 @@
+using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
+
+namespace RedisInfra.Components;
+
+/// <summary>Comes before the servers exist, and refuses a restore or a takeover that can't be done.</summary>
+internal sealed class DataImportCheck(string name, DataImport.Args args, CustomResourceOptions options)
+    : RedisInfraResource<DataImportCheck, DataImport.Args>(name, args, options);
+
+/// <summary>Copies the keys of a backup or of a running Redis, once the servers accept keys.</summary>
+internal sealed class DataImport(string name, DataImport.Args args, CustomResourceOptions options)
+    : RedisInfraResource<DataImport, DataImport.Args>(name, args, options)
+{
+    internal sealed class Args : SpecArgs<object>
+    {
+        private Args(string kind, Output<object> spec)
+            : base(spec) => Kind = kind;
+
+        /// <summary>"restore" or "takeover". It says what type the record has.</summary>
+        [Input("kind", required: true)]
+        public Input<string> Kind { get; }
+
+        /// <summary>For a restore: the Job of this step.</summary>
+        [Input("job")]
+        public Input<JobSpecArgs>? Job { get; set; }
+
+        /// <summary>For the check of a restore: the objects that the user must create.</summary>
+        [Input("needs")]
+        public InputList<string>? Needs { get; set; }
+
+        /// <summary>For a takeover: the password of the source.</summary>
+        [Input("password"), Secret]
+        public Input<string>? Password { get; set; }
+
+        /// <summary>For a takeover: the password of the source's Sentinels.</summary>
+        [Input("sentinelPassword"), Secret]
+        public Input<string>? SentinelPassword { get; set; }
+
+        /// <summary>For a takeover: the declared passwords of the deployment's default user.</summary>
+        [Input("ownPasswords"), Secret]
+        public InputList<string>? OwnPasswords { get; set; }
+
+        /// <summary>For a takeover: the password of the deployment's Sentinels, if they have another one.</summary>
+        [Input("ownSentinelPasswords"), Secret]
+        public InputList<string>? OwnSentinelPasswords { get; set; }
+
+        public static Args Create<TSpec>(string kind, Output<TSpec> spec) where TSpec : notnull =>
+            new(kind, spec.Apply(object (record) => record));
+    }
+}
