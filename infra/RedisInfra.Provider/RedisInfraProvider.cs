@@ -86,8 +86,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken)
     {
-        var failures = new List<CheckFailure>();
-        _ = new InputReader(ObjectSchema.Of<Configuration>(), request.NewInputs, failures);
+        var failures = ObjectSchema.Of<Configuration>().Check(request.NewInputs).ToList();
         return Task.FromResult(new CheckResponse { Inputs = request.NewInputs, Failures = failures });
     }
 

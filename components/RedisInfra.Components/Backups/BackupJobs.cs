@@ -53,16 +53,17 @@ internal sealed class BackupJobs
         }
     }
 
-    private JobSpecArgs JobOf(BackupSource source, string command)
+    private JobSpecArgs JobOf(BackupSource source, string command) => _pod.JobOf(source, command, SettingsOf(source));
+
+    private Output<BackupSettings> SettingsOf(BackupSource source)
     {
         var folder = (_args.To.Folder ?? _scope.Name).Apply(path => path + source.Suffix);
-        return _pod.JobOf(source, command, Output.Tuple(_pod.SettingsOf(source, folder), source.Consent).Apply(
-            pair => pair.Item1 with
-            {
-                Keep = new(_args.KeepLast, _args.KeepDaily, _args.KeepWeekly, _args.KeepMonthly),
-                Ring = source.Pool?.Ring ?? "",
-                Consent = pair.Item2,
-            }));
+        return Output.Tuple(_pod.SettingsOf(source, folder), source.Consent).Apply(pair => pair.Item1 with
+        {
+            Keep = new(_args.KeepLast, _args.KeepDaily, _args.KeepWeekly, _args.KeepMonthly),
+            Ring = source.Pool?.Ring ?? "",
+            Consent = pair.Item2,
+        });
     }
 
     private string NameOf(BackupSource source) => NameOf(_scope.Name, source.Pool?.Name);
@@ -70,19 +71,22 @@ internal sealed class BackupJobs
     /// <summary>It waits for the checks of other pools, too.</summary>
     private BackupCheck DeclareCheck(BackupSource source)
     {
-        var (scope, args) = (_scope, _args);
-        var check = new BackupCheck.Args
+        // The PVC of an export comes with this update, so a preview must not miss it.
+        var needs = Output.All(_args.To is RedisBackupTarget.Nfs ? _pod.Secrets : _pod.Needs);
+        var identity = Inputs.Text(_args.ServiceAccountAnnotations).Apply(text => Naming.Digest(text, DigestLength));
+        var spec = Output.Tuple(SettingsOf(source), needs, identity)
+            .Apply(values => new BackupCheckSpec(NameOf(source), values.Item1, source.Pods)
+            {
+                Needs = values.Item2,
+                Identity = values.Item3,
+                BeforeChanges = _args.BeforeChanges,
+            });
+        var args = new BackupCheck.Args(spec)
         {
-            Name = NameOf(source),
-            Kubernetes = scope.Kubernetes,
-            Pods = source.Pods,
+            Kubernetes = _scope.Kubernetes,
             Job = JobOf(source, BackupLayout.RunCommand),
-            // The claim of an export comes with this update, so a preview must not miss it.
-            Needs = (args.To is RedisBackupTarget.Nfs ? _pod.Secrets : _pod.Needs).ToArray(),
-            Identity = Inputs.Text(args.ServiceAccountAnnotations).Apply(text => Naming.Digest(text, DigestLength)),
-            BeforeChanges = args.BeforeChanges,
         };
-        return new($"{NameOf(source)}-check", check, scope.Child([.. scope.Children]));
+        return new($"{NameOf(source)}-check", args, _scope.Child([.. _scope.Children]));
     }
 
     private void Declare(string name, string schedule, JobSpecArgs job, Resource[] dependsOn)

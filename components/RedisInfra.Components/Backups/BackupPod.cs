@@ -40,13 +40,15 @@ internal sealed class BackupPod
 
     public Dictionary<string, string> Labels { get; }
 
-    /// <summary>What must exist before a pod can start: "Secret/name/key", or "PersistentVolumeClaim/name".</summary>
-    public IEnumerable<Output<string>> Needs =>
-        Remote.Claim is { } claim ? Secrets.Append(Output.Format($"PersistentVolumeClaim/{claim}")) : Secrets;
+    /// <summary>What must exist before a pod can start.</summary>
+    public IEnumerable<Output<JobNeed>> Needs => Remote.Claim is { } claim
+        ? Secrets.Append(claim.Apply(name => new JobNeed("PersistentVolumeClaim", name)))
+        : Secrets;
 
     /// <summary>The Secrets among these.</summary>
-    public IEnumerable<Output<string>> Secrets => _args.EncryptionSecret is { } secret
-        ? Remote.Needs.Append(Output.Format($"Secret/{secret}/{KeyEntry}")) : Remote.Needs;
+    public IEnumerable<Output<JobNeed>> Secrets => _args.EncryptionSecret is { } secret
+        ? Remote.Needs.Append(secret.Apply(name => new JobNeed("Secret", name, KeyEntry)))
+        : Remote.Needs;
 
     private RcloneRemote Remote { get; }
 

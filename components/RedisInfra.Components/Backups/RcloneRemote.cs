@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
@@ -28,9 +29,9 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Place)
     /// <summary>More labels of the pods.</summary>
     public Dictionary<string, string> Labels { get; private init; } = [];
 
-    /// <summary>What the user must create, as in <see cref="BackupPod.Needs"/>.</summary>
-    public IEnumerable<Output<string>> Needs => Secret is null ? []
-        : Entries.Select(entry => Output.Format($"Secret/{Secret}/{entry.Key}"));
+    /// <summary>The entries of the Secret that the user must create.</summary>
+    public IEnumerable<Output<JobNeed>> Needs => Secret is null ? []
+        : Entries.Select(entry => Secret.Apply(name => new JobNeed("Secret", name, entry.Key)));
 
     public IEnumerable<EnvVarArgs> Variables =>
     [

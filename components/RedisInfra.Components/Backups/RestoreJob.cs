@@ -40,8 +40,8 @@ internal sealed class RestoreJob
                     Ring = ring,
                 },
             });
-        var check = CreateArgs(Spec, BackupLayout.PlanCommand, alias: null);
-        check.Needs = _pod.Needs.ToArray();
+        var spec = Output.Tuple(Spec, Output.All(_pod.Needs)).Apply(pair => pair.Item1 with { Needs = pair.Item2 });
+        var check = CreateArgs(spec, BackupLayout.PlanCommand, alias: null);
         _check = new DataImportCheck($"{_pod.Name}-check", check, scope.Child([.. scope.Children]));
     }
 

@@ -24,10 +24,6 @@ internal sealed class DataImport(string name, DataImport.Args args, CustomResour
         [Input("job")]
         public Input<JobSpecArgs>? Job { get; set; }
 
-        /// <summary>For the check of a restore: the objects that the user must create.</summary>
-        [Input("needs")]
-        public InputList<string>? Needs { get; set; }
-
         /// <summary>For a takeover: the password of the source.</summary>
         [Input("password"), Secret]
         public Input<string>? Password { get; set; }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Pulumi;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Takeover;
@@ -91,8 +90,7 @@ internal sealed class TakeoverSteps
             served = [new DataImport(_scope.ChildName("takeover"), Args(), _scope.Child([.. _scope.Children]))];
         if (_scope.Aliases.Count == 0)
             return served;
-        var routes = _routes.Apply(value => JsonSerializer.Serialize(value, TakeoverJson.Default.AliasRoutes));
-        var args = new Aliases.Args { Kubernetes = _scope.Kubernetes, Routes = routes };
+        var args = new SpecArgs<AliasRoutes>(_routes) { Kubernetes = _scope.Kubernetes };
         return [new Aliases(_scope.ChildName("aliases"), args, _scope.Child(served))];
     }
 

@@ -3,6 +3,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Resources;
 
 namespace RedisInfra.Cli.Status;
 
@@ -19,7 +20,7 @@ internal sealed record BackupRecord(string CronJob, PodPlace Pods)
     /// <summary>Null for other resources.</summary>
     public static BackupRecord? Of(StateResource resource) =>
         resource.Type == ResourceType && PodPlace.Read(resource.Inputs["kubernetes"]) is { } place
-            ? new($"{resource.Inputs["name"]}", place) : null;
+            ? new(SpecJson.Read<BackupCheckSpec>(resource.Inputs[SpecJson.InputName]).Name, place) : null;
 
     /// <summary>The CronJob of the backups, or that of their tests.</summary>
     /// <exception cref="DiagnosticException">It doesn't exist.</exception>

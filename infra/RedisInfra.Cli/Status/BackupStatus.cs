@@ -26,7 +26,8 @@ internal sealed record BackupStatus(string Name, string Target, DateTimeOffset? 
             var (taken, tested) = (CronJobs.HistoryOf(backups, jobs.Items), CronJobs.HistoryOf(tests, jobs.Items));
             var now = TimeProvider.System.GetUtcNow();
             return (
-                new(record.Name, BackupJob.Of(backups).Settings?.Place ?? "", taken.LastSuccess, tested.LastSuccess),
+                new(record.Name, BackupJob.Of(backups).ReadSettings()?.Place ?? "",
+                    taken.LastSuccess, tested.LastSuccess),
                 [.. new[] { taken.Judge(now, isTest: false), tested.Judge(now, isTest: true) }.OfType<Diagnostic>()]);
         }
         catch (DiagnosticException failure)

@@ -45,9 +45,6 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>Gets a tunnel to the agent when that listens. It may fail with an <see cref="IOException"/>.</summary>
     public Func<Stream, CancellationToken, Task>? Receive { get; init; }
 
-    /// <summary>The settings of its agent; null if they can't be read.</summary>
-    public BackupSettings? Settings => BackupJson.Read<BackupSettings>(VariableIn(Spec)?["value"].Text() ?? "");
-
     /// <summary>The labels of its pods.</summary>
     public JsonObject Labels => Spec.At("template", "metadata", "labels")!.AsObject();
 
@@ -57,6 +54,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     /// <summary>Whether a Job in the cluster has succeeded.</summary>
     public static bool HasSucceeded(JsonObject job) => job.IsTrue("Complete") || job.IsTrue("SuccessCriteriaMet");
+
+    /// <summary>The settings of a Job that was found in the cluster; null if they can't be read.</summary>
+    public BackupSettings? ReadSettings() => BackupJson.Read<BackupSettings>(VariableIn(Spec)?["value"].Text() ?? "");
 
     /// <summary>The same Job with other settings.</summary>
     public BackupJob With(BackupSettings settings) =>

@@ -9,6 +9,9 @@ public sealed record RestoreSpec(string Name, BackupSettings Settings, string Po
     /// <summary>The value of the input <c>kind</c>.</summary>
     public const string Kind = "restore";
 
+    /// <summary>For the check: the objects that the user must create.</summary>
+    public IReadOnlyList<JobNeed> Needs { get; init; } = [];
+
     /// <summary>The image of the temporary server; null for the image of the deployment.</summary>
     public string? ServerImage { get; init; }
 

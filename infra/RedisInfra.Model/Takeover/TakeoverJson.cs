@@ -2,10 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace RedisInfra.Model.Takeover;
 
-/// <summary>The JSON of what components pass to the provider, and of what the provider stores.</summary>
+/// <summary>The JSON of what the provider stores.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UseStringEnumConverter = true,
     IgnoreReadOnlyProperties = true, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(TakeoverRecord))]
-[JsonSerializable(typeof(AliasRoutes))]
 public sealed partial class TakeoverJson : JsonSerializerContext;

@@ -13,21 +13,21 @@ namespace RedisInfra.Provider.Backups;
 /// describes the last update that has succeeded. So taking back an update that has failed needs no backup.
 /// </summary>
 internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.BackupCheck, BackupCheckInputs>
+    : Resource<Components.BackupCheck, BackupCheckSpec, DeclaredBackups>(inputs => new(inputs))
 {
     /// <summary>Users and settings of running servers have changed before, because a backup needs some.</summary>
     private const string Untouched = "No pod was restarted, and no key was moved";
 
     protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
 
-    protected override Task PreviewAsync(Change<BackupCheckInputs> change, CancellationToken cancellationToken) =>
+    protected override Task PreviewAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Preview,
             async token =>
             {
                 await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, token);
                 // This update may create them.
-                foreach (var missing in await objects.MissingAsync(change.Inputs.Job, change.Inputs.Needs, token))
+                foreach (var missing in await objects.MissingAsync(change.Inputs.Job, change.Inputs.Spec.Needs, token))
                     await log.WarnAsync(change.Urn, $"{missing with { Severity = Severity.Warning }}");
                 if (await PlanAsync(objects, change, token) is var (_, why))
                     await log.InfoAsync(change.Urn, EffectKind.Backup, $"a backup is taken first, because {why}");
@@ -36,7 +36,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 : log.UncheckedAsync(change.Urn, new Unchecked("the need for a backup", why)),
             cancellationToken);
 
-    protected override async Task RunAsync(Change<BackupCheckInputs> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         var (inputs, token) = (change.Inputs, either.Token);
@@ -44,7 +44,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
         if (change.Old is null || !inputs.HasTargetOf(change.Old))
         {
-            if (await objects.MissingAsync(inputs.Job, inputs.Needs, token) is [_, ..] missing)
+            if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, token) is [_, ..] missing)
                 throw new DiagnosticException(missing);
             await RunAsync(
                 inputs.Job, BackupLayout.CheckCommand, $"{Untouched}. Correct the cause, and run up again.");
@@ -76,21 +76,24 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
     /// <summary>The Job that must run first, and the reason; null if none must.</summary>
     private static async Task<(BackupJob Job, string Why)?> PlanAsync(
-        IKubernetesObjects objects, Change<BackupCheckInputs> change, CancellationToken token)
+        IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken token)
     {
         var (inputs, declared) = (change.Inputs, change.Inputs.Job);
-        if (!inputs.BeforeChanges)
+        if (!inputs.Spec.BeforeChanges)
             return null;
         var cronJob = await objects.GetAsync(
             new(BackupJob.ApiVersion, "CronJob", declared.Namespace, declared.Name, ""), token);
-        if (cronJob is not null && BackupJob.Of(cronJob) is { Settings: { } running, Owner: var owner })
+        var deployed = cronJob is null ? null : BackupJob.Of(cronJob);
+        if (deployed?.ReadSettings() is { } running)
         {
-            return inputs.Settings.RisksAfter(running) is [_, ..] risks
-                ? (declared.With(inputs.Settings.Before(running)) with { Owner = owner }, string.Join(" and ", risks))
-                : null;
+            var risks = inputs.Settings.RisksAfter(running);
+            if (risks.Count == 0)
+                return null;
+            var job = declared.With(inputs.Settings.Before(running)) with { Owner = deployed.Owner };
+            return (job, string.Join(" and ", risks));
         }
 
-        return change.IsNew && await objects.ListAsync("v1", "Pod", inputs.Pods, token) is [_, ..]
+        return change.IsNew && await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, token) is [_, ..]
             ? (declared, "the servers already run, and have none yet") : null;
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
@@ -9,18 +10,18 @@ namespace RedisInfra.Provider.Backups;
 /// <summary>The objects without which a Job's pod would wait for ever.</summary>
 internal static class JobNeeds
 {
-    /// <summary>Looks for each "Secret/name/key" and "PersistentVolumeClaim/name".</summary>
+    /// <summary>Returns a finding for each object or entry that is missing.</summary>
     public static async Task<List<Diagnostic>> MissingAsync(
-        this IKubernetesObjects objects, BackupJob job, IEnumerable<string> needs, CancellationToken token)
+        this IKubernetesObjects objects, BackupJob job, IEnumerable<JobNeed> needs, CancellationToken token)
     {
         List<Diagnostic> missing = [];
-        foreach (var need in needs.Select(text => text.Split('/')))
+        foreach (var need in needs)
         {
-            var place = new ObjectText("v1", need[0], job.Namespace, need[1], "");
+            var place = new ObjectText("v1", need.Kind, job.Namespace, need.Name, "");
             var found = await objects.GetAsync(place, token);
             if (found is null)
                 missing.Add(Missing(place, $"{job.Name} needs this object, which doesn't exist."));
-            else if (need is [_, _, var key] && !HasEntry(found, key))
+            else if (need.Key is { } key && !HasEntry(found, key))
                 missing.Add(Missing(place, $"{job.Name} needs the entry \"{key}\", which is missing or empty."));
         }
 

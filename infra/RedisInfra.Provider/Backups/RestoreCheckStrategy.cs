@@ -16,7 +16,7 @@ namespace RedisInfra.Provider.Backups;
 /// also in a preview, because only pods can reach the target.
 /// </summary>
 internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.DataImportCheck, RestoreInputs>, IStrategy
+    : Resource<Components.DataImportCheck, RestoreSpec, RestoreInputs>(inputs => new(inputs)), IStrategy
 {
     /// <summary>A node may have to pull three images.</summary>
     private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(3);
@@ -99,7 +99,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             return same;
         await RefuseKeysAsync(change, old, token);
         // The target can't be reached without them. A preview only warns, because the update may create them.
-        if (await objects.MissingAsync(inputs.Job, inputs.Needs, token) is [_, ..] missing)
+        if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, token) is [_, ..] missing)
             throw new UnreachableException(missing);
 
         // A preview comes before the ServiceAccount and the agent's Secret.

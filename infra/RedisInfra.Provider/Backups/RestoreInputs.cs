@@ -9,7 +9,7 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>A declared restore, and the objects that its check and its import share.</summary>
-internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs) : IInputs<RestoreInputs>
+internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 {
     private const string Entry = "record";
 
@@ -23,8 +23,6 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs) : IInputs<Restor
     public BackupJob Job { get; } =
         new(inputs.Kubernetes.Namespace, inputs.Spec.Name, inputs.Require<JsonNode>(nameof(DataImport.Args.Job)));
 
-    public IReadOnlyList<string> Needs => inputs.Find<string[]>(nameof(DataImport.Args.Needs)) ?? [];
-
     public BackupSettings Settings => Spec.Settings;
 
     /// <summary>What makes it this restore. No other setting makes it run again.</summary>
@@ -35,9 +33,6 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs) : IInputs<Restor
     public ObjectText JobPlace => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
 
     public ObjectText RecordPlace => new("v1", "Secret", Job.Namespace, Job.Name, "");
-
-    public static RestoreInputs? Read(InputReader reader) =>
-        reader.ReadRecord<RestoreSpec>() is { } read ? new(read) : null;
 
     /// <summary>The Job for the backup of a plan, instead of the latest one.</summary>
     public BackupJob JobFor(RestorePlan plan) =>

@@ -9,7 +9,7 @@ namespace RedisInfra.Provider.Backups;
 /// next one waits for it. The check deletes what is left, because a failed restore isn't in the state.
 /// </summary>
 internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.DataImport, RestoreInputs>, IStrategy
+    : Resource<Components.DataImport, RestoreSpec, RestoreInputs>(inputs => new(inputs)), IStrategy
 {
     private const long Mebibyte = 1 << 20;
 

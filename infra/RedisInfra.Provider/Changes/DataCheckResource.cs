@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Changes;
 /// data or wouldn't start (ADR 0024). The engine calls its check in a preview, and again in the update.
 /// </summary>
 internal sealed class DataCheckResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.DataCheck, Inputs<DataCheckSpec>>
+    : Resource<Components.DataCheck, DataCheckSpec>
 {
     /// <summary>The input that the check sets.</summary>
     private const string ChangeName = "change";

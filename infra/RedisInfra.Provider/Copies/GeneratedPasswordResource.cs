@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Copies;
 /// then on the state decides, and an update restores the copy.
 /// </summary>
 internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLog log)
-    : Resource<Components.GeneratedPassword, Inputs<GeneratedPasswordSpec>>
+    : Resource<Components.GeneratedPassword, GeneratedPasswordSpec>
 {
     private const string ResultName = "result";
 

@@ -16,7 +16,7 @@ namespace RedisInfra.Provider.Files;
 /// no engine deletes a Secret that pods still mount, or a Secret that is declared again after a failed change.
 /// </summary>
 internal sealed class PodFilesResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.PodFiles, Inputs<PodFilesSpec>>
+    : Resource<Components.PodFiles, PodFilesSpec>
 {
     private const string Version = "version";
 

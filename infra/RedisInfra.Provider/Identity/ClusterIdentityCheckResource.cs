@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Identity;
 /// of deletes.
 /// </summary>
 internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environment)
-    : Resource<Components.ClusterIdentityCheck, Inputs<ClusterIdentityCheckSpec>>
+    : Resource<Components.ClusterIdentityCheck, ClusterIdentityCheckSpec>
 {
     protected override async Task RunAsync(
         Change<Inputs<ClusterIdentityCheckSpec>> change, CancellationToken cancellationToken)

@@ -15,7 +15,7 @@ namespace RedisInfra.Provider.Monitoring;
 /// change.
 /// </summary>
 internal sealed class MonitoringObjectsResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.MonitoringObjects, Inputs<MonitoringObjectsSpec>>
+    : Resource<Components.MonitoringObjects, MonitoringObjectsSpec>
 {
     private static readonly TimeSpan s_askTimeout = TimeSpan.FromSeconds(15);
 

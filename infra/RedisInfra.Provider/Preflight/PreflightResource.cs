@@ -15,7 +15,7 @@ namespace RedisInfra.Provider.Preflight;
 /// update: see <see cref="UnreadyPods"/>. It is deleted last, together with all <see cref="Leftovers"/>.
 /// </summary>
 internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
-    : Resource<Components.Preflight, Inputs<PreflightSpec>>
+    : Resource<Components.Preflight, PreflightSpec>
 {
     /// <summary>The input in which the check lists the pods that weren't ready before the update.</summary>
     private const string UnreadyName = "unready";

@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Rollout;
 /// doesn't know which pod is a master, and updates all StatefulSets at the same time.
 /// </summary>
 internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.Rollout, Inputs<RolloutSpec>>
+    : Resource<Components.Rollout, RolloutSpec>
 {
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<RolloutSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)

@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Services;
 /// can't do it here: they also wait for a pod, and these pods must know the address before they start.
 /// </summary>
 internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.LoadBalancerAddresses, Inputs<LoadBalancerAddressesSpec>>
+    : Resource<Components.LoadBalancerAddresses, LoadBalancerAddressesSpec>
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);

@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Services;
 /// manages, they keep their IP when a pod is removed and declared again, and when somebody has deleted them.
 /// </summary>
 internal sealed class StableIpsResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.StableIps, Inputs<StableIpsSpec>>
+    : Resource<Components.StableIps, StableIpsSpec>
 {
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<StableIpsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)

@@ -6,7 +6,7 @@ namespace RedisInfra.Provider.Shared;
 /// <typeparam name="TSpec">The input record.</typeparam>
 /// <param name="bag">The inputs as the engine sent them.</param>
 /// <param name="other">During an update, the old inputs for the new ones, and the new inputs for the old ones.</param>
-internal sealed class Inputs<TSpec>(PropertyBag bag, PropertyBag other) : IInputs<Inputs<TSpec>>
+internal sealed class Inputs<TSpec>(PropertyBag bag, PropertyBag other)
 {
     /// <summary>The inputs as the engine sent them.</summary>
     public PropertyBag Bag { get; } = bag;
@@ -30,6 +30,4 @@ internal sealed class Inputs<TSpec>(PropertyBag bag, PropertyBag other) : IInput
 
     /// <summary>The value of an input on the other side of an update; the default value if there is none.</summary>
     public T? FindOther<T>(string name) => other.Read<T>(name);
-
-    public static Inputs<TSpec>? Read(InputReader reader) => reader.ReadRecord<TSpec>();
 }

@@ -49,22 +49,6 @@ internal sealed record KubernetesSettings(
         };
     }
 
-    /// <summary>Reads the settings; values that aren't known yet are null or empty.</summary>
-    public static KubernetesSettings? Read(InputReader outer)
-    {
-        if (outer.Map("kubernetes") is not { } reader)
-            return null;
-        var policy = reader.Text("claimPolicy");
-        if (policy is not (null or "retain" or "delete"))
-            reader.Fail("claimPolicy", "RI3109", $"is \"{policy}\"; it must be \"retain\" or \"delete\"");
-        return new KubernetesSettings(reader.Text("namespace") ?? "", reader.Text("context"), reader.Text("kubeconfig"),
-            reader.Text("claimSelector"), policy != "delete", reader.Text("filesAt"))
-        {
-            Deployment = reader.Text("deployment"),
-            CaSecret = reader.Text("caSecret"),
-        };
-    }
-
     /// <summary>
     /// The settings for pods that still have the TLS of <paramref name="before"/>, or already the declared one. With a
     /// CA, servers without TLS are reached too.

@@ -1,13 +1,14 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using Pulumi;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Components;
 
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// The properties of a resource or of an object in its inputs, as its class among the components declares them. They
-/// are read when they are first needed, so that the provider starts without that work.
+/// The properties of a resource, as its class among the components declares them. They are read
+/// when they are first needed, so that the provider starts without that work.
 /// </summary>
 internal sealed class ObjectSchema
 {
@@ -21,9 +22,6 @@ internal sealed class ObjectSchema
     public string Token => $"redisinfra:index:{_type.Name}";
 
     public IEnumerable<string> Inputs => Members.Select(member => member.Name);
-
-    /// <summary>The inputs that must be given.</summary>
-    public IEnumerable<string> Required => Members.Where(member => member.IsRequired).Select(member => member.Name);
 
     /// <inheritdoc cref="SecretAttribute"/>
     public IEnumerable<string> Secrets => With<SecretAttribute>();
@@ -51,9 +49,16 @@ internal sealed class ObjectSchema
     /// <typeparam name="T">A <see cref="RedisInfraResource{TSelf,TArgs}"/>, or arguments.</typeparam>
     public static ObjectSchema Of<T>() => Of(typeof(T));
 
-    /// <summary>The schema of an input that is an object, or a list of objects.</summary>
-    public ObjectSchema Inner(string name) =>
-        Of(((PropertyInfo)Members.Single(member => member.Name == name).Member).PropertyType.GenericTypeArguments[0]);
+    /// <summary>Finds inputs that don't exist, and required inputs that are missing.</summary>
+    public IEnumerable<CheckFailure> Check(PropertyBag bag)
+    {
+        // The engine adds properties of its own to inputs, such as __defaults.
+        var foreign = bag.Keys.Except(Inputs).Where(name => !name.StartsWith("__", StringComparison.Ordinal));
+        foreach (var name in foreign.Order(StringComparer.Ordinal))
+            yield return new("", InputValues.Invalid(name, "There is no input with this name.").Message);
+        foreach (var member in Members.Where(member => member.IsRequired && bag.Find(member.Name) is null))
+            yield return new("", InputValues.Invalid(member.Name, "The value is missing.").Message);
+    }
 
     private static ObjectSchema Of(Type type) => s_known.GetOrAdd(type, type => new(type));
 

@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -9,9 +10,11 @@ namespace RedisInfra.Provider.Shared;
 /// first observes the current state, so it continues where an interrupted run stopped.
 /// </summary>
 /// <typeparam name="TDeclaration">Its class among the components, which declares its inputs and outputs.</typeparam>
-/// <typeparam name="TInputs">Its inputs, checked.</typeparam>
-internal abstract class Resource<TDeclaration, TInputs> : IResource
-    where TDeclaration : CustomResource where TInputs : class, IInputs<TInputs>
+/// <typeparam name="TSpec">Its input record.</typeparam>
+/// <typeparam name="TInputs">What it works with: the record together with the inputs beside it.</typeparam>
+/// <param name="combine">Creates that from inputs that are known.</param>
+internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec>, TInputs> combine) : IResource
+    where TDeclaration : CustomResource where TInputs : class
 {
     public ObjectSchema Schema { get; } = ObjectSchema.Of<TDeclaration>();
 
@@ -31,7 +34,7 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
     protected virtual Task RemoveAsync(Urn urn, TInputs inputs, CancellationToken cancellationToken) =>
         Task.CompletedTask;
 
-    /// <summary>Checks inputs beyond what their reader does, and may set some.</summary>
+    /// <summary>Checks inputs against the cluster, and may set some.</summary>
     /// <param name="request">The new and the old inputs.</param>
     /// <param name="inputs">The new inputs as they were read; null when some are invalid or not known yet.</param>
     /// <param name="failures">Errors so far; new ones are added.</param>
@@ -41,7 +44,11 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
         CheckRequest request, TInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken) =>
         Task.FromResult(request.NewInputs);
 
-    protected virtual string IdOf(TInputs inputs) => inputs.Id;
+    protected virtual string IdOf(PropertyBag bag, TInputs inputs)
+    {
+        var kubernetes = KubernetesSettings.In(bag);
+        return $"{kubernetes?.Namespace}/{kubernetes?.Deployment}";
+    }
 
     /// <summary>The outputs that are known before anything is done.</summary>
     protected virtual IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag, TInputs? inputs) => [];
@@ -100,8 +107,25 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
         Read(request.NewInputs) is { } inputs ? WatchAsync(inputs, cancellationToken) : AsyncEnumerable.Empty<Drift>();
 
     /// <summary>Null when something is wrong or not known yet.</summary>
-    protected TInputs? Read(PropertyBag bag, List<CheckFailure>? failures = null, PropertyBag? other = null) =>
-        TInputs.Read(new InputReader(Schema, bag, failures ?? [], other: other));
+    protected TInputs? Read(PropertyBag bag, List<CheckFailure>? failures = null, PropertyBag? other = null)
+    {
+        var malformed = Schema.Check(bag).ToList();
+        failures?.AddRange(malformed);
+        // The digests of the workloads may be unknown: they only have to change.
+        var hasUnknown = bag.Any(input => input.Key != "workloads" && PropertyValues.HasUnknown(input.Value));
+        if (malformed.Count > 0 || hasUnknown)
+            return null;
+
+        try
+        {
+            return combine(new Inputs<TSpec>(bag, other ?? PropertyBag.Empty));
+        }
+        catch (DiagnosticException exception)
+        {
+            failures?.Add(new CheckFailure("", exception.Message));
+            return null;
+        }
+    }
 
     /// <summary>Inputs that were checked before.</summary>
     /// <exception cref="InvalidOperationException">They aren't complete.</exception>
@@ -110,7 +134,7 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
         var failures = new List<CheckFailure>();
         return Read(bag, failures, other) ?? throw new InvalidOperationException(failures.Count == 0
             ? "inputs aren't known"
-            : string.Join(Environment.NewLine, failures.Select(failure => $"{failure.Property}: {failure.Reason}")));
+            : string.Join(Environment.NewLine, failures.Select(failure => failure.Reason)));
     }
 
     /// <summary>The outputs: the inputs, with passwords as secrets, and what is expected of the others.</summary>
@@ -155,6 +179,10 @@ internal abstract class Resource<TDeclaration, TInputs> : IResource
 
         var change = new Change<TInputs>(urn, inputs, old, oldOutputs, outputs, timeout);
         await (preview ? PreviewAsync(change, cancellationToken) : RunAsync(change, cancellationToken));
-        return (IdOf(inputs), outputs);
+        return (IdOf(bag, inputs), outputs);
     }
 }
+
+/// <summary>A resource that works with its inputs as they are.</summary>
+internal abstract class Resource<TDeclaration, TSpec>() : Resource<TDeclaration, TSpec, Inputs<TSpec>>(inputs => inputs)
+    where TDeclaration : CustomResource;

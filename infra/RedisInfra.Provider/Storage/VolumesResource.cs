@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Storage;
 /// done, or why it can't be done. A single server has no PVC template, so its PVC is also created and deleted here.
 /// </summary>
 internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog log, OpenVolumes openVolumes)
-    : Resource<Components.Volumes, Inputs<VolumesSpec>>
+    : Resource<Components.Volumes, VolumesSpec>
 {
     private readonly VolumeGrowth _growth = new(environment, log);
     private readonly ServerClaimKeeper _keeper = new(environment, log);

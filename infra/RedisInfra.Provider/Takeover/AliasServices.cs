@@ -7,7 +7,7 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Takeover;
 
 /// <summary>The Services of a deployment's aliases. Its labels say that one belongs to it.</summary>
-internal sealed class AliasServices(KubeClient client, AliasInputs inputs)
+internal sealed class AliasServices(KubeClient client, KubernetesSettings kubernetes, AliasRoutes routes)
 {
     private static readonly TimeSpan s_within = TimeSpan.FromSeconds(30), s_poll = TimeSpan.FromMilliseconds(20);
 
@@ -21,13 +21,13 @@ internal sealed class AliasServices(KubeClient client, AliasInputs inputs)
     /// <param name="isTls">Whether the clients of those that belong to others use TLS, if that is known.</param>
     /// <param name="token">Cancels it.</param>
     public Task<Alias[]> ReadAsync(bool? isTls, CancellationToken token) =>
-        Concurrently.SelectAsync(inputs.Routes.Places, async place =>
+        Concurrently.SelectAsync(routes.Places, async place =>
         {
             var service = await client.GetAsync("v1", "Service", place.Namespace, place.Name, token);
             var isForeign = service is not null && !IsOurs(service);
             return new Alias(
                 place.Namespace, place.Name, service, isForeign,
-                new(inputs.Routes, place, service, isForeign ? isTls : null));
+                new(routes, place, service, isForeign ? isTls : null));
         });
 
     /// <summary>Creates the Service, or changes it in one step, and makes it ours.</summary>
@@ -39,13 +39,13 @@ internal sealed class AliasServices(KubeClient client, AliasInputs inputs)
         {
             ["name"] = alias.Name,
             ["namespace"] = alias.Namespace,
-            ["labels"] = DeploymentLabels.Common(inputs.Kubernetes),
+            ["labels"] = DeploymentLabels.Common(kubernetes),
         };
         foreach (var mark in alias.Service is null ? [] : s_marks)
             (metadata["annotations"] ??= new JsonObject())[mark] = null;
         var service = new JsonObject { ["apiVersion"] = "v1", ["kind"] = "Service", ["metadata"] = metadata };
         service["spec"] = alias.Plan.Spec();
-        service = DeploymentLabels.On(service, inputs.Kubernetes);
+        service = DeploymentLabels.On(service, kubernetes);
         var options = new ApplyOptions { DryRun = isDryRun };
         await (alias.Service is null ? client.ApplyAsync(service, options, token)
             : client.PatchAsync("v1", "Service", alias.Namespace, alias.Name, service, options, token));
@@ -55,7 +55,7 @@ internal sealed class AliasServices(KubeClient client, AliasInputs inputs)
     /// <exception cref="IOException">It doesn't.</exception>
     public async Task AwaitAsync(Alias alias, IReadOnlySet<string> ours, TimeProvider time, CancellationToken token)
     {
-        if (alias.Namespace != inputs.Routes.Namespace)
+        if (alias.Namespace != routes.Namespace)
             return;
 
         var wait = new Wait($"{alias} to lead to the new pods", s_within, s_poll, time);
@@ -90,5 +90,5 @@ internal sealed class AliasServices(KubeClient client, AliasInputs inputs)
     }
 
     private bool IsOurs(JsonObject service) =>
-        JsonNode.DeepEquals(service, DeploymentLabels.On(service, inputs.Kubernetes));
+        JsonNode.DeepEquals(service, DeploymentLabels.On(service, kubernetes));
 }

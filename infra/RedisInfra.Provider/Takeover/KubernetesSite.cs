@@ -24,7 +24,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             "template": { "spec": { "schedulingGates": [ { "name": "redisinfra.io/taken-over" } ] } } } }
         """;
 
-    private readonly AliasServices _aliases = new(client, new AliasInputs(inputs.Kubernetes, inputs.Routes));
+    private readonly AliasServices _aliases = new(client, inputs.Kubernetes, inputs.Routes);
 
     /// <summary>The record as this run knows it. The API server refuses to replace another version.</summary>
     private JsonObject? _known;

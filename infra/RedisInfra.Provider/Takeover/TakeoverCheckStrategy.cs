@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Takeover;
 /// cleans up after an interrupted takeover, which isn't in the state, as early as possible: the source may be fenced.
 /// </summary>
 internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.DataImportCheck, TakeoverInputs>, IStrategy
+    : Resource<Components.DataImportCheck, TakeoverSpec, TakeoverInputs>(inputs => new(inputs)), IStrategy
 {
     private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(2);
 

@@ -8,10 +8,8 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Takeover;
 
 /// <summary>A declared takeover, which its check and its import carry out in parts.</summary>
-internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs) : IInputs<TakeoverInputs>
+internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
 {
-    public string Id => inputs.Id;
-
     public KubernetesSettings Kubernetes => inputs.Kubernetes;
 
     public AliasRoutes Routes => inputs.Spec.Routes;
@@ -30,9 +28,6 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs) : IInputs<Take
     /// <summary>The passwords of the deployment's Sentinels. By default, they are those of its servers.</summary>
     public IReadOnlyList<string> OwnSentinelPasswords =>
         inputs.Find<string[]>(nameof(DataImport.Args.OwnSentinelPasswords)) is [_, ..] own ? own : OwnPasswords;
-
-    public static TakeoverInputs? Read(InputReader reader) =>
-        reader.ReadRecord<TakeoverSpec>() is { } read ? new(read) : null;
 
     /// <summary>Does a part of the takeover. It stops when the engine ends.</summary>
     public async Task RunAsync(

@@ -5,7 +5,7 @@ namespace RedisInfra.Provider.Takeover;
 
 /// <summary>The DataImport of a takeover: copies the keys and switches the clients, when the servers work.</summary>
 internal sealed class TakeoverStrategy(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.DataImport, TakeoverInputs>, IStrategy
+    : Resource<Components.DataImport, TakeoverSpec, TakeoverInputs>(inputs => new(inputs)), IStrategy
 {
     public string Kind => TakeoverSpec.Kind;
 

@@ -19,7 +19,7 @@ namespace RedisInfra.Provider.Tls;
 /// </summary>
 internal sealed class GeneratedCertificateResource(
     ProviderEnvironment environment, EngineLog log, GeneratedValues copies)
-    : Resource<Components.GeneratedCertificate, Inputs<GeneratedCertificateSpec>>
+    : Resource<Components.GeneratedCertificate, GeneratedCertificateSpec>
 {
     private const int PartLeft = 3;
 

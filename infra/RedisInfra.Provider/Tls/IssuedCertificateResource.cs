@@ -17,7 +17,7 @@ namespace RedisInfra.Provider.Tls;
 /// until the Secret has a certificate that servers can use.
 /// </summary>
 internal sealed class IssuedCertificateResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.IssuedCertificate, Inputs<IssuedCertificateSpec>>
+    : Resource<Components.IssuedCertificate, IssuedCertificateSpec>
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);

@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Topologies;
 /// <param name="Access">The login.</param>
 /// <param name="Kubernetes">The cluster and the namespace; null if servers are reached directly, as in tests.</param>
 internal sealed record TopologyInputs<TSpec>(TSpec Spec, ClusterAccess Access, KubernetesSettings? Kubernetes)
-    : IInputs<TopologyInputs<TSpec>> where TSpec : ITopologySpec<TSpec>
+    where TSpec : ITopologySpec<TSpec>
 {
     public string Id => Kubernetes is null ? Spec.Name : $"{Kubernetes.Namespace}/{Spec.Name}";
 
@@ -21,10 +21,7 @@ internal sealed record TopologyInputs<TSpec>(TSpec Spec, ClusterAccess Access, K
     public KubernetesSettings RequireKubernetes() =>
         Kubernetes ?? throw InputValues.Invalid("kubernetes", "The value is missing.");
 
-    public static TopologyInputs<TSpec>? Read(InputReader reader) =>
-        reader.ReadRecord<TSpec>() is { } inputs ? From(inputs) : null;
-
-    private static TopologyInputs<TSpec> From(Inputs<TSpec> inputs)
+    public static TopologyInputs<TSpec> From(Inputs<TSpec> inputs)
     {
         var domain = inputs.Find<string>(nameof(TopologyArgs.Domain));
         var access = new ClusterAccess

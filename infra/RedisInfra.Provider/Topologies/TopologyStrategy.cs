@@ -6,7 +6,8 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Topologies;
 
 /// <summary>What a Drain or a Topology does for one kind of deployment.</summary>
-internal abstract class TopologyStrategy<TDeclaration, TSpec> : Resource<TDeclaration, TopologyInputs<TSpec>>, IStrategy
+internal abstract class TopologyStrategy<TDeclaration, TSpec>()
+    : Resource<TDeclaration, TSpec, TopologyInputs<TSpec>>(TopologyInputs<TSpec>.From), IStrategy
     where TDeclaration : CustomResource where TSpec : class, ITopologySpec<TSpec>
 {
     public string Kind => TSpec.Kind;
@@ -31,4 +32,6 @@ internal abstract class TopologyStrategy<TDeclaration, TSpec> : Resource<TDeclar
 
     private static bool HasOtherName(PropertyBag old, PropertyBag declared) =>
         SpecIn(declared) is { } spec && spec.Name != SpecIn(old)?.Name;
+
+    protected override string IdOf(PropertyBag bag, TopologyInputs<TSpec> inputs) => inputs.Id;
 }

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Users;
 /// several contents, one after the other, and each only when all running pods use the one before.
 /// </summary>
 internal sealed class CredentialsResource(ProviderEnvironment environment, EngineLog log)
-    : Resource<Components.Credentials, Inputs<CredentialsSpec>>
+    : Resource<Components.Credentials, CredentialsSpec>
 {
     private const string Progress = "running pods get the new users, certificates and settings";
 

@@ -89,6 +89,17 @@ public sealed class AgentFilesTests
         Assert.DoesNotContain("hidden", failure.Reason);
     }
 
+    /// <summary>A provider that is older than the library must not ignore a part of the declaration.</summary>
+    [Fact]
+    public async Task Check_InputThatDoesNotExist_IsRefused()
+    {
+        var inputs = s_declared.Add("colour", new("red")).Add("__defaults", Bags.List());
+
+        var answer = await _provider.Check(new(s_urn, s_inputs, inputs, []), default);
+
+        Assert.StartsWith("RI3103 input \"colour\"", Assert.Single(answer.Failures!).Reason);
+    }
+
     [Fact]
     public async Task Diff_SecretWithAForeignFile_IsAnUpdate_ThatReplacesTheWholeSecret()
     {

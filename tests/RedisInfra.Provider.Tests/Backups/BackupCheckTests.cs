@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Diagnostics;
+using RedisInfra.Provider.Shared;
 using static RedisInfra.Provider.Tests.Bags;
 
 namespace RedisInfra.Provider.Tests.Backups;
@@ -52,7 +53,7 @@ public sealed class BackupCheckTests
 
         Assert.Equal(commands, Commands);
         Assert.All(_cluster.Jobs, job => Assert.Equal(
-            ("redis:8.2", 2), (job.Job.Settings!.Image, job.Job.Settings.Servers.Count)));
+            ("redis:8.2", 2), (job.Job.ReadSettings()!.Image, job.Job.ReadSettings()!.Servers.Count)));
     }
 
     [Fact]
@@ -75,7 +76,7 @@ public sealed class BackupCheckTests
             () => UpdateAsync(Inputs(s_running), Inputs(s_changes["image"])));
 
         Assert.Contains("no key was moved. A backup is needed because the image changes", failure.Message);
-        await UpdateAsync(Inputs(s_running), Inputs(s_changes["image"]).Add("beforeChanges", new(false)));
+        await UpdateAsync(Inputs(s_running), Inputs(s_changes["image"]).WithSpec("beforeChanges", new(false)));
     }
 
     [Theory]
@@ -95,7 +96,8 @@ public sealed class BackupCheckTests
     public async Task Create_SecretsOrEntriesAreMissing_NamesAllBeforeAnyJob()
     {
         _cluster.Add("Secret", "login");
-        var inputs = Inputs(s_running).Add("needs", List(new("Secret/login/id"), new("Secret/key/key")));
+        JobNeed[] needs = [new("Secret", "login", "id"), new("Secret", "key", "key")];
+        var inputs = Inputs(s_running).WithSpec("needs", InputValues.Write(needs));
 
         var failure = await Assert.ThrowsAnyAsync<Exception>(
             () => _cluster.Provider(_engine).Create(new(s_urn, inputs, default, false), default));
@@ -110,9 +112,8 @@ public sealed class BackupCheckTests
         var template = Map(
             ("metadata", Map(("labels", Map(("a", new("b")))))),
             ("spec", Map(("containers", List(Map(("env", List(variable))))))));
-        return Of(
-            ("name", new("cache-backup")), ("kubernetes", Deployment()),
-            ("pods", new("app.kubernetes.io/instance=cache")), ("job", Map(("template", template))));
+        var spec = new BackupCheckSpec("cache-backup", settings, "app.kubernetes.io/instance=cache");
+        return Declare(spec, Deployment()).Add("job", Map(("template", template)));
     }
 
     private void AddCronJob() => _cluster.Add("CronJob", "cache-backup")["spec"] = JsonNode.Parse($$"""

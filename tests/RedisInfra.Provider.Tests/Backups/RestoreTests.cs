@@ -36,7 +36,7 @@ public sealed class RestoreTests
     };
 
     private string Jobs =>
-        string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.Settings!.Restore!.Backup}"));
+        string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.ReadSettings()!.Restore!.Backup}"));
 
     private string Output => string.Join('\n', _engine.Lines.Select(line => line.Message));
 

@@ -1,0 +1,17 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>The input record of a BackupCheck: the backups as they will be after this update.</summary>
+/// <param name="Name">The name of the CronJob that takes the backups.</param>
+/// <param name="Settings">The settings of its Jobs.</param>
+/// <param name="Pods">The label selector of the servers' pods.</param>
+public sealed record BackupCheckSpec(string Name, BackupSettings Settings, string Pods)
+{
+    /// <summary>The objects that the user must create.</summary>
+    public IReadOnlyList<JobNeed> Needs { get; init; } = [];
+
+    /// <summary>A digest that changes with the cloud identity of the Job's ServiceAccount.</summary>
+    public string Identity { get; init; } = "";
+
+    /// <summary>Whether a backup is taken before a risky change.</summary>
+    public bool BeforeChanges { get; init; } = true;
+}

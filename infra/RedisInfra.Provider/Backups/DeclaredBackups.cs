@@ -1,0 +1,26 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Components;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Backups;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Backups;
+
+/// <summary>The backups that a BackupCheck declares.</summary>
+internal sealed class DeclaredBackups(Inputs<BackupCheckSpec> inputs)
+{
+    public BackupCheckSpec Spec => inputs.Spec;
+
+    public KubernetesSettings Kubernetes => inputs.Kubernetes;
+
+    public BackupSettings Settings => Spec.Settings;
+
+    /// <summary>The Job that the CronJob will have after this update.</summary>
+    public BackupJob Job { get; } =
+        new(inputs.Kubernetes.Namespace, inputs.Spec.Name, inputs.Require<JsonNode>(nameof(BackupCheck.Args.Job)));
+
+    /// <summary>Whether both reach the same target in the same way.</summary>
+    public bool HasTargetOf(DeclaredBackups other) =>
+        Settings.Place == other.Settings.Place && Spec.Identity == other.Spec.Identity
+        && JsonNode.DeepEquals(Job.With(Settings).Spec, other.Job.With(Settings).Spec);
+}
