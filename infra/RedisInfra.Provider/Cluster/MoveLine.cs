@@ -1,6 +1,5 @@
 using System.Globalization;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
 
