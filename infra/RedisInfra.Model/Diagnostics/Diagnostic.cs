@@ -1,17 +1,14 @@
 namespace RedisInfra.Model.Diagnostics;
 
 /// <summary>
-/// One finding about a declaration or an observation: code, place, what is wrong, why, and how to fix it.
-/// docs/reference/errors.md lists the codes: RI1 stack files and configuration, RI2 component arguments, RI3 Redis
-/// and its topology, RI4 Kubernetes, RI5 state, RI6 lab and command line, RI7 backups, RI8 takeovers.
+/// One finding about a declaration or an observation. <see cref="DiagnosticDescriptor.At"/> creates it. Text, cause and
+/// remedy are complete sentences.
 /// </summary>
-/// <param name="Code">"RI" and four digits; never changes, so that it can be looked up.</param>
-/// <param name="Where">The place as the user knows it: <c>RedisCluster "cache"</c>,
-/// <c>Pulumi.dev.yaml</c>.</param>
-/// <param name="What">The declared or observed fact, as a clause: <c>Shards = 2</c>.</param>
-/// <param name="Why">The reason why that is wrong, as a clause:
-/// <c>a Redis Cluster needs at least 3 masters to elect one</c>.</param>
-/// <param name="Fix">The instruction to fix it, as a sentence without its full stop.</param>
+/// <param name="Code">"RI" and four digits, as listed in docs/reference/errors.md.</param>
+/// <param name="Where">The place as the user knows it: <c>RedisCluster "cache"</c>, <c>Pulumi.dev.yaml</c>.</param>
+/// <param name="What">What happened: <c>The value 2 is too small.</c></param>
+/// <param name="Why">Why that happened, or why it is refused. May be empty.</param>
+/// <param name="Fix">What to do: <c>Use 3 or more.</c></param>
 /// <param name="Severity">The severity; an error by default.</param>
 public sealed record Diagnostic(
     string Code, string Where, string What, string Why, string Fix, Severity Severity = Severity.Error)
@@ -25,18 +22,15 @@ public sealed record Diagnostic(
     /// <summary>
     /// The message for the user: <c>RI2003 RedisCluster "cache": Shards: The value 2 is too small. ….</c>
     /// </summary>
-    public override string ToString() =>
-        IsPlain ? $"{Code} {Place}: {Sentences}" : $"{Code} {Where}: {What}, but {Why}. {Fix}.";
+    public override string ToString()
+    {
+        var place = Argument is null ? Where : $"{Where}: {Argument}";
+        var sentences = new[] { Why, Fix }.Where(part => part.Length > 0).Aggregate(What, Append);
+        return $"{Code} {place}: {sentences}";
+    }
 
     /// <summary>Whether the finding was created by <paramref name="descriptor"/>.</summary>
     public bool Is(DiagnosticDescriptor descriptor) => Code == descriptor.Code;
-
-    [System.Text.Json.Serialization.JsonInclude]
-    internal bool IsPlain { get; init; }
-
-    private string Place => Argument is null ? Where : $"{Where}: {Argument}";
-
-    private string Sentences => new[] { Why, Fix }.Where(part => part.Length > 0).Aggregate(What, Append);
 
     /// <summary>A part that quotes whole lines ends with a line break, and needs no space after it.</summary>
     private static string Append(string message, string part) =>

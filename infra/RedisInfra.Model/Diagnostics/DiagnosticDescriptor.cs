@@ -18,5 +18,5 @@ public sealed record DiagnosticDescriptor(
     /// <param name="cause">A cause that is more exact than <see cref="Cause"/>, if one is known.</param>
     /// <param name="remedy">A remedy with names or numbers, instead of <see cref="Remedy"/>.</param>
     public Diagnostic At(string where, string? text = null, string? cause = null, string? remedy = null) =>
-        new(Code, where, text ?? Text, cause ?? Cause, remedy ?? Remedy, Severity) { IsPlain = true };
+        new(Code, where, text ?? Text, cause ?? Cause, remedy ?? Remedy, Severity);
 }

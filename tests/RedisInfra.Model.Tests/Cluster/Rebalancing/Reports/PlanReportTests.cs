@@ -20,7 +20,7 @@ public sealed class PlanReportTests
           b-0 -> d-0       1 slot      10 keys   1000 B  7000: b-0 has too many
         functions are copied from a-0 to d-0 first
         cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
-        warning: RI3299 here: <b>`a|b` It is odd. Look at it.
+        warning: RI9999 here: <b>`a|b` It is odd. Look at it.
         fingerprint 0123456789abcdef
         """, string.Join('\n', PlanText.Lines(Plan())));
 
@@ -35,7 +35,7 @@ public sealed class PlanReportTests
 
         - functions are copied from a-0 to d-0 first
         - cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
-        - warning: RI3299 here: \<b\>\`a\|b\` It is odd. Look at it.
+        - warning: RI9999 here: \<b\>\`a\|b\` It is odd. Look at it.
 
         Fingerprint `0123456789abcdef`
 
@@ -57,7 +57,7 @@ public sealed class PlanReportTests
             """, Compact(json.GetProperty("moves")[1]));
         Assert.Equal("""{"from":"a-0","to":"d-0"}""", Compact(json.GetProperty("functionCopies")[0]));
         Assert.Equal("""["b-0"]""", Compact(json.GetProperty("keepRole")));
-        Assert.Equal("RI3299", json.GetProperty("warnings")[0].GetProperty("code").GetString());
+        Assert.Equal("RI9999", json.GetProperty("warnings")[0].GetProperty("code").GetString());
         Assert.Equal("warning", json.GetProperty("warnings")[0].GetProperty("severity").GetString());
         Assert.False(json.TryGetProperty("waiting", out _));
     }
@@ -113,7 +113,7 @@ public sealed class PlanReportTests
                 new SlotMove(b, d, SlotSet.Parse("7000"), 10, 1000, "b-0 has too many"),
             ],
             [new FunctionCopy(a, d)], "0123456789abcdef", MigrationMethod.Windows,
-            [Finding("RI3299") with { Severity = Severity.Warning }])
+            [Finding("RI9999") with { Severity = Severity.Warning }])
         {
             KeepRole = [b],
         });
