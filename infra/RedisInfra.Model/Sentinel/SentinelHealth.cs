@@ -102,8 +102,11 @@ public static class SentinelHealth
         var count = set.Watching.Count();
         var where = $"master \"{set.MasterName}\"";
         if (count > 0 && (count < FewestSentinels || count % 2 == 0))
+        {
             yield return SentinelErrors.FewSentinels.At(
                 where, $"It is monitored by {Amounts.Count(count, "Sentinel")}.");
+        }
+
         var most = set.Watching.Select(one => one.Quorum).DefaultIfEmpty(0).Max();
         if (most > count && count > 0)
         {

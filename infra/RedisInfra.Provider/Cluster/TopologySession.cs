@@ -1,6 +1,5 @@
 using RedisInfra.Admin.Nodes;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;

@@ -41,7 +41,7 @@ internal sealed class RecordingMocks : IMocks
     private static ImmutableArray<object> SafePods(ImmutableDictionary<string, object> inputs)
     {
         var spec = JsonSerializer.SerializeToNode(inputs["spec"]);
-        IEnumerable<string> pods = inputs["kind"] switch
+        var pods = inputs["kind"] switch
         {
             "cluster" => SpecJson.Read<ClusterSpec>(spec).Pods,
             "twemproxy" => SpecJson.Read<PoolSpec>(spec).Pods,

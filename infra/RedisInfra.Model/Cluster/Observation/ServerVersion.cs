@@ -31,7 +31,7 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
     /// <summary>Whether it is newer than the versions whose formats are known.</summary>
     private bool IsLater => IsValkey ? IsAtLeast(9, 2) : IsAtLeast(8, 9);
 
-    /// <summary>Reads <see cref="NodeView.Live.Version"/>: "8.6.3", "valkey 9.1.2".</summary>
+    /// <summary>Reads a version such as "8.6.3" or "valkey 9.1.2".</summary>
     public static ServerVersion Of(string text)
     {
         var isValkey = text.StartsWith(Valkey, StringComparison.Ordinal);

@@ -63,7 +63,7 @@ public sealed record DesiredCluster
 
     /// <summary>
     /// The cluster without the members that leave. Its shards are renumbered in order. There may be fewer than 3, which
-    /// no plan accepts: <see cref="Rebalancing.RebalancePlanner"/> refuses it with a message.
+    /// no plan accepts: <c>RebalancePlanner</c> refuses it with a message.
     /// </summary>
     /// <exception cref="ArgumentException">No member is left, names repeat, or there are more than 1000
     /// members.</exception>
