@@ -13,7 +13,7 @@ internal static class ProjectFolder
         Recursive = true,
     };
 
-    public static string Of(ParseResult parsed) => parsed.GetValue(Option) is { } folder
+    public static string Read(ParseResult parsed) => parsed.GetValue(Option) is { } folder
         ? Path.GetFullPath(folder)
         : Repository.FindAbove(Environment.CurrentDirectory, "Pulumi.yaml")
             ?? Repository.Clone ?? Environment.CurrentDirectory;

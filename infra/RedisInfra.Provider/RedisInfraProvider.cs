@@ -86,7 +86,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken)
     {
-        var failures = ObjectSchema.Of<Configuration>().Check(request.NewInputs).ToList();
+        var failures = ObjectSchema.For<Configuration>().Check(request.NewInputs).ToList();
         return Task.FromResult(new CheckResponse { Inputs = request.NewInputs, Failures = failures });
     }
 
@@ -98,7 +98,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         Task.FromResult(new ConfigureResponse { AcceptSecrets = true, AcceptOutputs = true, SupportsPreview = true });
 
     public override Task<CheckResponse> Check(CheckRequest request, CancellationToken cancellationToken) =>
-        Of(request.Type).CheckAsync(request, cancellationToken);
+        ResourceFor(request.Type).CheckAsync(request, cancellationToken);
 
     public override Task<DiffResponse> Diff(DiffRequest request, CancellationToken cancellationToken) =>
         _guard.DiffAsync(request, () => DiffAsync(request, cancellationToken), cancellationToken);
@@ -108,7 +108,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         CreateResponse response = new();
         await _guard.ApplyAsync(
             request.Inputs, PropertyBag.Empty, request.Preview,
-            async () => (response = await Of(request.Type).CreateAsync(request, cancellationToken)).Outputs!,
+            async () => (response = await ResourceFor(request.Type).CreateAsync(request, cancellationToken)).Outputs!,
             cancellationToken);
         return response;
     }
@@ -118,21 +118,21 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         UpdateResponse response = new();
         await _guard.ApplyAsync(
             request.NewInputs, request.OldOutputs, request.Preview,
-            async () => (response = await Of(request.Type).UpdateAsync(request, cancellationToken)).Outputs!,
+            async () => (response = await ResourceFor(request.Type).UpdateAsync(request, cancellationToken)).Outputs!,
             cancellationToken);
         return response;
     }
 
     public override Task<ReadResponse> Read(ReadRequest request, CancellationToken cancellationToken) =>
-        _guard.ReadAsync(request, () => Of(request.Type).ReadAsync(request, cancellationToken), cancellationToken);
+        _guard.ReadAsync(request, () => ResourceFor(request.Type).ReadAsync(request, cancellationToken), cancellationToken);
 
     public override Task Delete(DeleteRequest request, CancellationToken cancellationToken) =>
-        _guard.DeleteAsync(request, () => Of(request.Type).DeleteAsync(request, cancellationToken), cancellationToken);
+        _guard.DeleteAsync(request, () => ResourceFor(request.Type).DeleteAsync(request, cancellationToken), cancellationToken);
 
     /// <summary>Reports a change also when no input has changed but the servers need an update.</summary>
     private async Task<DiffResponse> DiffAsync(DiffRequest request, CancellationToken cancellationToken)
     {
-        var resource = Of(request.Type);
+        var resource = ResourceFor(request.Type);
         var diff = resource.Diff(request);
         if (diff.Changes is false)
         {
@@ -143,7 +143,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         return diff;
     }
 
-    private IResource Of(string type) => _resources.TryGetValue(type, out var resource) ? resource
+    private IResource ResourceFor(string type) => _resources.TryGetValue(type, out var resource) ? resource
         : throw new NotSupportedException($"the provider redisinfra has no resource {type}");
 
     /// <summary>The configuration that the engine passes; there is none of our own.</summary>

@@ -11,7 +11,7 @@ namespace RedisInfra.Stacks;
 internal static class Passwords
 {
     /// <summary>The password; null when the deployment names no Secret.</summary>
-    public static Input<string>? Of(StackDeployment deployment)
+    public static Input<string>? Find(StackDeployment deployment)
     {
         if (deployment.PasswordSecret is not { } source)
             return null;

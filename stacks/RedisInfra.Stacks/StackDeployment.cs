@@ -25,7 +25,7 @@ internal sealed record StackDeployment(
     /// <summary>Declares the component; returns its endpoints.</summary>
     public IEnumerable<StackEndpoint> Declare()
     {
-        if (Passwords.Of(this) is { } password)
+        if (Passwords.Find(this) is { } password)
             Set(Args, "Password", password);
         return Topology.Declare(Name, Args, new ComponentResourceOptions { Protect = Protect });
     }

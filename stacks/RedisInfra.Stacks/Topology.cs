@@ -15,7 +15,7 @@ internal sealed record Topology(
     /// <summary>All topologies; the first is the default.</summary>
     public static IReadOnlyList<Topology> All { get; } =
     [
-        Of<RedisClusterArgs>(
+        Create<RedisClusterArgs>(
             "cluster", RedisClusterValidation.Check,
             (name, args, options) =>
             {
@@ -29,7 +29,7 @@ internal sealed record Topology(
                         cluster.ExternalConnectionString),
                 ];
             }),
-        Of<TwemproxyPoolArgs>(
+        Create<TwemproxyPoolArgs>(
             "twemproxy", TwemproxyValidation.Check,
             (name, args, options) =>
             {
@@ -39,7 +39,7 @@ internal sealed record Topology(
                     proxies.ConnectionStrings.Apply(all => all[pool.Name]),
                     Own(args.Tls, proxies.CaCertificate)));
             }),
-        Of<RedisStandaloneArgs>(
+        Create<RedisStandaloneArgs>(
             "standalone", RedisStandaloneValidation.Check,
             (name, args, options) =>
             {
@@ -47,7 +47,7 @@ internal sealed record Topology(
                 return [new StackEndpoint(
                     name, server.Endpoint, server.ConnectionString, Own(args.Tls, server.CaCertificate))];
             }),
-        Of<RedisSentinelArgs>(
+        Create<RedisSentinelArgs>(
             "sentinel", RedisSentinelValidation.Check,
             (name, args, options) =>
             {
@@ -60,7 +60,7 @@ internal sealed record Topology(
                     .. Outside(name, args.External, set.ExternalEndpoint, set.ExternalConnectionString),
                 ];
             }),
-        Of<ZookeeperEnsembleArgs>(
+        Create<ZookeeperEnsembleArgs>(
             "zookeeper", ZookeeperValidation.Check,
             (name, args, options) =>
             {
@@ -80,7 +80,7 @@ internal sealed record Topology(
     private static Output<string>? Own(RedisTlsArgs? tls, Output<string?> caCertificate) =>
         tls is { Secret: null } ? caCertificate.Apply(pem => pem!) : null;
 
-    private static Topology Of<T>(
+    private static Topology Create<T>(
         string word, Func<string, T, Violations> check,
         Func<string, T, ComponentResourceOptions, IEnumerable<StackEndpoint>> declare)
         where T : ResourceArgs, new() =>

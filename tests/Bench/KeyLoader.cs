@@ -11,7 +11,7 @@ internal sealed class KeyLoader(INodes nodes, int keys, int valueBytes)
 {
     private const int AtOnce = 2000;
     private const int Samples = 10_000;
-    private readonly int[] _slots = [.. Enumerable.Range(0, keys).Select(number => KeySlot.Of(Key(number)))];
+    private readonly int[] _slots = [.. Enumerable.Range(0, keys).Select(number => KeySlot.Compute(Key(number)))];
 
     /// <summary>Whether values are random text, which a snapshot can't compress.</summary>
     public bool IsRandom { get; init; }
@@ -22,7 +22,7 @@ internal sealed class KeyLoader(INodes nodes, int keys, int valueBytes)
     public Task LoadAsync(IReadOnlyList<(Member Master, SlotSet Slots)> owners, CancellationToken cancellationToken) =>
         Task.WhenAll(owners.Select(owner => EachAsync(owner, 1,
             async (master, numbers) => await nodes.ExecuteAsync(master,
-                [.. numbers.Select(number => RespCommand.Of("SET", Key(number), Value(number)))], cancellationToken))));
+                [.. numbers.Select(number => RespCommand.Create("SET", Key(number), Value(number)))], cancellationToken))));
 
     /// <summary>How many of some ten thousand keys aren't at the owner of their slot with their value.</summary>
     public async Task<int> CountWrongAsync(
@@ -32,7 +32,7 @@ internal sealed class KeyLoader(INodes nodes, int keys, int valueBytes)
         await Task.WhenAll(owners.Select(owner => EachAsync(owner, Math.Max(1, keys / Samples),
             async (master, numbers) =>
             {
-                var questions = numbers.Select(number => RespCommand.Of("GET", Key(number)));
+                var questions = numbers.Select(number => RespCommand.Create("GET", Key(number)));
                 var replies = await nodes.SendAsync(master, [.. questions], default, cancellationToken);
                 var missed = numbers.Where((number, i) => replies[i].Text != Value(number)).Count();
                 Interlocked.Add(ref wrong, missed);

@@ -21,7 +21,7 @@ internal sealed class LoopbackServers : IAsyncDisposable
     public IReadOnlyList<Member> Members => _members;
 
     /// <summary>They as shards.</summary>
-    public DesiredCluster Desired => DesiredCluster.Of("bench", _members);
+    public DesiredCluster Desired => DesiredCluster.Create("bench", _members);
 
     /// <summary>"host:port" of each, masters first: as redis-cli takes them.</summary>
     public IEnumerable<string> Endpoints => _members.Select(member => member.Endpoint);

@@ -32,7 +32,7 @@ public static class PlanBench
         var results = new List<PlanBenchResult>();
         foreach (var masters in sizes)
         {
-            var desired = DesiredCluster.Of("bench", Enumerable.Range(0, masters).Select(ToMember));
+            var desired = DesiredCluster.Create("bench", Enumerable.Range(0, masters).Select(ToMember));
             var request = new RebalanceRequest(desired);
             var observed = Observe(desired);
             var load = Load(masters);
@@ -67,7 +67,7 @@ public static class PlanBench
             .. desired.Members.Select((member, i) => new NodeRecord(
                 NodeId.Parse(string.Create(CultureInfo.InvariantCulture, $"{i + 1:x40}")), member.Host, member.Port,
                 member.Port + BasePort, null, NodeFlags.Master, null, i + 1, true,
-                i < layout.Length ? SlotSet.Of(layout[i]) : SlotSet.Empty, [])),
+                i < layout.Length ? SlotSet.FromRanges(layout[i]) : SlotSet.Empty, [])),
         ];
         return new ObservedCluster([.. desired.Members.Select((member, i) => View(member, i, lines))]);
     }

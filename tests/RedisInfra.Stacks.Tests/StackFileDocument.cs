@@ -55,7 +55,7 @@ internal sealed partial class StackFileDocument
         var groups = new List<string>();
         for (var i = 0; i < _groups.Count; i++)
         {
-            var rows = Keys.ArgumentsOf(_groups[i].Type).Select(argument => (Key: Keys.Of(argument), argument))
+            var rows = Keys.ArgumentsOf(_groups[i].Type).Select(argument => (Key: Keys.NameOf(argument), argument))
                 .Where(row => !row.Key.StartsWith('/')).Select(row => Row(row.argument, _groups[i].Title));
             groups.Add(Table($"## {_groups[i].Title}", "key | meaning | value | default | a change", rows));
         }
@@ -77,7 +77,7 @@ internal sealed partial class StackFileDocument
 
     private string Row(PropertyInfo argument, string owner)
     {
-        var key = Keys.Of(argument).TrimStart('/');
+        var key = Keys.NameOf(argument).TrimStart('/');
         var type = TypeOf(argument, key, owner);
         var (range, initial) = ValueOf(argument);
         if (Keys.IsNeeded(argument))
@@ -153,7 +153,7 @@ internal sealed partial class StackFileDocument
         {
             title = _groups.Exists(known => known.Title == key) ? $"{key} of {owner}" : key;
             _groups.Add((type, title, group));
-            foreach (var argument in Keys.ArgumentsOf(type).Where(argument => Keys.Of(argument).StartsWith('/')))
+            foreach (var argument in Keys.ArgumentsOf(type).Where(argument => Keys.NameOf(argument).StartsWith('/')))
                 _deploymentKeys.Add((Row(argument, owner), owner));
         }
 
@@ -165,7 +165,7 @@ internal sealed partial class StackFileDocument
         var words = Keys.WordsOf(type);
         foreach (var (word, value) in words)
         {
-            var row = $"`{word}` | {InCell(_docs.Of((Enum)value))} |";
+            var row = $"`{word}` | {InCell(_docs.Read((Enum)value))} |";
             if (!_choices.Exists(choice => choice.EndsWith(row, StringComparison.Ordinal)))
                 _choices.Add($"| `{key}` | {row}");
         }
@@ -173,7 +173,7 @@ internal sealed partial class StackFileDocument
         return string.Join(", ", words.Select(choice => $"`{choice.Word}`"));
     }
 
-    private string Documentation(PropertyInfo argument, string part) => InCell(_docs.Of(argument, part));
+    private string Documentation(PropertyInfo argument, string part) => InCell(_docs.Read(argument, part));
 
     private static string InCell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
 

@@ -8,8 +8,8 @@ internal static class BackupAlerts
     /// <param name="component">The name of the component.</param>
     /// <param name="names">The CronJobs that take its backups.</param>
     /// <param name="args">Their schedules.</param>
-    public static MonitoringSpec Of(string component, IReadOnlyList<string> names, RedisBackupArgs args) => new(
-        "Redis", what => Labels.Of(component, what), [],
+    public static MonitoringSpec Create(string component, IReadOnlyList<string> names, RedisBackupArgs args) => new(
+        "Redis", what => Labels.Create(component, what), [],
         ns => [.. names.SelectMany(name => Alerts(ns, name, args))],
         ns =>
         [

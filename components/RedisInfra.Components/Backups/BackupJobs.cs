@@ -34,7 +34,7 @@ internal sealed class BackupJobs
     public T After<T>(T scope) where T : RedisScope => scope with
     {
         First = _check,
-        OfBackups = BackupAlerts.Of(scope.Name, [.. _sources.Select(NameOf)], _args),
+        OfBackups = BackupAlerts.Create(scope.Name, [.. _sources.Select(NameOf)], _args),
     };
 
     /// <summary>The name of the CronJob that takes the backups of a component, or of one of its pools.</summary>

@@ -25,7 +25,7 @@ internal sealed class BackupPod
     {
         (_scope, _component, _agent, _args) = (scope, component, agent, args);
         (Name, Labels) = (scope.ChildName(role), Components.Labels.OfJobs(scope.Name, role));
-        Remote = RcloneRemote.Of(target, nfs => DeclareExport(role, nfs));
+        Remote = RcloneRemote.Create(target, nfs => DeclareExport(role, nfs));
         var metadata = scope.Meta(Name, Labels);
         metadata.Annotations = InputMap<string>.Merge(args.ServiceAccountAnnotations, metadata.Annotations);
         _ = new ServiceAccount(
@@ -110,7 +110,7 @@ internal sealed class BackupPod
     private string DeclareExport(string prefix, RedisBackupTarget.Nfs nfs)
     {
         var role = $"{prefix}-{Naming.Digest($"{nfs.Server}:{nfs.Path}", DigestLength)}";
-        NfsExport.Of(
+        NfsExport.Create(
             _scope, new RedisStorage.Nfs { Server = nfs.Server, Path = nfs.Path },
             NfsPair.Shared($"{role}-", _scope.ChildName(role), Labels));
         return _scope.ChildName(role);

@@ -50,7 +50,7 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Place)
     /// <summary>No bucket is ever created, so a misspelled one is an error.</summary>
     /// <param name="target">The declared target.</param>
     /// <param name="nfsClaim">Declares the claim of an export, and returns its name.</param>
-    public static RcloneRemote Of(RedisBackupTarget target, Func<RedisBackupTarget.Nfs, string> nfsClaim) =>
+    public static RcloneRemote Create(RedisBackupTarget target, Func<RedisBackupTarget.Nfs, string> nfsClaim) =>
         target switch
         {
             RedisBackupTarget.S3 s3 => new(Output.Format($"target:{s3.Bucket}"), Output.Format($"s3://{s3.Bucket}"))

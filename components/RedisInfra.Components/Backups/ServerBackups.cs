@@ -13,7 +13,7 @@ internal static class ServerBackups
     /// <summary>Declares the first parts of the restore and the backups of servers that all have the same settings.
     /// </summary>
     /// <returns>The scope for the servers, and what is declared of both.</returns>
-    public static (T Scope, RestoreJob? Restore, BackupJobs? Backups) Of<T>(
+    public static (T Scope, RestoreJob? Restore, BackupJobs? Backups) Create<T>(
         T scope, RedisServerArgs args, BackupTopology topology, Output<IEnumerable<(string Shard, string Host)>> hosts)
         where T : RedisScope
     {

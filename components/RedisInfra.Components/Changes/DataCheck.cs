@@ -20,7 +20,7 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
     /// <param name="sets">The workloads of servers that share the keys. They have the same settings.</param>
     /// <param name="settings">The image, the memory and the configuration of the servers. The rest is added.</param>
     /// <param name="dependsOn">What moves keys before the restart, and all that a pod with an agent mounts.</param>
-    internal static DataCheck Of(
+    internal static DataCheck Create(
         string role, IReadOnlyList<ServerSet> sets, Output<DataCheckSpec> settings,
         params IEnumerable<Resource> dependsOn)
     {

@@ -26,7 +26,7 @@ internal sealed record ClusterExternal(
     private static readonly ClusterExternal s_none = new(
         Output.Create(""), Output.Create(ImmutableArray<string>.Empty), Output.Create(ImmutableArray<string>.Empty));
 
-    public static ClusterExternal Of(ClusterScope scope) => scope.Args.External switch
+    public static ClusterExternal Create(ClusterScope scope) => scope.Args.External switch
     {
         null => s_none,
         { Type: RedisServiceType.NodePort } args => OnNodes(scope, args),
@@ -42,8 +42,8 @@ internal sealed record ClusterExternal(
     {
         var services = scope.Layout.Members.ToDictionary(
             member => member.Pod, member => Client(scope, args, member, PortsOf(scope).OfService()));
-        var addresses = LoadBalancerAddresses.Of(scope, services);
-        var port = PortsOf(scope).Of(ServerDefaults.Port);
+        var addresses = LoadBalancerAddresses.Create(scope, services);
+        var port = PortsOf(scope).ForService(ServerDefaults.Port);
         return new ClusterExternal(
             addresses.Apply(
                 all => MemberLists.Write(all.Select(found => new ExternalAddress(found.Service, found.Host)))),
@@ -69,7 +69,7 @@ internal sealed record ClusterExternal(
         return new ClusterExternal(
             Output.All(addresses).Apply(all => MemberLists.Write(all)),
             host.Apply(name => ImmutableArray.Create(name)),
-            host.Apply(name => members.Select(one => $"{name}:{PortsOf(scope).Of(one.Port)}")
+            host.Apply(name => members.Select(one => $"{name}:{PortsOf(scope).ForService(one.Port)}")
                 .ToImmutableArray()));
     }
 

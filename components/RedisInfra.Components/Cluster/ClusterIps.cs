@@ -14,14 +14,14 @@ internal static class ClusterIps
     public static readonly int[] BusPorts = [RedisClusterDefaults.BusPort, RedisClusterDefaults.BusPort + 1];
 
     /// <summary>Declares the IPs, unless members report those of their pods.</summary>
-    public static Resource[] Of(ClusterScope scope)
+    public static Resource[] Create(ClusterScope scope)
     {
         if (scope.Spec.EndpointType == RedisEndpointType.PodIp)
             return [];
         var ports = ServerDefaults.Ports.Select(port => new TcpPort(port, port))
             .Concat(BusPorts.Select(port => new TcpPort(port, RedisClusterDefaults.BusPort)));
         var pods = scope.Layout.Members.Select(member => member.Pod);
-        var spec = new StableIpsSpec(NameOf(scope), [.. pods], [.. ports], Labels.Of(scope.Name, Role));
+        var spec = new StableIpsSpec(NameOf(scope), [.. pods], [.. ports], Labels.Create(scope.Name, Role));
         var args = new SpecArgs<StableIpsSpec>(spec) { Kubernetes = scope.Kubernetes };
         // The Secret refuses a deployment with the same name that belongs to another state.
         return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Credentials.Secret))];

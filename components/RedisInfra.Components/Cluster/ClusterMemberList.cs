@@ -9,8 +9,8 @@ namespace RedisInfra.Components;
 /// </summary>
 internal static class ClusterMemberList
 {
-    public static PodFiles Of(ClusterScope scope, Drain drain) => PodFiles.DeclareMutable(
-        scope, "set", new(scope.Layout.SetName, Labels.Of(scope.Name, "set")),
+    public static PodFiles Create(ClusterScope scope, Drain drain) => PodFiles.DeclareMutable(
+        scope, "set", new(scope.Layout.SetName, Labels.Create(scope.Name, "set")),
         new() { [PodLayout.Members] = Members(scope, drain) });
 
     private static Output<string> Members(ClusterScope scope, Drain drain) =>

@@ -24,6 +24,6 @@ internal static class ClusterPod
             spec.Volumes.Add(volume);
         spec.Volumes.Add(scope.Credentials.OfMembers(SystemUser.Admin, SystemUser.Replica));
         return PodBuilder.Template(
-            args.Pod, Labels.Of(scope.Spec.Name, Labels.NodeComponent, shard), config.Annotations(), spec);
+            args.Pod, Labels.Create(scope.Spec.Name, Labels.NodeComponent, shard), config.Annotations(), spec);
     }
 }

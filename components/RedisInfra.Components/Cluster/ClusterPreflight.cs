@@ -5,10 +5,10 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of a Redis Cluster's objects.</summary>
 internal static class ClusterPreflight
 {
-    public static Resource Of(ClusterScope scope, ComponentResourceOptions? options)
+    public static Resource Create(ClusterScope scope, ComponentResourceOptions? options)
     {
         var (spec, args) = (scope.Spec, scope.Args);
-        var needs = PreflightBuilder.Of(
+        var needs = PreflightBuilder.Create(
             scope, RedisClusterValidation.Where(spec.Name), args, args.Service,
             options);
         PreflightBuilder.AddSelectors(needs, Labels.Selector(scope.Name));
@@ -34,7 +34,7 @@ internal static class ClusterPreflight
             {
                 PreflightBuilder.AddNodePort(
                     needs, "External.FirstNodePort",
-                    ServerPorts.With(args.Tls).Of(ClusterExternal.NodePortOf(spec, first, member)), member.Pod);
+                    ServerPorts.With(args.Tls).ForService(ClusterExternal.NodePortOf(spec, first, member)), member.Pod);
             }
         }
 

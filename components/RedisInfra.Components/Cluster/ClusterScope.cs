@@ -24,7 +24,7 @@ internal sealed record ClusterScope(
         Layout.Members.Select(member => ($"{Name}-{member.Shard}", $"{member.Pod}.{domain}")));
 
     /// <summary>The volume of each member.</summary>
-    public ServerVolume Data => new(Spec.Storage, Labels.Of(Spec.Name, Labels.NodeComponent));
+    public ServerVolume Data => new(Spec.Storage, Labels.Create(Spec.Name, Labels.NodeComponent));
 
     /// <summary>
     /// The placement of members. Members of the same shard are kept apart first, and then all members, which spreads
@@ -40,5 +40,5 @@ internal sealed record ClusterScope(
 
     /// <summary>The metadata of an object of the cluster.</summary>
     public ObjectMetaArgs Meta(Input<string> name, string component, int? shard = null) =>
-        Meta(name, Labels.Of(Spec.Name, component, shard));
+        Meta(name, Labels.Create(Spec.Name, component, shard));
 }

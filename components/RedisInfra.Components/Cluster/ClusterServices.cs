@@ -34,7 +34,7 @@ internal static class ClusterServices
     {
         var (network, members) = (new NetworkPolicies(scope, scope.Args), Labels.Selector(scope.Name));
         network.Declare(
-            "policy", scope.Name, Labels.Of(scope.Name, "policy"), members,
+            "policy", scope.Name, Labels.Create(scope.Name, "policy"), members,
             NetworkPolicies.Pods(
                 [members], [.. ServerDefaults.Ports, RedisClusterDefaults.BusPort, PodLayout.PeerPort]),
             network.Clients(

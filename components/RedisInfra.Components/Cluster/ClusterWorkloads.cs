@@ -6,12 +6,12 @@ namespace RedisInfra.Components;
 /// <summary>Declares the StatefulSets with their volumes and PodDisruptionBudgets.</summary>
 internal static class ClusterWorkloads
 {
-    public static IReadOnlyList<ServerSet> Of(ClusterScope scope, VersionedConfig config) =>
+    public static IReadOnlyList<ServerSet> Create(ClusterScope scope, VersionedConfig config) =>
     [
         .. from workload in scope.Layout.Workloads
            select new ServerSet(
                scope, workload.Role, workload.Name,
-               Labels.Of(scope.Name, Labels.NodeComponent, workload.Shard),
+               Labels.Create(scope.Name, Labels.NodeComponent, workload.Shard),
                Labels.Selector(scope.Name, workload.Shard), scope.Layout.HeadlessName,
                [.. scope.Layout.PodsOf(workload).Order(StringComparer.Ordinal)],
                ClusterPod.Template(scope, config, workload.Shard))
@@ -28,7 +28,7 @@ internal static class ClusterWorkloads
         foreach (var workload in scope.Layout.Workloads)
         {
             Workloads.Budget(
-                scope, $"{workload.Role}-budget", workload.Name, Labels.Of(scope.Name, "budget", workload.Shard),
+                scope, $"{workload.Role}-budget", workload.Name, Labels.Create(scope.Name, "budget", workload.Shard),
                 Labels.Selector(scope.Name, workload.Shard));
         }
 
@@ -40,6 +40,6 @@ internal static class ClusterWorkloads
     public static IEnumerable<Resource> Exports(ClusterScope scope) =>
         from shard in scope.Layout.Members.GroupBy(member => member.Shard)
         from resource in scope.Data.Exports(
-            scope, Labels.Of(scope.Name, "volume", shard.Key), scope.Name, shard.Select(member => member.Pod))
+            scope, Labels.Create(scope.Name, "volume", shard.Key), scope.Name, shard.Select(member => member.Pod))
         select resource;
 }

@@ -25,10 +25,10 @@ public sealed class RedisCluster : RedisComponent
         var spec = RedisClusterSpec.From(name, args);
         this.Warn(SecurityWarnings.OfCluster(args, RedisClusterValidation.Warn(spec)));
 
-        var scope = new ClusterScope(this, args, spec, RedisClusterLayout.Of(spec), accepted, access);
-        scope = scope with { First = ClusterPreflight.Of(scope, options) };
-        var users = ServerUsers.Of(scope, args, scope.Layout.AuthSecretName);
-        var external = ClusterExternal.Of(scope);
+        var scope = new ClusterScope(this, args, spec, RedisClusterLayout.From(spec), accepted, access);
+        scope = scope with { First = ClusterPreflight.Create(scope, options) };
+        var users = ServerUsers.Create(scope, args, scope.Layout.AuthSecretName);
+        var external = ClusterExternal.Create(scope);
         scope = scope with { Credentials = CredentialsOf(scope, users, external) };
         ClusterServices.Protect(scope);
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
@@ -36,19 +36,19 @@ public sealed class RedisCluster : RedisComponent
             scope, BackupTopology.Cluster, args, spec.Shards, spec.ReplicasPerShard,
             TakeoverSteps.RouteOf(scope, scope.Layout.ServiceName, Labels.Selector(name)));
         scope = takeover.After(scope);
-        (scope, var restore, var backups) = ServerBackups.Of(scope, args, BackupTopology.Cluster, scope.Hosts);
-        var config = RedisClusterConfig.Of(scope);
+        (scope, var restore, var backups) = ServerBackups.Create(scope, args, BackupTopology.Cluster, scope.Hosts);
+        var config = RedisClusterConfig.Create(scope);
         var headless = ClusterServices.Headless(scope);
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
-        var drain = ClusterActions.DeclareDrain(scope, ClusterIps.Of(scope));
-        var sets = ClusterWorkloads.Of(scope, config);
-        var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
+        var drain = ClusterActions.DeclareDrain(scope, ClusterIps.Create(scope));
+        var sets = ClusterWorkloads.Create(scope, config);
+        var account = PodBuilder.Account(scope, args.Pod, Labels.Create(name, "account"));
         Resource[] files = [config.Files, scope.Credentials.Secret, account, .. ClusterWorkloads.Exports(scope)];
-        var check = DataCheck.Of(
+        var check = DataCheck.Create(
             "data-check", sets, ServerConfig.CheckOf(scope, args, spec.Shards), [drain, .. files]);
         var workloads = ClusterWorkloads.Declare(
-            scope, sets, drain, [check, headless, ClusterMemberList.Of(scope, drain), .. files]);
-        var rollout = Rollout.Of(scope, "rollout", check, sets, [.. workloads], args.ShardsAtOnce);
+            scope, sets, drain, [check, headless, ClusterMemberList.Create(scope, drain), .. files]);
+        var rollout = Rollout.Create(scope, "rollout", check, sets, [.. workloads], args.ShardsAtOnce);
         var (topology, last) = Serve(scope, sets, drain, headless, [.. workloads], rollout, restore);
         last = takeover.Run(last)[0];
         backups?.Schedule();
@@ -60,7 +60,7 @@ public sealed class RedisCluster : RedisComponent
             [.. workloads]);
 
         Publish(
-            scope, users.Auth, [.. ServiceBinding.Of(users, scope.Layout.ServiceName, scope.Credentials.Port)], "",
+            scope, users.Auth, [.. ServiceBinding.Create(users, scope.Layout.ServiceName, scope.Credentials.Port)], "",
             last);
         Members = Output.Tuple(last.Urn, scope.Domain).Apply(pair => scope.Layout.Members
             .Select(member => $"{member.Pod}.{pair.Item2}:{scope.Credentials.Port}").ToImmutableArray());
@@ -86,7 +86,7 @@ public sealed class RedisCluster : RedisComponent
     }
 
     private static PodCredentials CredentialsOf(ClusterScope scope, ServerUsers users, ClusterExternal external) =>
-        PodCredentials.Of(
+        PodCredentials.Create(
         scope, Labels.Text(Labels.Selector(scope.Name)),
         [
             SystemUser.Admin, SystemUser.Provider,
@@ -94,8 +94,8 @@ public sealed class RedisCluster : RedisComponent
             .. scope.OptionalUsers,
         ],
         users.Lines,
-        [(LiveSettings.File, LiveSettings.Of(scope, scope.Args))], scope.Args.SystemUsersRevision,
-        tls: ServerTls.Of(
+        [(LiveSettings.File, LiveSettings.Render(scope, scope.Args))], scope.Args.SystemUsersRevision,
+        tls: ServerTls.Create(
             scope, scope.Args.Tls, scope.Args.ClusterDomain,
             [scope.Layout.ServiceName, $"*.{scope.Layout.HeadlessName}"], external.Hosts),
         external: external.File);

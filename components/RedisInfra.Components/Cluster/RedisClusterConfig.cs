@@ -5,8 +5,8 @@ namespace RedisInfra.Components;
 /// <summary>Creates the redis.conf of a Redis Cluster.</summary>
 internal static class RedisClusterConfig
 {
-    public static VersionedConfig Of(ClusterScope scope) => VersionedConfig.Of(
-        scope, "config", scope.Name, Labels.Of(scope.Name, "config"), "redis.conf",
+    public static VersionedConfig Create(ClusterScope scope) => VersionedConfig.Create(
+        scope, "config", scope.Name, Labels.Create(scope.Name, "config"), "redis.conf",
         Output.Tuple(ServerConfig.ValuesOf(scope.Namespace, scope.Args), scope.Args.NodeTimeout.ToOutput())
             .Apply(values => Render(scope.Spec, values.Item2, values.Item1)),
         ServerConfig.Scripts);

@@ -29,7 +29,7 @@ internal sealed record RedisClusterLayout(
     public static string LongestWorkloadName(string name, int shards, RedisWorkload workload) =>
         workload == RedisWorkload.Single ? name : $"{name}-{Math.Max(0, shards - 1)}";
 
-    public static RedisClusterLayout Of(RedisClusterSpec spec) => new(
+    public static RedisClusterLayout From(RedisClusterSpec spec) => new(
         spec.Name,
         $"{spec.Name}-nodes",
         $"{spec.Name}-auth",

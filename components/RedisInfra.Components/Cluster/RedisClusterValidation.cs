@@ -26,7 +26,7 @@ internal static class RedisClusterValidation
         ServiceRules.External(args.External, found, first =>
         {
             var spec = RedisClusterSpec.From(name, args);
-            return ClusterExternal.NodePortOf(spec, first, RedisClusterLayout.Of(spec).Members[^1]) + 1;
+            return ClusterExternal.NodePortOf(spec, first, RedisClusterLayout.From(spec).Members[^1]) + 1;
         });
         return found;
     }

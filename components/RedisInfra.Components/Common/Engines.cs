@@ -24,7 +24,7 @@ internal static class Engines
         var other = engine == RedisEngine.Valkey ? RedisEngine.Redis : RedisEngine.Valkey;
         found.Check(args.Image, name =>
         {
-            if (ServerProgram.Of(name) == other.Program())
+            if (ServerProgram.FromImage(name) == other.Program())
             {
                 found.Add(
                     ArgumentErrors.Conflict, "Image",

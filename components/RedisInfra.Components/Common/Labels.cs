@@ -32,7 +32,7 @@ internal static class Labels
     internal const string ProxyComponent = "proxy";
 
     /// <summary>The labels of one object of <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> Of(
+    internal static Dictionary<string, string> Create(
         string instance, string component, int? shard = null, string? pool = null)
     {
         var labels = Selector(instance, shard, pool);

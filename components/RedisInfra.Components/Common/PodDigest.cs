@@ -22,7 +22,7 @@ internal static class PodDigest
 
     /// <param name="workload">The name of the workload.</param>
     /// <param name="template">The template of its pods.</param>
-    public static Output<string> Of(string workload, PodTemplateSpecArgs template) =>
+    public static Output<string> Compute(string workload, PodTemplateSpecArgs template) =>
         Text(template).Apply(text => Naming.Digest($"{workload}\n{text}", Length));
 
     private static Output<string> Text(object? value) => value switch

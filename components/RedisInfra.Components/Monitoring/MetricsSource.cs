@@ -14,7 +14,7 @@ internal sealed record MetricsSource(
 
     /// <summary>The Redis servers of a component.</summary>
     public static MetricsSource Servers(string component) => new(
-        "", Components.Labels.Of(component, MetricsComponent), Components.Labels.Selector(component),
+        "", Components.Labels.Create(component, MetricsComponent), Components.Labels.Selector(component),
         MonitoringDefaults.Port);
 
     /// <summary>The way to their exporter; null if they publish their metrics themselves.</summary>

@@ -14,9 +14,9 @@ internal sealed record MonitoringSpec(
 {
     /// <summary>Redis servers, with the route to their exporter.</summary>
     public static MonitoringSpec Servers(string name, Monitored monitored, ExporterRoute route) => new(
-        "Redis", what => Labels.Of(name, what), [MetricsSource.Servers(name) with { Route = route }],
-        ns => RedisAlerts.Of(name, ns, monitored),
-        ns => RedisPanels.Of(MetricsSource.Servers(name).Series(name, ns), monitored));
+        "Redis", what => Labels.Create(name, what), [MetricsSource.Servers(name) with { Route = route }],
+        ns => RedisAlerts.Create(name, ns, monitored),
+        ns => RedisPanels.Create(MetricsSource.Servers(name).Series(name, ns), monitored));
 
     /// <summary>Adds other pods of the same component.</summary>
     public MonitoringSpec And(MonitoringSpec other) => this with

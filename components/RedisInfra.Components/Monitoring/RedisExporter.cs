@@ -21,7 +21,7 @@ internal static class RedisExporter
     public static ExporterRoute Route(RedisScope scope, Output<string> host, int port = ServerDefaults.Port)
     {
         var ports = scope.Credentials.Ports;
-        var address = host.Apply(name => $"{(ports.HasTls ? "rediss" : "redis")}://{name}:{ports.Of(port)}");
+        var address = host.Apply(name => $"{(ports.HasTls ? "rediss" : "redis")}://{name}:{ports.ForService(port)}");
         return new ExporterRoute(address) { Pods = [scope.Name] };
     }
 
@@ -61,7 +61,7 @@ internal static class RedisExporter
         yield return ("REDIS_EXPORTER_CONNECTION_TIMEOUT", "3s");
         // It reads these files for each scrape, so renewed certificates need no restart.
         if (ports.HasTls)
-            yield return ("REDIS_EXPORTER_TLS_CA_CERT_FILE", $"{PodCredentials.Folder}/{ServerTls.Authority}");
+            yield return ("REDIS_EXPORTER_TLS_CA_CERT_FILE", $"{PodCredentials.Folder}/{ServerTls.Ca}");
         if (!ports.IsMutual)
             yield break;
         yield return ("REDIS_EXPORTER_TLS_CLIENT_CERT_FILE", $"{PodCredentials.Folder}/{ServerTls.Certificate}");

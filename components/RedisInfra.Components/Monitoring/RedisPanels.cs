@@ -7,7 +7,7 @@ internal static class RedisPanels
 {
     /// <param name="series">The PromQL selector of their metrics.</param>
     /// <param name="monitored">The properties of the servers.</param>
-    public static ImmutableArray<Panel> Of(string series, Monitored monitored) => [.. Panels(series, monitored)];
+    public static ImmutableArray<Panel> Create(string series, Monitored monitored) => [.. Panels(series, monitored)];
 
     private static IEnumerable<Panel> Panels(string series, Monitored monitored)
     {

@@ -13,7 +13,7 @@ internal static class SentinelAlerts
     /// <param name="series">The PromQL selector of the Sentinels' metrics.</param>
     /// <param name="needed">The number of Sentinels that a failover needs: the quorum or a majority, whichever is
     /// larger.</param>
-    public static ImmutableArray<AlertRule> Of(string name, string ns, string series, int needed) =>
+    public static ImmutableArray<AlertRule> Create(string name, string ns, string series, int needed) =>
     [
         new(
             "RedisSentinelDown", $"redis_up{series} == 0", "1m", AlertSeverity.Warning,

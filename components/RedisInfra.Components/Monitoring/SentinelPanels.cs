@@ -8,7 +8,7 @@ internal static class SentinelPanels
     private const string Pod = "{{pod}}";
 
     /// <param name="series">The PromQL selector of their metrics.</param>
-    public static ImmutableArray<Panel> Of(string series) =>
+    public static ImmutableArray<Panel> Create(string series) =>
     [
         new("Answering Sentinels", "short", ($"sum(redis_up{series})", "answering")),
         new("Sentinels that reach the master", "short",

@@ -15,7 +15,7 @@ internal static class TwemproxyAlerts
     /// <param name="series">The PromQL selector of the proxies' metrics.</param>
     /// <param name="proxies">The declared number of proxies.</param>
     /// <param name="ejects">Whether the proxies eject failing shards.</param>
-    public static ImmutableArray<AlertRule> Of(string name, string ns, string series, int proxies, bool ejects)
+    public static ImmutableArray<AlertRule> Create(string name, string ns, string series, int proxies, bool ejects)
     {
         var rules = Proxies(name, ns, series, proxies).Concat(Shards(ns, series));
         return [.. ejects ? rules.Append(Ejection(ns, series)) : rules];

@@ -10,7 +10,7 @@ internal static class TwemproxyPanels
     private const string Shard = "{{server}}";
 
     /// <param name="series">The PromQL selector of the proxies' metrics.</param>
-    public static ImmutableArray<Panel> Of(string series) =>
+    public static ImmutableArray<Panel> Create(string series) =>
     [
         new("Working proxies", "short", ($"sum(nutcracker_up{series})", "serving")),
         new("Clients of proxies", "short", ($"nutcracker_client_connections{series}", Pool)),

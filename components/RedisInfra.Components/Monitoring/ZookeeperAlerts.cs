@@ -15,7 +15,7 @@ internal static class ZookeeperAlerts
     /// <param name="ns">The namespace of the ensemble.</param>
     /// <param name="series">The PromQL selector of its metrics.</param>
     /// <param name="servers">The declared number of servers.</param>
-    public static ImmutableArray<AlertRule> Of(string name, string ns, string series, int servers)
+    public static ImmutableArray<AlertRule> Create(string name, string ns, string series, int servers)
     {
         IEnumerable<AlertRule> rules = [.. Ensemble(name, ns, series, servers), .. Servers(ns, series)];
         return [.. servers == 1 ? rules.Where(rule => rule.Name != "ZookeeperFollowersMissing") : rules];

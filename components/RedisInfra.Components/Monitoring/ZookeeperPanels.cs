@@ -8,7 +8,7 @@ internal static class ZookeeperPanels
     private const string Pod = "{{pod}}";
 
     /// <param name="series">The PromQL selector of its metrics.</param>
-    public static ImmutableArray<Panel> Of(string series)
+    public static ImmutableArray<Panel> Create(string series)
     {
         var heap = series.Replace("}", ",area=\"heap\"}", StringComparison.Ordinal);
         return

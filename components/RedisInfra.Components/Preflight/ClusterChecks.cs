@@ -33,7 +33,7 @@ internal static class ClusterChecks
         var args = new Preflight.Args { Spec = needs, Kubernetes = scope.Kubernetes };
         var preflight = new Preflight(scope.ChildName("preflight"), args, scope.Child());
         var name = scope.ChildName("mark");
-        var metadata = scope.Meta(name, Labels.Of(scope.Name, "mark"));
+        var metadata = scope.Meta(name, Labels.Create(scope.Name, "mark"));
         metadata.Annotations.Add(ImmutableAnnotation.Key, needs.Immutable.Apply(ImmutableAnnotation.Format));
         if (options?.Protect is true)
             metadata.Annotations.Add(ProtectedAnnotation.Key, "true");

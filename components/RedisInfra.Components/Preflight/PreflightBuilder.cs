@@ -18,7 +18,7 @@ internal static class PreflightBuilder
     /// <param name="service">The Service for clients, which has the component's name; null if there are
     /// several.</param>
     /// <param name="options">The component's options.</param>
-    public static PreflightArgs Of(
+    public static PreflightArgs Create(
         ComponentScope scope, string subject, ComponentArgs component, RedisServiceArgs? service,
         ComponentResourceOptions? options)
     {

@@ -23,7 +23,7 @@ internal sealed record DataLoss(TimeSpan? WhenKilled, TimeSpan? WhenMachineCrash
     /// </summary>
     private static readonly TimeSpan s_writeBack = TimeSpan.FromSeconds(35);
 
-    public static DataLoss Of(RedisStorage storage, RedisPersistence persistence)
+    public static DataLoss From(RedisStorage storage, RedisPersistence persistence)
     {
         if (persistence.IsNone)
             return new DataLoss(null, null, "each restart loses all data: nothing is persisted");

@@ -16,7 +16,7 @@ internal static class LiveSettings
     /// <summary>The lines of the file for a server: a directive and its value.</summary>
     /// <param name="scope">Its namespace is known when all inputs are accepted, so refused ones aren't used.</param>
     /// <param name="server">The server's arguments.</param>
-    public static Output<string> Of(RedisScope scope, IRedisServer server) =>
+    public static Output<string> Render(RedisScope scope, IRedisServer server) =>
         Output.Tuple(scope.Namespace, server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput()).Apply(values =>
             $"maxmemory-policy {values.Item2}\n" + string.Concat(
                 (scope.HasBackups ? values.Item3.SetItem(BackupRules.SyncDelay, "0") : values.Item3)

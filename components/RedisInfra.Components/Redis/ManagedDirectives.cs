@@ -58,7 +58,7 @@ internal sealed class ManagedDirectives
     }
 
     /// <summary>The directives for servers outside a Redis Cluster, and those of the component.</summary>
-    public static ManagedDirectives Of(params IEnumerable<(string Names, string Why, string Fix)> own) => new(
+    public static ManagedDirectives Create(params IEnumerable<(string Names, string Why, string Fix)> own) => new(
     [
         .. s_always, (OfClusters, "only a Redis Cluster uses it", LeaveOut),
         (MinReplicas, "without these replicas, all writes would be refused", LeaveOut), .. own,

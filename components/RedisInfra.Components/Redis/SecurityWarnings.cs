@@ -20,7 +20,7 @@ internal static class SecurityWarnings
     ];
 
     /// <summary>Adds the warnings that apply to Redis servers in any topology.</summary>
-    public static Violations Of(RedisServerArgs args, Violations found)
+    public static Violations Check(RedisServerArgs args, Violations found)
     {
         OfConfig("", args, found);
         OfIssuer(args.Tls, found);
@@ -60,7 +60,7 @@ internal static class SecurityWarnings
                 "Set `Tls`, or set `NetworkPolicy` to true.");
         }
 
-        return Of(args, found);
+        return Check(args, found);
     }
 
     public static Violations OfSentinelSet(RedisSentinelArgs args, Violations found)
@@ -78,7 +78,7 @@ internal static class SecurityWarnings
         passwords.Warn(nameof(args.SentinelPassword), args.SentinelPassword, ifEmpty: "see the servers' addresses");
         passwords.WarnOfUsers(nameof(args.SentinelUsers), args.SentinelUsers);
         OfImage("Proxy.Image", args.Proxy?.Image, found);
-        return Of(args, found);
+        return Check(args, found);
     }
 
     /// <summary>Warns that other pods reach the ports that a ZooKeeper server keeps open for plain text.</summary>

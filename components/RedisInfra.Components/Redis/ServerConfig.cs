@@ -9,7 +9,7 @@ internal sealed record ServerConfigValues(
     Quantity Memory, int? MaxMemoryPercent, ImmutableDictionary<string, string> Extra,
     IReadOnlyList<RedisModule> Modules)
 {
-    public MemoryBudget Budget => MemoryBudget.Of(Memory.Bytes, MaxMemoryPercent);
+    public MemoryBudget Budget => MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent);
 
     /// <summary>The number that the user has declared for a directive; null if there is none.</summary>
     public long? AmountOf(string directive)
@@ -23,7 +23,7 @@ internal sealed record ServerConfigValues(
 internal static class ServerConfig
 {
     /// <summary>The other files of the server's pod, by name. Only people run this script.</summary>
-    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Of("Pods/scripts/cli.sh");
+    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Pods/scripts/cli.sh");
 
     public static string Render(RedisStorage storage, RedisPersistence persistence, ServerConfigValues values)
     {

@@ -9,7 +9,7 @@ internal static class ServerContainer
 {
     public const string Name = "redis";
 
-    public static ContainerArgs Of(
+    public static ContainerArgs Create(
         RedisComponentArgs server, Input<string> pullPolicy, RedisResourcesArgs resources, VolumeMountArgs data) =>
             new()
             {

@@ -20,7 +20,7 @@ internal static class TakeOverRules
         if (args.TakeOver is not { } source)
             return;
         CheckOneSource(source, found);
-        foreach (var node in source.Nodes.Where(node => ServerPlace.Parse(node) is null))
+        foreach (var node in source.Nodes.Where(node => ServerLocation.Parse(node) is null))
         {
             // A URL may contain a password.
             found.AddMalformed("TakeOver.Nodes", node.Split('@')[^1], "an address", "Write host:port.");

@@ -16,7 +16,7 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
     /// <param name="sets">The StatefulSets, in the order in which their pods restart.</param>
     /// <param name="declared">The resources of these StatefulSets.</param>
     /// <param name="maxUnavailable">How many of them may restart a pod at the same time.</param>
-    internal static Rollout Of(
+    internal static Rollout Create(
         ComponentScope scope, string role, DataCheck check, IReadOnlyList<ServerSet> sets, Resource[] declared,
         int maxUnavailable = 1)
     {

@@ -13,7 +13,7 @@ namespace RedisInfra.Components;
 internal static class HaProxyConfig
 {
     /// <summary>The scripts of a proxy's pod, by file name.</summary>
-    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Of("Sentinel/scripts/proxy");
+    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Sentinel/scripts/proxy");
 
     /// <param name="pods">The names of the members.</param>
     /// <param name="domain">The DNS domain of the members.</param>

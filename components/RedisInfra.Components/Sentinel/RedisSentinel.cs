@@ -28,19 +28,19 @@ public sealed class RedisSentinel : RedisComponent
         var spec = RedisSentinelSpec.From(name, args);
         this.Warn(SecurityWarnings.OfSentinelSet(args, RedisSentinelValidation.Warn(spec)));
 
-        var scope = new RedisSentinelScope(this, args, spec, RedisSentinelLayout.Of(spec), accepted, access);
+        var scope = new RedisSentinelScope(this, args, spec, RedisSentinelLayout.From(spec), accepted, access);
         scope = args.First is null
-            ? scope with { First = RedisSentinelPreflight.Of(scope, options) }
+            ? scope with { First = RedisSentinelPreflight.Create(scope, options) }
             : scope with { First = args.First, Declared = options!.Parent! };
-        var external = SentinelExternal.Of(scope);
-        var users = SentinelUsers.Of(scope, external);
+        var external = SentinelExternal.Create(scope);
+        var users = SentinelUsers.Create(scope, external);
         scope = scope with { Credentials = users.Credentials };
-        var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
+        var account = PodBuilder.Account(scope, args.Pod, Labels.Create(name, "account"));
         SentinelServices.Protect(scope);
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         var takeover = SentinelServices.Takeover(scope);
         scope = takeover.After(scope);
-        (scope, var restore, var backups) = ServerBackups.Of(
+        (scope, var restore, var backups) = ServerBackups.Create(
             scope, args, BackupTopology.Sentinel,
             scope.Domain.Apply(domain => scope.Layout.MemberPods.Select(pod => (name, $"{pod}.{domain}"))));
         var topology = Servers(scope, account);
@@ -115,11 +115,11 @@ public sealed class RedisSentinel : RedisComponent
     {
         var (layout, credentials, auth) = (scope.Layout, scope.Credentials, users.Members.Auth);
         var (hasProxies, service) = (scope.Spec.HasProxies, $",serviceName={layout.MasterName}");
-        var sentinelPort = credentials.Ports.Of(SentinelDefaults.Port);
+        var sentinelPort = credentials.Ports.ForService(SentinelDefaults.Port);
         var sentinels = Addresses(scope.SentinelDomain, layout.SentinelPods, sentinelPort);
         var bindings = hasProxies
-            ? ServiceBinding.Of(users.Members, layout.WriteName, credentials.Port)
-            : ServiceBinding.Of(users.Members, layout.SentinelName, sentinelPort);
+            ? ServiceBinding.Create(users.Members, layout.WriteName, credentials.Port)
+            : ServiceBinding.Create(users.Members, layout.SentinelName, sentinelPort);
         bindings = bindings.Select(binding => binding with
         {
             MasterName = hasProxies ? null : layout.MasterName,
@@ -158,22 +158,22 @@ public sealed class RedisSentinel : RedisComponent
         var drain = new Drain(
             scope.ChildName("drain"), SentinelActions.Args(scope), scope.Guard(scope.Credentials.Secret));
         Resource[] before = [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Credentials.Secret];
-        var exports = scope.Data.Exports(scope, Labels.Of(name, "volume"), layout.WorkloadName, layout.MemberPods);
-        var check = DataCheck.Of(
+        var exports = scope.Data.Exports(scope, Labels.Create(name, "volume"), layout.WorkloadName, layout.MemberPods);
+        var check = DataCheck.Create(
             "data-check", [memberSet], ServerConfig.CheckOf(scope, scope.Args),
             [drain, memberConfig.Files, .. exports, .. before]);
         var members = memberSet.Declare(
             drain, [check, memberConfig.Files, SentinelServices.Nodes(scope), .. exports, .. before]);
         // The Sentinels depend on the members, because a Sentinel is only ready when it monitors a master.
         var sentinels = sentinelSet.Declare(drain, [sentinelConfig.Files, members, .. before]);
-        Workloads.Budget(scope, "budget", layout.WorkloadName, Labels.Of(name, "budget"), Labels.Selector(name));
+        Workloads.Budget(scope, "budget", layout.WorkloadName, Labels.Create(name, "budget"), Labels.Selector(name));
         Workloads.Budget(
             scope, "sentinel-budget", layout.SentinelName, Labels.OfSentinel(name), Labels.SentinelSelector(name));
         var args = SentinelActions.Args(scope);
         args.Workloads = ServerSet.Digests([memberSet, sentinelSet]);
         return new Topology(
             scope.ChildName("topology"), args,
-            scope.Child(Rollout.Of(scope, "rollout", check, [memberSet, sentinelSet], [members, sentinels])));
+            scope.Child(Rollout.Create(scope, "rollout", check, [memberSet, sentinelSet], [members, sentinels])));
     }
 
     private static PodFiles Set(RedisSentinelScope scope)
@@ -181,6 +181,6 @@ public sealed class RedisSentinel : RedisComponent
         var data = new InputMap<string>();
         foreach (var (file, text) in SentinelConfigs.Set(scope))
             data.Add(file, text);
-        return PodFiles.DeclareMutable(scope, "set", new(scope.Layout.SetName, Labels.Of(scope.Name, "set")), data);
+        return PodFiles.DeclareMutable(scope, "set", new(scope.Layout.SetName, Labels.Create(scope.Name, "set")), data);
     }
 }

@@ -5,10 +5,10 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of the component's objects.</summary>
 internal static class RedisSentinelPreflight
 {
-    public static Resource Of(RedisSentinelScope scope, ComponentResourceOptions? options)
+    public static Resource Create(RedisSentinelScope scope, ComponentResourceOptions? options)
     {
         var (args, spec) = (scope.Args, scope.Spec);
-        var needs = PreflightBuilder.Of(
+        var needs = PreflightBuilder.Create(
             scope, RedisSentinelValidation.Where(scope.Name), args, service: null, options);
         needs.Service = spec.HasProxies ? scope.Layout.WriteName : scope.Layout.SentinelName;
         needs.Immutable.Add(nameof(args.MasterName), spec.MasterName);
@@ -28,7 +28,7 @@ internal static class RedisSentinelPreflight
         if (args.External is { FirstNodePort: { } first })
         {
             PreflightBuilder.AddNodePort(
-                needs, "External.FirstNodePort", ServerPorts.With(args.Tls).Of(first), scope.Layout.ExternalName);
+                needs, "External.FirstNodePort", ServerPorts.With(args.Tls).ForService(first), scope.Layout.ExternalName);
         }
 
         PreflightBuilder.AddStorage(needs, "", spec.Storage);

@@ -21,7 +21,7 @@ internal sealed record RedisSentinelScope(
     public Output<string> SentinelDomain => DomainOf(Layout.SentinelNodesName);
 
     /// <summary>The volume of each member.</summary>
-    public ServerVolume Data => new(Spec.Storage, Labels.Of(Name, Labels.NodeComponent))
+    public ServerVolume Data => new(Spec.Storage, Labels.Create(Name, Labels.NodeComponent))
     {
         SharedClaim = Spec.Storage is RedisStorage.Nfs { ExportPerMember: false }
             ? $"{Layout.WorkloadName}-data"

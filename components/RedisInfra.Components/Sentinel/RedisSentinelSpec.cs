@@ -32,7 +32,7 @@ internal sealed record RedisSentinelLayout(
 {
     public string ExternalName => $"{WorkloadName}-external";
 
-    public static RedisSentinelLayout Of(RedisSentinelSpec spec) => new(
+    public static RedisSentinelLayout From(RedisSentinelSpec spec) => new(
         spec.Name, $"{spec.Name}-nodes", SentinelWorkload(spec.Name), $"{spec.Name}-sentinels", $"{spec.Name}-proxy",
         spec.Name, $"{spec.Name}-read", $"{spec.Name}-auth", $"{spec.Name}-sentinel-auth", $"{spec.Name}-set",
         Pods(spec.Name, spec.Members), Pods(SentinelWorkload(spec.Name), spec.Sentinels), spec.MasterName);

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>The rules for <see cref="RedisSentinelArgs"/>.</summary>
 internal static class RedisSentinelValidation
 {
-    private static readonly ManagedDirectives s_managed = ManagedDirectives.Of(
+    private static readonly ManagedDirectives s_managed = ManagedDirectives.Create(
         ("replicaof slaveof", "members and Sentinels choose the master", ManagedDirectives.LeaveOut),
         ("replica-announce-ip replica-announce-port replica-announced slave-announce-ip slave-announce-port",
             "each pod announces its own name", ManagedDirectives.LeaveOut),

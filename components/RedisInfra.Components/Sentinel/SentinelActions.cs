@@ -24,7 +24,7 @@ internal static class SentinelActions
         var layout = scope.Layout;
         var members = Members(layout.MemberPods, layout.NodesName, scope.Credentials.Port);
         var sentinels = Members(
-            layout.SentinelPods, layout.SentinelNodesName, scope.Credentials.Ports.Of(SentinelDefaults.Port));
+            layout.SentinelPods, layout.SentinelNodesName, scope.Credentials.Ports.ForService(SentinelDefaults.Port));
         return new DeclaredSet(layout.MasterName, members, sentinels, spec.Quorum)
         {
             DownAfterMs = (int)spec.DownAfter.TotalMilliseconds,

@@ -9,7 +9,7 @@ internal static class SentinelConfigs
 {
     /// <summary>The scripts of a Sentinel's pod, by file name.</summary>
     public static IReadOnlyDictionary<string, string> SentinelScripts { get; } =
-        PodScripts.Of("Pods/scripts/cli.sh", "Sentinel/scripts/sentinel");
+        PodScripts.Load("Pods/scripts/cli.sh", "Sentinel/scripts/sentinel");
 
     /// <summary>The redis.conf of a member. It doesn't name a master: its agent finds that.</summary>
     public static string Member(
@@ -59,20 +59,20 @@ internal static class SentinelConfigs
     public static VersionedConfig OfMembers(RedisSentinelScope scope)
     {
         var spec = scope.Spec;
-        return VersionedConfig.Of(
-            scope, "config", scope.Layout.WorkloadName, Labels.Of(scope.Name, "config"), "redis.conf",
+        return VersionedConfig.Create(
+            scope, "config", scope.Layout.WorkloadName, Labels.Create(scope.Name, "config"), "redis.conf",
             ServerConfig.ValuesOf(scope.Namespace, scope.Args).Apply(
                 values => Member(spec.Storage, spec.Persistence, spec.MinReplicasToWrite, values)),
             ServerConfig.Scripts);
     }
 
-    public static VersionedConfig OfSentinels(RedisSentinelScope scope) => VersionedConfig.Of(
+    public static VersionedConfig OfSentinels(RedisSentinelScope scope) => VersionedConfig.Create(
         scope, "sentinel-config", scope.Layout.SentinelName, Labels.OfSentinel(scope.Name), "sentinel.conf",
         scope.Namespace.Apply(_ => Sentinel(
             scope.Layout.MasterName, scope.Spec.Quorum, scope.Spec.DownAfter, scope.Spec.FailoverTimeout)),
         SentinelScripts);
 
-    public static VersionedConfig OfProxies(RedisSentinelScope scope) => VersionedConfig.Of(
+    public static VersionedConfig OfProxies(RedisSentinelScope scope) => VersionedConfig.Create(
         scope, "proxy-config", scope.Layout.ProxyName, Labels.OfHaProxy(scope.Name), "haproxy.cfg",
         scope.Domain.Apply(domain => HaProxyConfig.Render(
             scope.Layout.MemberPods, domain, scope.Credentials.Ports, scope.Spec.DownAfter)),

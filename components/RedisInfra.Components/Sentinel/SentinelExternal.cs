@@ -15,7 +15,7 @@ internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, in
     /// <summary>"host:port"; "" without such a Service.</summary>
     public Output<string> Endpoint => Hosts.Apply(hosts => string.Join(',', hosts.Select(host => $"{host}:{Port}")));
 
-    public static SentinelExternal Of(RedisSentinelScope scope)
+    public static SentinelExternal Create(RedisSentinelScope scope)
     {
         if (scope.Args.External is not { } args)
             return new SentinelExternal(Output.Create(ImmutableArray<string>.Empty), 0);
@@ -31,8 +31,8 @@ internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, in
             scope.Child());
         var hosts = args.Host is { } host
             ? scope.Namespace.Apply(_ => host.Apply(one => ImmutableArray.Create(one)))
-            : LoadBalancerAddresses.Of(scope, new() { [name] = service })
+            : LoadBalancerAddresses.Create(scope, new() { [name] = service })
                 .Apply(all => all.Select(one => one.Host).ToImmutableArray());
-        return new SentinelExternal(hosts, open.Of(number));
+        return new SentinelExternal(hosts, open.ForService(number));
     }
 }

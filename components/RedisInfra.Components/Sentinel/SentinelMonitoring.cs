@@ -19,8 +19,8 @@ internal static class SentinelMonitoring
         // A failover needs a quorum that agrees on the failure, and a majority for the election.
         var needed = Math.Max(scope.Spec.Quorum, RedisSentinelSpec.Majority(scope.Spec.Sentinels));
         return new MonitoringSpec(
-            "Redis", what => Labels.Of(scope.Name, what), [source],
-            ns => SentinelAlerts.Of(scope.Name, ns, source.Series(scope.Name, ns), needed),
-            ns => SentinelPanels.Of(source.Series(scope.Name, ns)));
+            "Redis", what => Labels.Create(scope.Name, what), [source],
+            ns => SentinelAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), needed),
+            ns => SentinelPanels.Create(source.Series(scope.Name, ns)));
     }
 }

@@ -16,7 +16,7 @@ internal static class SentinelServices
     /// become ready.
     /// </summary>
     public static Service Nodes(RedisSentinelScope scope) => Headless(
-        scope, "nodes", scope.Layout.NodesName, Labels.Of(scope.Name, "nodes"), Labels.Selector(scope.Name),
+        scope, "nodes", scope.Layout.NodesName, Labels.Create(scope.Name, "nodes"), Labels.Selector(scope.Name),
         scope.Credentials.Ports.OfService());
 
     /// <summary>The headless Service of the Sentinels.</summary>
@@ -75,7 +75,7 @@ internal static class SentinelServices
         var (members, sentinels, proxies) =
             (Labels.Selector(name), Labels.SentinelSelector(name), Labels.HaProxySelector(name));
         network.Declare(
-            "policy", layout.WorkloadName, Labels.Of(name, "policy"), members,
+            "policy", layout.WorkloadName, Labels.Create(name, "policy"), members,
             NetworkPolicies.Pods([members, sentinels, proxies], ServerDefaults.Ports),
             NetworkPolicies.Pods([members, sentinels], PodLayout.PeerPort),
             NetworkPolicies.Pods([proxies], PodLayout.ProbePort),

@@ -21,30 +21,30 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
             : [];
 
     /// <summary>The users; those of the component that contains this one, if there is one.</summary>
-    public static SentinelUsers Of(RedisSentinelScope scope, SentinelExternal external)
+    public static SentinelUsers Create(RedisSentinelScope scope, SentinelExternal external)
     {
         var (args, layout, labels) = (scope.Args, scope.Layout, Labels.OfSentinel(scope.Name));
         if (args.Shared is var (auth, credentials))
             return new SentinelUsers(new ServerUsers(auth, null, Output.Create("")), null, credentials);
-        var members = ServerUsers.Of(scope, args, layout.AuthSecretName);
-        var sentinels = RedisUsers.Of(
+        var members = ServerUsers.Create(scope, args, layout.AuthSecretName);
+        var sentinels = RedisUsers.Create(
             scope, args.SentinelUsers, layout.SentinelName, labels, "sentinel-user", members.Declared);
         var (password, previous) = (members.Auth.Password, args.PreviousPassword);
         if (args.SentinelPassword is { } given)
         {
-            var own = RedisAuth.Of(scope, given, layout.SentinelAuthSecretName, labels, "sentinel-auth");
+            var own = RedisAuth.Create(scope, given, layout.SentinelAuthSecretName, labels, "sentinel-auth");
             (password, previous) = (own.Password, null);
         }
 
         var lines = args.DefaultUser
             ? ServerUsers.LinesOf(password, previous, sentinels, ofSentinels: true)
             : ServerUsers.LinesWithoutDefault(sentinels);
-        return new SentinelUsers(members, sentinels, PodCredentials.Of(
+        return new SentinelUsers(members, sentinels, PodCredentials.Create(
             scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
             [SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, SystemUser.Sentinel, .. scope.OptionalUsers],
             members.Lines,
-            [(LiveSettings.File, LiveSettings.Of(scope, args))], args.SystemUsersRevision, lines,
-            tls: ServerTls.Of(
+            [(LiveSettings.File, LiveSettings.Render(scope, args))], args.SystemUsersRevision, lines,
+            tls: ServerTls.Create(
                 scope, args.Tls, args.ClusterDomain,
                 [
                     layout.WriteName, layout.ReadName, layout.SentinelName, $"*.{layout.NodesName}",

@@ -12,7 +12,7 @@ internal static class SentinelWorkloads
     public static ServerSet Members(RedisSentinelScope scope, VersionedConfig config)
     {
         var (args, layout, data) = (scope.Args, scope.Layout, scope.Data);
-        var (labels, selector) = (Labels.Of(scope.Name, Labels.NodeComponent), Labels.Selector(scope.Name));
+        var (labels, selector) = (Labels.Create(scope.Name, Labels.NodeComponent), Labels.Selector(scope.Name));
         var spec = Pod(scope, args.Resources, ServerKind.Member, scope.Domain).Spec(
             SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args,
             (data.Storage, data.Mount, data.Folder));

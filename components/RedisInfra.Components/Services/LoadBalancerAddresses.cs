@@ -20,7 +20,7 @@ internal sealed class LoadBalancerAddresses(
     public Output<ImmutableArray<ServiceAddress>> Addresses { get; private set; } = null!;
 
     /// <summary>Declares the addresses of a component's Services, which are given by their names.</summary>
-    internal static Output<ImmutableArray<ServiceAddress>> Of(
+    internal static Output<ImmutableArray<ServiceAddress>> Create(
         ComponentScope scope, Dictionary<string, Service> services)
     {
         var uids = Output.All(services.Select(service =>

@@ -24,23 +24,23 @@ public sealed class RedisStandalone : RedisComponent
     {
         var (accepted, access) = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
         var spec = RedisStandaloneSpec.From(name, args);
-        this.Warn(SecurityWarnings.Of(args, RedisStandaloneValidation.Warn(spec)));
-        var loss = Components.DataLoss.Of(spec.Storage, spec.Persistence).Text;
+        this.Warn(SecurityWarnings.Check(args, RedisStandaloneValidation.Warn(spec)));
+        var loss = Components.DataLoss.From(spec.Storage, spec.Persistence).Text;
         Log.Info($"{RedisStandaloneValidation.Where(name)}: {loss}.", this);
 
         var scope = new RedisStandaloneScope(this, args, spec, accepted, access);
-        scope = scope with { First = RedisStandalonePreflight.Of(scope, options) };
-        var users = ServerUsers.Of(scope, args, spec.AuthSecretName);
+        scope = scope with { First = RedisStandalonePreflight.Create(scope, options) };
+        var users = ServerUsers.Create(scope, args, spec.AuthSecretName);
         scope = scope with
         {
-            Credentials = PodCredentials.Of(
+            Credentials = PodCredentials.Create(
                 scope, Labels.Text(spec.Selector), [SystemUser.Admin, .. scope.OptionalUsers], users.Lines,
-                [(LiveSettings.File, LiveSettings.Of(scope, args))], args.SystemUsersRevision,
-                tls: ServerTls.Of(scope, args.Tls, args.ClusterDomain, [spec.ServiceName, $"*.{spec.NodesName}"])),
+                [(LiveSettings.File, LiveSettings.Render(scope, args))], args.SystemUsersRevision,
+                tls: ServerTls.Create(scope, args.Tls, args.ClusterDomain, [spec.ServiceName, $"*.{spec.NodesName}"])),
         };
         var network = new NetworkPolicies(scope, args);
         network.Declare(
-            "policy", name, Labels.Of(name, "policy"), Labels.Selector(name),
+            "policy", name, Labels.Create(name, "policy"), Labels.Selector(name),
             network.Clients([args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
             scope.FromJobs());
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
@@ -50,15 +50,15 @@ public sealed class RedisStandalone : RedisComponent
         scope = takeover.After(scope);
         // The pod of a Deployment has no DNS name, so backups and the exporter use the Service.
         var host = HostOf(scope);
-        (scope, var restore, var backups) = ServerBackups.Of(
+        (scope, var restore, var backups) = ServerBackups.Create(
             scope, args, BackupTopology.Standalone, host.Apply(own => Enumerable.Repeat((name, own), 1)));
-        var config = VersionedConfig.Of(
-            scope, "config", name, Labels.Of(name, "config"), "redis.conf",
+        var config = VersionedConfig.Create(
+            scope, "config", name, Labels.Create(name, "config"), "redis.conf",
             ServerConfig.Render(scope.Namespace, args),
             ServerConfig.Scripts);
-        var server = RedisStandaloneWorkloads.Of(
+        var server = RedisStandaloneWorkloads.Create(
             scope, config,
-            [PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account")), .. RedisStandaloneVolumes.Of(scope)]);
+            [PodBuilder.Account(scope, args.Pod, Labels.Create(name, "account")), .. RedisStandaloneVolumes.Create(scope)]);
         var served = takeover.Run(ServiceOf(scope, restore is null ? server : Fill(scope, restore, server, host)));
         backups?.Schedule();
         MonitoringWatch.OfServers(
@@ -66,7 +66,7 @@ public sealed class RedisStandalone : RedisComponent
             RedisExporter.Route(scope, host), server);
 
         Publish(
-            scope, users.Auth, [.. ServiceBinding.Of(users, spec.ServiceName, scope.Credentials.Port)], "", served);
+            scope, users.Auth, [.. ServiceBinding.Create(users, spec.ServiceName, scope.Credentials.Port)], "", served);
         DataLoss = Output.Create(loss);
         ClusterChecks.Last(scope);
         RegisterOutputs();
@@ -77,7 +77,7 @@ public sealed class RedisStandalone : RedisComponent
     {
         var spec = scope.Spec;
         var args = ServiceBuilder.Client(
-            scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Of(scope.Name, "service")), spec.ServerSelector,
+            scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Create(scope.Name, "service")), spec.ServerSelector,
             scope.Credentials.Ports.OfService(),
             // There is no other server, so clients don't depend on the agent. A Deployment may have two pods.
             isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
@@ -93,7 +93,7 @@ public sealed class RedisStandalone : RedisComponent
         var name = scope.ChildName(RestoreJob.RoleOf(pool: null));
         var args = ServiceBuilder.Client(
             new() { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy },
-            scope.Meta(name, Labels.Of(scope.Name, "restore")), scope.Spec.ServerSelector,
+            scope.Meta(name, Labels.Create(scope.Name, "restore")), scope.Spec.ServerSelector,
             scope.Credentials.Ports.OfService());
         var own = new Service($"{name}-service", args, scope.Child(server));
         // Mocks of users' tests may return no spec.

@@ -5,10 +5,10 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of the server's objects.</summary>
 internal static class RedisStandalonePreflight
 {
-    public static Resource Of(RedisStandaloneScope scope, ComponentResourceOptions? options)
+    public static Resource Create(RedisStandaloneScope scope, ComponentResourceOptions? options)
     {
         var args = scope.Args;
-        var needs = PreflightBuilder.Of(
+        var needs = PreflightBuilder.Create(
             scope, RedisStandaloneValidation.Where(scope.Name), args, args.Service,
             options);
         PreflightBuilder.AddSelectors(needs, Labels.Selector(scope.Name));

@@ -53,7 +53,7 @@ internal sealed record RedisStandaloneSpec(
     {
         get
         {
-            var labels = Labels.Of(Name, Labels.NodeComponent);
+            var labels = Labels.Create(Name, Labels.NodeComponent);
             labels[Labels.Workload] = Workload.ToString();
             return labels;
         }

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>The rules for <see cref="RedisStandaloneArgs"/>.</summary>
 internal static class RedisStandaloneValidation
 {
-    private static readonly ManagedDirectives s_managed = ManagedDirectives.Of(
+    private static readonly ManagedDirectives s_managed = ManagedDirectives.Create(
         ("replicaof slaveof masterauth masteruser", "there is only one server", ManagedDirectives.LeaveOut));
 
     public static string Where(string name) => $"RedisStandalone \"{name}\"";

@@ -11,12 +11,12 @@ namespace RedisInfra.Components;
 internal static class RedisStandaloneVolumes
 {
     /// <summary>The resources that must exist before the pod.</summary>
-    public static IReadOnlyList<Resource> Of(RedisStandaloneScope scope)
+    public static IReadOnlyList<Resource> Create(RedisStandaloneScope scope)
     {
-        var labels = Labels.Of(scope.Name, "volume");
+        var labels = Labels.Create(scope.Name, "volume");
         return scope.Spec.Storage switch
         {
-            RedisStorage.Nfs nfs => NfsExport.Of(
+            RedisStorage.Nfs nfs => NfsExport.Create(
                 scope, nfs, NfsPair.Shared("", scope.Spec.ClaimName, labels) with { Member = scope.Spec.Folder }),
             RedisStorage.Claims claims => [Claim(scope, claims, labels)],
             _ => [],

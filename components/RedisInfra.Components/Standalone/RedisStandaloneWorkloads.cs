@@ -13,7 +13,7 @@ namespace RedisInfra.Components;
 /// </summary>
 internal static class RedisStandaloneWorkloads
 {
-    public static Resource Of(
+    public static Resource Create(
         RedisStandaloneScope scope, VersionedConfig config, params Resource[] dependsOn)
     {
         var spec = scope.Spec;
@@ -27,7 +27,7 @@ internal static class RedisStandaloneWorkloads
         };
         var check = ServerConfig.CheckOf(scope, scope.Args);
         Resource[] before = [config.Files, scope.Credentials.Secret, .. dependsOn];
-        var options = scope.Guard([DataCheck.Of("data-check", [set], check, before), .. before]);
+        var options = scope.Guard([DataCheck.Create("data-check", [set], check, before), .. before]);
         return spec.Workload == RedisStandaloneWorkload.Deployment
             ? OfDeployment(scope, set, options) : OfStatefulSet(scope, set, options);
     }
@@ -76,7 +76,7 @@ internal static class RedisStandaloneWorkloads
     private static KubernetesService Nodes(RedisStandaloneScope scope) => new(
         scope.ChildName("nodes"),
         ServiceBuilder.Names(
-            scope.Meta(scope.Spec.NodesName, Labels.Of(scope.Name, "nodes")), scope.Spec.Selector,
+            scope.Meta(scope.Spec.NodesName, Labels.Create(scope.Name, "nodes")), scope.Spec.Selector,
             scope.Args.Service.IpFamilyPolicy, scope.Credentials.Ports.OfService()),
         scope.Child());
 

@@ -10,7 +10,7 @@ namespace RedisInfra.Components;
 internal static class NfsExport
 {
     /// <summary>Declares the volume and its claim. When both are deleted, the files stay on the server.</summary>
-    public static IReadOnlyList<Resource> Of(ComponentScope scope, RedisStorage.Nfs nfs, NfsPair pair)
+    public static IReadOnlyList<Resource> Create(ComponentScope scope, RedisStorage.Nfs nfs, NfsPair pair)
     {
         // Volumes have no namespace, so it is part of their names.
         var name = scope.Namespace.Apply(ns => $"{ns}-{pair.Volume}");

@@ -77,13 +77,13 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
         if (Storage is not RedisStorage.Nfs nfs)
             return [];
         if (SharedClaim is { } claim)
-            return NfsExport.Of(scope, nfs, NfsPair.Shared(RolePrefix, claim, volumeLabels));
+            return NfsExport.Create(scope, nfs, NfsPair.Shared(RolePrefix, claim, volumeLabels));
         return
         [
             .. pods.SelectMany(pod =>
             {
                 var number = pod[(workload.Length + 1)..];
-                return NfsExport.Of(scope, nfs, new NfsPair(
+                return NfsExport.Create(scope, nfs, new NfsPair(
                     $"{RolePrefix}volume-{number}", $"{RolePrefix}claim-{number}", FolderOf(pod), $"{Name}-{pod}",
                     volumeLabels, ClaimLabels, FolderOf(pod)));
             }),

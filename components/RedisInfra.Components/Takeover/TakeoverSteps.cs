@@ -55,7 +55,7 @@ internal sealed class TakeoverSteps
                     // The official images of Redis 8 have modules, and so may an unknown one.
                     HasModules = server.Modules.Count > 0 || version is null || (!isValkey && version.Major >= 8),
                     ExpiresFields = version is null || version >= (isValkey ? new(9, 0) : new Version(7, 4)),
-                    HasOwnAuthority = args.Tls is { Secret: null, Issuer: null },
+                    HasOwnCa = args.Tls is { Secret: null, Issuer: null },
                     MasterName = sentinels?.MasterName,
                     Users = [.. (args as RedisServerArgs)?.Users.Select(user => user.Name) ?? []],
                 });

@@ -14,7 +14,7 @@ internal static class CertificateManifest
     /// <param name="args">The declared TLS settings, which have an issuer.</param>
     /// <param name="name">The name of the Certificate and of its Secret.</param>
     /// <param name="names">The names and addresses of the servers.</param>
-    public static Output<JsonObject> Of(
+    public static Output<JsonObject> Create(
         ComponentScope scope, RedisTlsArgs args, string name, Output<ImmutableArray<string>> names)
     {
         return Output.Tuple(
@@ -48,7 +48,7 @@ internal static class CertificateManifest
                 {
                     ["name"] = name,
                     ["namespace"] = ns,
-                    ["labels"] = MonitoringJson.Texts(Labels.Of(scope.Name, "certificate")),
+                    ["labels"] = MonitoringJson.Texts(Labels.Create(scope.Name, "certificate")),
                 },
                 ["spec"] = spec,
             };

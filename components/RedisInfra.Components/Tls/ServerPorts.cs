@@ -19,7 +19,7 @@ internal sealed record ServerPorts(bool HasPlainText, bool HasTls, bool IsMutual
         $"{(HasPlainText ? "plain" : "")} {(HasTls ? "tls" : "")}{(IsMutual ? " mutual" : "")}".Trim();
 
     /// <summary>The port for clients of servers that have this port without TLS.</summary>
-    public int Of(int plain) => HasTls ? plain + 1 : plain;
+    public int ForService(int plain) => HasTls ? plain + 1 : plain;
 
     /// <summary>All open ports of servers that have this port without TLS.</summary>
     public IEnumerable<int> Open(int plain)

@@ -17,7 +17,7 @@ internal sealed record ServerTls(
     private const int ValidityDays = 3650;
 
     /// <summary>The file with the certificate authority.</summary>
-    public const string Authority = "ca.crt";
+    public const string Ca = "ca.crt";
 
     /// <summary>The files with the certificate and its key.</summary>
     public const string Certificate = "tls.crt", Key = "tls.key";
@@ -29,7 +29,7 @@ internal sealed record ServerTls(
     /// The Services through which clients and members reach the servers; with "*." for the pods of a headless one.
     /// </param>
     /// <param name="others">More names and addresses of the servers.</param>
-    public static ServerTls? Of(
+    public static ServerTls? Create(
         ComponentScope scope, RedisTlsArgs? args, Input<string> clusterDomain, IReadOnlyList<string> services,
         Output<ImmutableArray<string>>? others = null)
     {
@@ -65,7 +65,7 @@ internal sealed record ServerTls(
     private static ServerTls Issued(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
         var name = $"{scope.Name}-certificate";
-        var spec = Output.Tuple(CertificateManifest.Of(scope, args, name, names), names)
+        var spec = Output.Tuple(CertificateManifest.Create(scope, args, name, names), names)
             .Apply(values => new IssuedCertificateSpec(values.Item1, values.Item2));
         var issued = new IssuedCertificate(
             scope.ChildName("certificate"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child());

@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 internal static class NutcrackerConfig
 {
     /// <summary>The start script of a proxy, by file name.</summary>
-    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Of("Twemproxy/scripts");
+    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Twemproxy/scripts");
 
     /// <param name="layout">The names of the objects and rings.</param>
     /// <param name="domain">The domain of the shards' DNS names.</param>
@@ -27,10 +27,10 @@ internal static class NutcrackerConfig
 
         text.Append(text.Length == 0 ? "" : "\n").Append(spec.Name).Append(":\n");
         Line("listen", $"0.0.0.0:{Number(spec.Port)}");
-        Line("hash", NutcrackerNames.Of(spec.Hash));
+        Line("hash", NutcrackerNames.NameOf(spec.Hash));
         if (spec.HashTag is { } tag)
             Line("hash_tag", RingFenceText.Quoted(tag));
-        Line("distribution", NutcrackerNames.Of(spec.Distribution));
+        Line("distribution", NutcrackerNames.NameOf(spec.Distribution));
         if (spec.Timeout is { } timeout)
             Line("timeout", Number((long)timeout.TotalMilliseconds));
         Line("auto_eject_hosts", spec.Ejection is null ? "false" : "true");

@@ -18,8 +18,8 @@ internal static class NutcrackerNames
         ("random", TwemproxyDistribution.Random),
     ];
 
-    public static string Of(TwemproxyHash hash) => Hashes.First(entry => entry.Value == hash).Word;
+    public static string NameOf(TwemproxyHash hash) => Hashes.First(entry => entry.Value == hash).Word;
 
-    public static string Of(TwemproxyDistribution distribution) =>
+    public static string NameOf(TwemproxyDistribution distribution) =>
         Distributions.First(entry => entry.Value == distribution).Word;
 }

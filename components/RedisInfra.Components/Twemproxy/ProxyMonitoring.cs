@@ -29,8 +29,8 @@ internal static class ProxyMonitoring
         var source = new MetricsSource("proxy", labels, Labels.ProxySelector(scope.Name), PodLayout.ProbePort);
         var ejects = scope.Spec.Rings.Any(ring => ring.Ejection is not null);
         return new MonitoringSpec(
-            "Redis", what => Labels.Of(scope.Name, what), [source],
-            ns => TwemproxyAlerts.Of(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Proxies, ejects),
-            ns => TwemproxyPanels.Of(source.Series(scope.Name, ns)));
+            "Redis", what => Labels.Create(scope.Name, what), [source],
+            ns => TwemproxyAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Proxies, ejects),
+            ns => TwemproxyPanels.Create(source.Series(scope.Name, ns)));
     }
 }

@@ -20,7 +20,7 @@ internal static class ProxyServices
     public static Service Shards(TwemproxyScope scope) => new(
         scope.ChildName("shards"),
         ServiceBuilder.Names(
-            scope.Meta(scope.Layout.ShardsName, Labels.Of(scope.Name, "shards")), Labels.Selector(scope.Name),
+            scope.Meta(scope.Layout.ShardsName, Labels.Create(scope.Name, "shards")), Labels.Selector(scope.Name),
             policy: null, ServiceBuilder.Port("redis", ServerDefaults.Port)),
         scope.Child());
 
@@ -62,7 +62,7 @@ internal static class ProxyServices
         var (name, layout, network) = (scope.Name, scope.Layout, new NetworkPolicies(scope, scope.Args));
         var (shards, proxies) = (Labels.Selector(name), Labels.ProxySelector(name));
         network.Declare(
-            "shards-policy", layout.ShardsName, Labels.Of(name, "policy"), shards,
+            "shards-policy", layout.ShardsName, Labels.Create(name, "policy"), shards,
             NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
             scope.FromJobs());
         int[] ofAgent = scope.Monitoring is null ? [] : [PodLayout.ProbePort];

@@ -12,7 +12,7 @@ internal static class ReplicatedShards
     /// <summary>The number of Sentinels of each shard.</summary>
     public const int Sentinels = SentinelDefaults.Sentinels;
 
-    public static IEnumerable<Resource> Of(
+    public static IEnumerable<Resource> Create(
         TwemproxyScope scope, RingLayout ring, RedisAuth auth, Drain drain)
     {
         List<Resource> shards = [.. ring.Shards.Select(shard => new RedisSentinel(
@@ -30,7 +30,7 @@ internal static class ReplicatedShards
     /// <summary>Their names within the namespace.</summary>
     public static IEnumerable<string> Hosts(RingLayout ring, RingShard shard)
     {
-        var layout = RedisSentinelLayout.Of(RedisSentinelSpec.From(shard.Pod, Shape(ring)));
+        var layout = RedisSentinelLayout.From(RedisSentinelSpec.From(shard.Pod, Shape(ring)));
         return layout.MemberPods.Select(pod => $"{pod}.{layout.NodesName}");
     }
 

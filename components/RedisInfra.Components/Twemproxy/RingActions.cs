@@ -23,9 +23,9 @@ internal static class RingActions
     private static PoolSpec Pool(TwemproxyScope scope, RingLayout ring)
     {
         var spec = ring.Spec;
-        var hash = RingNames.Hashes.Single(entry => entry.Name == NutcrackerNames.Of(spec.Hash)).Hash;
+        var hash = RingNames.Hashes.Single(entry => entry.Name == NutcrackerNames.NameOf(spec.Hash)).Hash;
         var distribution = RingNames.Distributions
-            .Single(entry => entry.Name == NutcrackerNames.Of(spec.Distribution)).Distribution;
+            .Single(entry => entry.Name == NutcrackerNames.NameOf(spec.Distribution)).Distribution;
         var shardsWithReplicas = ring.HasReplicas ? ring.Shards : [];
         return new PoolSpec(
             $"{scope.Name}/{spec.Name}", [.. ring.Shards.Select(shard => Server(scope, ring, shard))], hash,

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 internal static class RingBackups
 {
     /// <summary>Declares the first part of the backups; null if there are none.</summary>
-    public static BackupJobs? Of(TwemproxyScope scope) => scope.Args.Backups is not { } args ? null
+    public static BackupJobs? Create(TwemproxyScope scope) => scope.Args.Backups is not { } args ? null
         : new(scope, scope.Args, scope.Args.Agent, args, [.. scope.Layout.Rings.Select(ring => SourceOf(scope, ring))]);
 
     public static IReadOnlyList<string> RolesOfRestores(TwemproxyPoolArgs args) =>
@@ -25,10 +25,10 @@ internal static class RingBackups
         ring.Spec.Name,
         [.. ring.Shards.Select(shard => new RingServer(shard.Pod, shard.Pod, ServerDefaults.Port, shard.Weight))])
     {
-        Hash = RingNames.Hashes.First(hash => hash.Name == NutcrackerNames.Of(ring.Spec.Hash)).Hash,
+        Hash = RingNames.Hashes.First(hash => hash.Name == NutcrackerNames.NameOf(ring.Spec.Hash)).Hash,
         HashTag = ring.Spec.HashTag ?? "",
         Distribution = RingNames.Distributions
-            .First(one => one.Name == NutcrackerNames.Of(ring.Spec.Distribution)).Distribution,
+            .First(one => one.Name == NutcrackerNames.NameOf(ring.Spec.Distribution)).Distribution,
     });
 
     private static BackupSource SourceOf(TwemproxyScope scope, RingLayout ring)

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <summary>The rules for a pool.</summary>
 internal static class RingValidation
 {
-    private static readonly ManagedDirectives s_managed = ManagedDirectives.Of(
+    private static readonly ManagedDirectives s_managed = ManagedDirectives.Create(
         ("databases", "twemproxy only supports database 0", ManagedDirectives.LeaveOut));
 
     public static string Prefix(string pool) => $"Pools[\"{pool}\"].";

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// <summary>Declares the shards of a ring without replicas.</summary>
 internal static class ShardWorkloads
 {
-    public static ServerSet Of(TwemproxyScope scope, RingLayout ring, VersionedConfig config)
+    public static ServerSet Create(TwemproxyScope scope, RingLayout ring, VersionedConfig config)
     {
         var (args, data) = (scope.Args, scope.DataOf(ring));
         var pod = new AgentPod(scope, args, args.Agent, scope.ArgsOf(ring).Resources)
@@ -20,7 +20,7 @@ internal static class ShardWorkloads
             spec.Volumes.Add(volume);
         spec.Volumes.Add(
             (scope.Credentials with { Settings = TwemproxyUsers.SettingsOf(ring) }).OfServers(SystemUser.Admin));
-        var labels = Labels.Of(scope.Name, Labels.NodeComponent, pool: ring.Spec.Name);
+        var labels = Labels.Create(scope.Name, Labels.NodeComponent, pool: ring.Spec.Name);
         return new ServerSet(
             scope, ring.Spec.Name, ring.WorkloadName, labels, Selector(scope, ring), scope.Layout.ShardsName,
             [.. ring.Shards.Select(shard => shard.Pod)],
@@ -39,14 +39,14 @@ internal static class ShardWorkloads
         // The keys of an unavailable shard can't be reached, so only one may be unavailable.
         Workloads.Budget(
             scope, $"{ring.Spec.Name}-budget", ring.WorkloadName,
-            Labels.Of(scope.Name, "budget", pool: ring.Spec.Name), set.Selector);
+            Labels.Create(scope.Name, "budget", pool: ring.Spec.Name), set.Selector);
         return set.Declare(drain, dependsOn);
     }
 
     /// <summary>Declares the NFS volumes of the shards, if they have any.</summary>
     public static IReadOnlyList<Resource> Exports(TwemproxyScope scope, RingLayout ring, ServerSet set) =>
         scope.DataOf(ring).Exports(
-            scope, Labels.Of(scope.Name, "volume", pool: ring.Spec.Name), ring.WorkloadName, set.Pods);
+            scope, Labels.Create(scope.Name, "volume", pool: ring.Spec.Name), ring.WorkloadName, set.Pods);
 
     private static Dictionary<string, string> Selector(TwemproxyScope scope, RingLayout ring) =>
         Labels.Selector(scope.Name, pool: ring.Spec.Name);

@@ -38,7 +38,7 @@ internal sealed record TwemproxyLayout(
     /// </summary>
     public static string WorkloadName(string name, string pool) => $"{name}-{pool}";
 
-    public static TwemproxyLayout Of(TwemproxySpec spec) => new(
+    public static TwemproxyLayout From(TwemproxySpec spec) => new(
         spec.Name, $"{spec.Name}-shards", $"{spec.Name}-{ReservedPoolName}", $"{spec.Name}-proxies",
         $"{spec.Name}-auth",
         [.. spec.Rings.Select(ring =>

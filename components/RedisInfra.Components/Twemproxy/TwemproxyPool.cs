@@ -24,11 +24,11 @@ public sealed class TwemproxyPool : RedisComponent
         var spec = TwemproxySpec.From(name, args);
         this.Warn(TwemproxyValidation.Warn(name, args));
 
-        var scope = new TwemproxyScope(this, args, spec, TwemproxyLayout.Of(spec), accepted, access);
-        scope = scope with { First = TwemproxyPreflight.Of(scope, options) };
-        var auth = RedisAuth.Of(scope, args.Password, scope.Layout.AuthSecretName, Labels.Of(name, "auth"));
-        scope = scope with { Credentials = TwemproxyUsers.Of(scope, auth) };
-        var account = PodBuilder.Account(scope, args.Pod, Labels.Of(name, "account"));
+        var scope = new TwemproxyScope(this, args, spec, TwemproxyLayout.From(spec), accepted, access);
+        scope = scope with { First = TwemproxyPreflight.Create(scope, options) };
+        var auth = RedisAuth.Create(scope, args.Password, scope.Layout.AuthSecretName, Labels.Create(name, "auth"));
+        scope = scope with { Credentials = TwemproxyUsers.Create(scope, auth) };
+        var account = PodBuilder.Account(scope, args.Pod, Labels.Create(name, "account"));
         var names = ProxyServices.Shards(scope);
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
         ProxyServices.Protect(scope);
@@ -36,7 +36,7 @@ public sealed class TwemproxyPool : RedisComponent
         scope = takeover.After(scope);
         var restores = RingBackups.Restores(scope);
         scope = restores.Values.LastOrDefault()?.After(scope) ?? scope;
-        var backups = RingBackups.Of(scope);
+        var backups = RingBackups.Create(scope);
         scope = backups?.After(scope) ?? scope;
         var shards = scope.Layout.Rings.Select(ring =>
         {
@@ -108,21 +108,21 @@ public sealed class TwemproxyPool : RedisComponent
         IEnumerable<Resource> shards;
         if (ring.HasReplicas)
         {
-            shards = ReplicatedShards.Of(scope, ring, auth, drain);
+            shards = ReplicatedShards.Create(scope, ring, auth, drain);
         }
         else
         {
             var config = TwemproxyConfiguration.OfShards(scope, ring);
-            var set = ShardWorkloads.Of(scope, ring, config);
+            var set = ShardWorkloads.Create(scope, ring, config);
             args.Workloads = ServerSet.Digests([set]);
             Resource[] mounted =
                 [config.Files, scope.Credentials.Secret, .. ofPods, .. ShardWorkloads.Exports(scope, ring, set)];
-            var check = DataCheck.Of(
+            var check = DataCheck.Create(
                 $"{ring.Spec.Name}-data-check", [set],
                 ServerConfig.CheckOf(scope, scope.ArgsOf(ring), ring.Shards.Length),
                 [drain, .. mounted]);
             var servers = ShardWorkloads.Declare(scope, ring, set, drain, [check, .. mounted]);
-            shards = [Rollout.Of(scope, $"{ring.Spec.Name}-rollout", check, [set], [servers])];
+            shards = [Rollout.Create(scope, $"{ring.Spec.Name}-rollout", check, [set], [servers])];
         }
 
         // A pool can be removed while its component stays.

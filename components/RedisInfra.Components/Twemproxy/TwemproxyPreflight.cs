@@ -5,10 +5,10 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of the component's objects.</summary>
 internal static class TwemproxyPreflight
 {
-    public static Resource Of(TwemproxyScope scope, ComponentResourceOptions? options)
+    public static Resource Create(TwemproxyScope scope, ComponentResourceOptions? options)
     {
         var args = scope.Args;
-        var needs = PreflightBuilder.Of(
+        var needs = PreflightBuilder.Create(
             scope, TwemproxyValidation.Where(scope.Name), args, args.Service,
             options);
         // The pods of a shard with replicas have its name as their instance label.

@@ -29,7 +29,7 @@ internal sealed record TwemproxyScope(
 
     /// <summary>The volume of each shard of a ring.</summary>
     public ServerVolume DataOf(RingLayout ring) =>
-        new(ring.Spec.Storage, Labels.Of(Name, Labels.NodeComponent, pool: ring.Spec.Name))
+        new(ring.Spec.Storage, Labels.Create(Name, Labels.NodeComponent, pool: ring.Spec.Name))
         {
             RolePrefix = $"{ring.Spec.Name}-",
             SharedClaim = ring.SharedClaim,

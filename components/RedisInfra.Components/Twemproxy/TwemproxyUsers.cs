@@ -9,13 +9,13 @@ internal static class TwemproxyUsers
     /// <param name="auth">
     /// The password that clients send to a proxy, which sends it to the shards: nutcracker knows no other user.
     /// </param>
-    public static PodCredentials Of(TwemproxyScope scope, RedisAuth auth)
+    public static PodCredentials Create(TwemproxyScope scope, RedisAuth auth)
     {
         var args = scope.Args;
         var replicated = scope.Layout.Rings.Where(ring => ring.HasReplicas).SelectMany(ring => ring.Shards).ToList();
         var lines = ServerUsers.LinesOf(auth.Password, args.PreviousPassword, declared: null);
         IEnumerable<SystemUser> ofReplicas = replicated.Count == 0 ? [] : [SystemUser.Replica, SystemUser.Sentinel];
-        return PodCredentials.Of(
+        return PodCredentials.Create(
             scope,
             // The pods of a shard with replicas have its name as their instance label.
             Labels.Text(
@@ -23,14 +23,14 @@ internal static class TwemproxyUsers
                 Labels.SentinelComponent, Labels.ProxyComponent),
             [SystemUser.Admin, SystemUser.Provider, SystemUser.Proxy, .. ofReplicas, .. scope.OptionalUsers], lines,
             scope.Layout.Rings.Select(ring => (
-                SettingsOf(ring), LiveSettings.Of(scope, scope.ArgsOf(ring)))),
+                SettingsOf(ring), LiveSettings.Render(scope, scope.ArgsOf(ring)))),
             args.SystemUsersRevision,
             replicated.Count == 0 ? null
                 : ServerUsers.LinesOf(auth.Password, args.PreviousPassword, declared: null, ofSentinels: true),
             new ProxyCredentials(
                 Output.Tuple(auth.Password, Inputs.Text(args.PreviousPassword)).Apply(both =>
                     both.Item2.Length == 0 ? both.Item1 : $"{both.Item1}\n{both.Item2}"),
-                ServerTls.Of(scope, args.Tls, args.ClusterDomain, [scope.Layout.ServiceName]),
+                ServerTls.Create(scope, args.Tls, args.ClusterDomain, [scope.Layout.ServiceName]),
                 args.Tls is not null || args.PreviousPassword is not null));
     }
 

@@ -67,18 +67,18 @@ internal sealed record PodCredentials(
     /// <param name="proxies">What clients of twemproxy use; null without twemproxy.</param>
     /// <param name="tls">The TLS settings; null without TLS.</param>
     /// <param name="external">What members of a Redis Cluster report to clients; null without a cluster.</param>
-    public static PodCredentials Of(
+    public static PodCredentials Create(
         ComponentScope scope, string pods, IReadOnlyList<SystemUser> own, Output<string> users,
         IEnumerable<(string Key, Output<string> Lines)> settings, string? revision,
         Output<string>? sentinelUsers = null, ProxyCredentials? proxies = null, ServerTls? tls = null,
         Output<string>? external = null)
     {
-        var seed = SystemSeed.Of(scope, revision);
+        var seed = SystemSeed.Create(scope, revision);
         var name = scope.Namespace.Apply(_ => $"{scope.Name}-access");
         var kubernetes = scope.Kubernetes;
         if (tls is not null)
             kubernetes.CaSecret = tls.Secret ?? name;
-        var args = new Credentials.Args(new(pods, Labels.Of(scope.Name, "access")))
+        var args = new Credentials.Args(new(pods, Labels.Create(scope.Name, "access")))
         {
             Name = name,
             Kubernetes = kubernetes,
@@ -116,7 +116,7 @@ internal sealed record PodCredentials(
         // Without TLS these files are empty, so that TLS can be switched on and off without a restart.
         args.Files.Add(prefix + ServerTls.Certificate, tls?.Own?.Certificate ?? Output.Create(""));
         args.Files.Add(prefix + ServerTls.Key, tls?.Own?.PrivateKey ?? Output.Create(""));
-        args.Files.Add(prefix + ServerTls.Authority, tls?.Own?.CaCertificate ?? Output.Create(""));
+        args.Files.Add(prefix + ServerTls.Ca, tls?.Own?.CaCertificate ?? Output.Create(""));
     }
 
     public Output<string> PasswordOf(SystemUser user) => Seed.PasswordOf(user);
@@ -128,7 +128,7 @@ internal sealed record PodCredentials(
     public ServerPorts Ports => PortsOf(Tls);
 
     /// <summary>The port for clients of Redis servers.</summary>
-    public int Port => Ports.Of(ServerDefaults.Port);
+    public int Port => Ports.ForService(ServerDefaults.Port);
 
     /// <summary>The connection string for StackExchange.Redis.</summary>
     public Output<string> ConnectionString(RedisAuth auth, Output<string> endpoint) =>
@@ -162,8 +162,8 @@ internal sealed record PodCredentials(
     public VolumeArgs OfExporters()
     {
         string[] files = Ports.IsMutual
-            ? [ServerTls.Authority, ServerTls.Certificate, ServerTls.Key]
-            : [ServerTls.Authority];
+            ? [ServerTls.Ca, ServerTls.Certificate, ServerTls.Key]
+            : [ServerTls.Ca];
         var volume = new SecretVolumeSourceArgs { SecretName = CaSecret!, DefaultMode = ReadableByGroup };
         foreach (var item in Items(files.Select(file => (file, file))))
             volume.Items.Add(item);
@@ -182,7 +182,7 @@ internal sealed record PodCredentials(
 
     private VolumeArgs Files(IEnumerable<(string Key, string File)> files, string prefix, ServerTls? tls)
     {
-        string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.Authority];
+        string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.Ca];
         var items = files.Concat([(prefix + OpenPorts, OpenPorts), (Internal, Internal), (Revision, Revision)]);
         if (tls?.Secret is not { } other)
             return Only(Volume, [.. items, .. certificates.Select(name => (prefix + name, name))]);
@@ -223,6 +223,6 @@ internal sealed record PodCredentials(
         Output.CreateSecret(Output.Tuple(others, Output.All(
                 from one in own
                 where one.Rules is not null
-                select seed.PasswordOf(one.User).Apply(password => UserLines.Of(one.User.Name, one.Rules, password))))
+                select seed.PasswordOf(one.User).Apply(password => UserLines.Format(one.User.Name, one.Rules, password))))
             .Apply(lines => lines.Item1 + string.Concat(lines.Item2)));
 }

@@ -23,7 +23,7 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     /// <param name="labels">The labels of the Secret.</param>
     /// <param name="role">The role of the children, which is part of their names.</param>
     /// <param name="user">The name of the user; null for the default user.</param>
-    public static RedisAuth Of(
+    public static RedisAuth Create(
         ComponentScope scope, Input<string>? given, string secretName, Dictionary<string, string> labels,
         string role = "auth", string? user = null)
     {

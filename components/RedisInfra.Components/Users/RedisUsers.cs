@@ -19,7 +19,7 @@ internal sealed record RedisUsers(
     /// <param name="role">The first part of the children's roles.</param>
     /// <param name="known">Other users, whose passwords are used for users of the same name without one.</param>
     /// <returns>The users; null if none are declared.</returns>
-    public static RedisUsers? Of(
+    public static RedisUsers? Create(
         ComponentScope scope, IReadOnlyList<RedisUserArgs> declared, string owner, Dictionary<string, string> labels,
         string role = "user", RedisUsers? known = null)
     {
@@ -36,7 +36,7 @@ internal sealed record RedisUsers(
             from user in declared
             orderby user.Name
             select Output.Tuple(passwords[user.Name], Inputs.Text(user.PreviousPassword), user.Rules.ToOutput())
-                .Apply(parts => UserLines.Of(user.Name, parts.Item3, parts.Item1, parts.Item2)));
+                .Apply(parts => UserLines.Format(user.Name, parts.Item3, parts.Item1, parts.Item2)));
         return new RedisUsers(passwords, name, lines.Apply(all => string.Concat(all)));
     }
 

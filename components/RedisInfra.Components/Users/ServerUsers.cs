@@ -25,18 +25,18 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The component's arguments.</param>
     /// <param name="secretName">The name of the Secret with the password in the connection string.</param>
-    public static ServerUsers Of(ComponentScope scope, RedisServerArgs args, string secretName)
+    public static ServerUsers Create(ComponentScope scope, RedisServerArgs args, string secretName)
     {
-        var declared = RedisUsers.Of(scope, args.Users, scope.Name, Labels.Of(scope.Name, "users"));
-        var labels = Labels.Of(scope.Name, "auth");
+        var declared = RedisUsers.Create(scope, args.Users, scope.Name, Labels.Create(scope.Name, "users"));
+        var labels = Labels.Create(scope.Name, "auth");
         if (!args.DefaultUser)
         {
             var first = args.Users[0].Name;
-            var user = RedisAuth.Of(scope, declared!.Passwords[first], secretName, labels, user: first);
+            var user = RedisAuth.Create(scope, declared!.Passwords[first], secretName, labels, user: first);
             return new ServerUsers(user, declared, LinesWithoutDefault(declared));
         }
 
-        var auth = RedisAuth.Of(scope, args.Password, secretName, labels);
+        var auth = RedisAuth.Create(scope, args.Password, secretName, labels);
         return new ServerUsers(auth, declared, LinesOf(auth.Password, args.PreviousPassword, declared));
     }
 
@@ -54,5 +54,5 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<
         Output<string> password, Input<string>? previous, RedisUsers? declared, bool ofSentinels = false) =>
         Output.Tuple(password, Inputs.Text(previous), declared?.Lines ?? Output.Create("")).Apply(parts =>
             (parts.Item1 is "" ? UserLines.Open(Default, ofSentinels ? OpenSentinelRules : OpenRules)
-                : UserLines.Of(Default, "~* &* +@all", parts.Item1, parts.Item2)) + parts.Item3);
+                : UserLines.Format(Default, "~* &* +@all", parts.Item1, parts.Item2)) + parts.Item3);
 }

@@ -28,7 +28,7 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
         : $"binding-{Name.ToLowerInvariant().Replace('.', '-').Replace('_', '-')}-{Naming.Digest(Name, DigestLength)}";
 
     /// <summary>The bindings of the connection string's user, and of each declared user.</summary>
-    public static IEnumerable<ServiceBinding> Of(ServerUsers users, string service, int port) =>
+    public static IEnumerable<ServiceBinding> Create(ServerUsers users, string service, int port) =>
     [
         new(null, service, port, users.Auth.User ?? ServerUsers.Default, users.Auth.Password),
         .. users.Declared?.Passwords.Select(user => new ServiceBinding(user.Key, service, port, user.Key, user.Value))
@@ -69,7 +69,7 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
             data.Add("certificates", authority);
         foreach (var (key, value) in More)
             data.Add(key, value);
-        var spec = new PodFilesSpec(name, Labels.Of(scope.Name, "binding")) { Type = "servicebinding.io/redis" };
+        var spec = new PodFilesSpec(name, Labels.Create(scope.Name, "binding")) { Type = "servicebinding.io/redis" };
         var secret = PodFiles.DeclareMutable(
             scope, Role, spec, Output.CreateSecret(data.ToOutput()), [scope.Credentials.Secret, .. served]);
         return secret.Urn.Apply(_ => name);

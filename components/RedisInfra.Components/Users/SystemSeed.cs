@@ -13,7 +13,7 @@ internal sealed record SystemSeed(Output<string> Secret)
     /// </summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="revision">The declared revision; null for none.</param>
-    public static SystemSeed Of(ComponentScope scope, string? revision) => new(Output.CreateSecret(RedisAuth.Generated(
+    public static SystemSeed Create(ComponentScope scope, string? revision) => new(Output.CreateSecret(RedisAuth.Generated(
         scope, string.IsNullOrEmpty(revision) ? "own" : $"own-{Naming.Digest(revision, RevisionLength)}")));
 
     /// <summary>A text that differs between deployments and revisions, and reveals nothing.</summary>

@@ -11,7 +11,7 @@ internal static class UserLines
     /// <param name="name">The name of the user.</param>
     /// <param name="rules">Its permissions, as rules of ACL SETUSER.</param>
     /// <param name="passwords">Its passwords. Empty ones are left out.</param>
-    public static string Of(string name, string rules, params IEnumerable<string> passwords)
+    public static string Format(string name, string rules, params IEnumerable<string> passwords)
     {
         var digests = passwords.Where(password => !string.IsNullOrEmpty(password)).Distinct(StringComparer.Ordinal)
             .Select(password => $"#{Naming.Digest(password, 64)}");

@@ -12,11 +12,11 @@ internal static class ZookeeperConfig
     /// The start script of a server and the settings of its log, by file name. Images with ZooKeeper 3.8 or newer read
     /// logback.xml, and would log every detail without it. Older ones and that of Debian read log4j.properties.
     /// </summary>
-    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Of("Zookeeper/scripts");
+    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Zookeeper/scripts");
 
     private const long BytesPerMebibyte = 1024 * 1024;
 
-    public static VersionedConfig Of(ZookeeperScope scope) => VersionedConfig.Of(
+    public static VersionedConfig Create(ZookeeperScope scope) => VersionedConfig.Create(
         scope, "config", scope.Name, scope.LabelsOf("config"), "zoo.cfg", Render(scope), Scripts);
 
     /// <summary>

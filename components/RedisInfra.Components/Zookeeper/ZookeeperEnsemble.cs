@@ -25,20 +25,20 @@ public sealed class ZookeeperEnsemble : ComponentResource
         this.Warn(SecurityWarnings.OfEnsemble(args, ZookeeperValidation.Warn(spec)));
 
         var scope = new ZookeeperScope(this, args, spec, accepted, access);
-        scope = scope with { First = ZookeeperPreflight.Of(scope, options) };
-        var auth = RedisAuth.Of(scope, args.Password, spec.AuthSecretName, scope.LabelsOf("auth"));
+        scope = scope with { First = ZookeeperPreflight.Create(scope, options) };
+        var auth = RedisAuth.Create(scope, args.Password, spec.AuthSecretName, scope.LabelsOf("auth"));
         var drain = new Drain(scope.ChildName("drain"), Action(scope, auth), scope.Guard());
         scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
-        var config = ZookeeperConfig.Of(scope);
-        var tls = ZookeeperTls.Of(scope);
+        var config = ZookeeperConfig.Create(scope);
+        var tls = ZookeeperTls.Create(scope);
         // ZooKeeper only reads this password when it starts. A generated one never changes.
-        var set = ZookeeperWorkload.Of(
+        var set = ZookeeperWorkload.Create(
             scope, config, args.Password is null ? null : RedisAuth.RevisionOf(scope, "auth", auth.Password), tls);
         var exports = scope.Volumes.SelectMany(
             volume => volume.Exports(scope, scope.LabelsOf("volume"), scope.Name, set.Pods));
         Resource[] mounted =
             [config.Files, auth.Secret, PodBuilder.Account(scope, args.Pod, scope.LabelsOf("account")), .. exports];
-        var check = DataCheck.Of("data-check", [set], ZookeeperConfig.CheckOf(args), [drain, .. mounted]);
+        var check = DataCheck.Create("data-check", [set], ZookeeperConfig.CheckOf(args), [drain, .. mounted]);
         var servers = set.Declare(
             drain, [check, .. mounted, ZookeeperServices.Servers(scope), ZookeeperConfig.Ensemble(scope)]);
         // Three servers lose their majority if two are unavailable.
@@ -49,7 +49,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         declared.Workloads = ServerSet.Digests([set]);
         var topology = new Topology(
             scope.ChildName("topology"), declared,
-            scope.Child(Rollout.Of(scope, "rollout", check, [set], [servers]), founded));
+            scope.Child(Rollout.Create(scope, "rollout", check, [set], [servers]), founded));
         var service = ZookeeperServices.Client(scope, topology);
         ZookeeperServices.Each(scope, topology);
         if (args.Monitoring is { } monitoring)
@@ -61,7 +61,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         // them.
         var namespaceName = scope.Namespace.After(service.Urn);
         Namespace = namespaceName;
-        var port = scope.Ports.Of(ZookeeperDefaults.ClientPort);
+        var port = scope.Ports.ForService(ZookeeperDefaults.ClientPort);
         Host = namespaceName.Apply(ns => $"{spec.ServiceName}.{ns}.svc");
         Port = namespaceName.Apply(_ => port);
         Endpoint = Host.Apply(host => $"{host}:{port}");

@@ -5,10 +5,10 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of the ensemble's objects.</summary>
 internal static class ZookeeperPreflight
 {
-    public static Resource Of(ZookeeperScope scope, ComponentResourceOptions? options)
+    public static Resource Create(ZookeeperScope scope, ComponentResourceOptions? options)
     {
         var (args, spec) = (scope.Args, scope.Spec);
-        var needs = PreflightBuilder.Of(
+        var needs = PreflightBuilder.Create(
             scope, ZookeeperValidation.Where(scope.Name), args, args.Service,
             options);
         PreflightBuilder.AddSelectors(needs, scope.Selector);

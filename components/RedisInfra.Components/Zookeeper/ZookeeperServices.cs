@@ -70,8 +70,8 @@ internal static class ZookeeperServices
             "", scope.LabelsOf(MetricsSource.MetricsComponent), scope.Selector, ZookeeperDefaults.MetricsPort);
         return new MonitoringSpec(
             "ZooKeeper", scope.LabelsOf, [source],
-            ns => ZookeeperAlerts.Of(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Servers),
-            ns => ZookeeperPanels.Of(source.Series(scope.Name, ns)));
+            ns => ZookeeperAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Servers),
+            ns => ZookeeperPanels.Create(source.Series(scope.Name, ns)));
     }
 
     private static IEnumerable<ServicePortArgs> Clients(ZookeeperScope scope) =>

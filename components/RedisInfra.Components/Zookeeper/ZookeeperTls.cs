@@ -36,10 +36,10 @@ internal static class ZookeeperTls
 
     /// <summary>Declares the certificate, and the Secret from which pods mount it.</summary>
     /// <returns>The TLS settings; null without TLS.</returns>
-    public static ServerTls? Of(ZookeeperScope scope)
+    public static ServerTls? Create(ZookeeperScope scope)
     {
         var spec = scope.Spec;
-        var tls = ServerTls.Of(
+        var tls = ServerTls.Create(
             scope, scope.Args.Tls, scope.Args.ClusterDomain, [spec.ServiceName, $"*.{spec.ServersName}"]);
         if (tls?.Own is not { } own)
             return tls;
@@ -53,7 +53,7 @@ internal static class ZookeeperTls
                 {
                     [ServerTls.Certificate] = own.Certificate,
                     [ServerTls.Key] = own.PrivateKey,
-                    [ServerTls.Authority] = own.CaCertificate,
+                    [ServerTls.Ca] = own.CaCertificate,
                 },
             },
             scope.Child());

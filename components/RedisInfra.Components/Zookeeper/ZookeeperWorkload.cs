@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// <summary>Creates the StatefulSet of the servers.</summary>
 internal static class ZookeeperWorkload
 {
-    public static ServerSet Of(ZookeeperScope scope, VersionedConfig config, Output<string>? password, ServerTls? tls)
+    public static ServerSet Create(ZookeeperScope scope, VersionedConfig config, Output<string>? password, ServerTls? tls)
     {
         var args = scope.Args;
         var founded = new SecretVolumeSourceArgs { SecretName = scope.Spec.FoundedName, Optional = true };
@@ -34,7 +34,7 @@ internal static class ZookeeperWorkload
             PodCredentials.Source(Output.Create(scope.Spec.AuthSecretName), [(RedisAuth.Key, PodLayout.Credential)]);
         var files =
             new ProjectedVolumeSourceArgs { DefaultMode = PodCredentials.ReadableByGroup, Sources = { password } };
-        string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.Authority];
+        string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.Ca];
         if (tls?.Secret is { } secret)
             files.Sources.Add(PodCredentials.Source(secret, certificates.Select(name => (name, name))));
         return new VolumeArgs { Name = PodLayout.Access, Projected = files };

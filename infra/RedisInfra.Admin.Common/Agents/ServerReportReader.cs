@@ -21,12 +21,12 @@ public static class ServerReportReader
         var save = await ReadSettingAsync("save") ?? "";
         var databases = int.Parse(await ReadSettingAsync("databases") ?? "0", CultureInfo.InvariantCulture);
         var nodes = kind == ServerKind.Cluster ? await ReadNodesAsync() : "";
-        var notes = await sendMany([ServerNote.Restore.Read]);
-        return new(info.Text, nodes, SavesSnapshots: save != "", databases) { Restore = ServerNote.TextOf(notes[0]) };
+        var notes = await sendMany([ServerMarker.Restore.Read]);
+        return new(info.Text, nodes, SavesSnapshots: save != "", databases) { Restore = ServerMarker.TextOf(notes[0]) };
 
         // The server may refuse this while it loads its data.
         async Task<string> ReadNodesAsync() =>
-            await sendMany([RespCommand.Of("CLUSTER", "NODES")]) is [{ IsError: false } reply] ? reply.Text : "";
+            await sendMany([RespCommand.Create("CLUSTER", "NODES")]) is [{ IsError: false } reply] ? reply.Text : "";
 
         async Task<string?> ReadSettingAsync(string name)
         {

@@ -12,5 +12,5 @@ internal readonly record struct DumpedKey(ReadOnlyMemory<byte> Key, ReadOnlyMemo
 
     /// <param name="option">REPLACE after PTTL, or ABSTTL after PEXPIRETIME.</param>
     public RespCommand Restore(string option) =>
-        RespCommand.OfWords("RESTORE", Key, Expiry == -1 ? 0 : Math.Max(1, Expiry), Payload, option);
+        RespCommand.FromWords("RESTORE", Key, Expiry == -1 ? 0 : Math.Max(1, Expiry), Payload, option);
 }

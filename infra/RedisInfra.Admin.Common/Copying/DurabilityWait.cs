@@ -75,7 +75,7 @@ internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvide
             return;
         }
 
-        var replies = await server.SendAsync([RespCommand.Of("CONFIG", "GET", "save")], token);
+        var replies = await server.SendAsync([RespCommand.Create("CONFIG", "GET", "save")], token);
         // If the ACL forbids the command, persistence is assumed.
         if (!replies[0].IsError && replies[0].Items.Count == 2 && replies[0].Items[1].Text.Length == 0)
             return;
@@ -88,7 +88,7 @@ internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvide
         var wait = new Wait($"an earlier snapshot of {server.Name} to end", s_transferTimeout, s_poll, time);
         while (true)
         {
-            var reply = (await server.SendAsync([RespCommand.Of("BGSAVE")], token))[0];
+            var reply = (await server.SendAsync([RespCommand.Create("BGSAVE")], token))[0];
             if (!reply.IsError)
                 break;
             var isEarlierSaveRunning = reply.Text.Contains("in progress", StringComparison.OrdinalIgnoreCase)

@@ -42,7 +42,7 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
 
     /// <summary>The command whose reply is the size of a key, or null if there is none.</summary>
     public RespCommand Size(ReadOnlyMemory<byte> key) =>
-        RespCommand.OfWords("MEMORY", "USAGE", key, "SAMPLES", IsPrivate ? "0" : "1");
+        RespCommand.FromWords("MEMORY", "USAGE", key, "SAMPLES", IsPrivate ? "0" : "1");
 
     /// <summary>Groups keys of one owner.</summary>
     public IEnumerable<KeyPart> Parts(int owner, IEnumerable<(ReadOnlyMemory<byte> Key, long Bytes)> keys)
@@ -72,7 +72,7 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
         List<ReadOnlyMemory<byte>> keys, string expiry, CancellationToken token)
     {
         var replies = await source.ExecuteAsync(
-            [.. keys.SelectMany(key => new[] { RespCommand.OfWords("DUMP", key), RespCommand.OfWords(expiry, key) })],
+            [.. keys.SelectMany(key => new[] { RespCommand.FromWords("DUMP", key), RespCommand.FromWords(expiry, key) })],
             token);
         return keys.Select((key, i) => new DumpedKey(key, replies[2 * i].Bytes, replies[(2 * i) + 1].Integer));
     }

@@ -34,7 +34,7 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
         for (var (i, left) = (0, names.Length); left > 0; i++)
         {
             var name = Encoding.ASCII.GetBytes($"{Unfinished}{run:N}:{i}");
-            if (Interlocked.CompareExchange(ref names[KeySlot.Of(name)], name, null) is null)
+            if (Interlocked.CompareExchange(ref names[KeySlot.Compute(name)], name, null) is null)
                 left--;
         }
 
@@ -45,17 +45,17 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
     public static bool Knows(string type) => s_types.ContainsKey(type);
 
     /// <summary>The name under which a key is built.</summary>
-    public static ReadOnlyMemory<byte> NameFor(ReadOnlyMemory<byte> key) => s_names.Value[KeySlot.Of(key.Span)];
+    public static ReadOnlyMemory<byte> NameFor(ReadOnlyMemory<byte> key) => s_names.Value[KeySlot.Compute(key.Span)];
 
     /// <returns>Whether it was added, or the target had such a key; null if it has expired meanwhile.</returns>
     /// <exception cref="IOException">The target has lost a part of it.</exception>
     public async Task<bool?> AddAsync(ReadOnlyMemory<byte> key, string type, long expiry, long bytes)
     {
-        if ((await WriteAsync(OfWords("EXISTS", key))).Integer > 0)
+        if ((await WriteAsync(FromWords("EXISTS", key))).Integer > 0)
             return false;
         var name = NameFor(key);
         var lengthOf = s_types[type].Length;
-        var length = (await ReadAsync(OfWords(lengthOf, key))).Integer;
+        var length = (await ReadAsync(FromWords(lengthOf, key))).Integer;
         var step = type == "string" ? PieceBytes : Math.Clamp(PieceBytes * length / (bytes + 1), 1, MostElements);
         var written = type switch
         {
@@ -63,14 +63,14 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
             "set" or "hash" => await ScanAsync(key, name, type, step),
             _ => await RangesAsync(key, name, type, step, length),
         };
-        var found = (await WriteAsync(OfWords(lengthOf, name))).Integer;
+        var found = (await WriteAsync(FromWords(lengthOf, name))).Integer;
         // A key that expires reads as an empty one from then on.
-        var isWanted = (await ReadAsync(OfWords("EXISTS", key))).Integer > 0;
+        var isWanted = (await ReadAsync(FromWords("EXISTS", key))).Integer > 0;
         if (isWanted && found < written)
             throw new IOException($"{target.Name} has {found} of {written} elements of a key that was copied");
         RespCommand[] finish = !isWanted ? [] :
-            [.. expiry > 0 ? new[] { OfWords("PEXPIREAT", name, expiry) } : [], OfWords("RENAMENX", name, key)];
-        return await target.SendAsync([.. finish, OfWords("UNLINK", name)], token) switch
+            [.. expiry > 0 ? new[] { FromWords("PEXPIREAT", name, expiry) } : [], FromWords("RENAMENX", name, key)];
+        return await target.SendAsync([.. finish, FromWords("UNLINK", name)], token) switch
         {
             [_] => null,
             [.., { IsError: false } renamed, _] => renamed.Integer == 1,
@@ -86,7 +86,7 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
         for (var at = 0L; at < length; at += step)
         {
             RespWord[] scores = type == "zset" ? ["WITHSCORES"] : [];
-            var reply = await ReadAsync(OfWords([read, key, at, at + step - 1, .. scores]));
+            var reply = await ReadAsync(FromWords([read, key, at, at + step - 1, .. scores]));
             // ZADD wants each score before its member.
             RespValue[] piece = type switch
             {
@@ -95,7 +95,7 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
                 _ => [.. reply.Items],
             };
             if (piece is not [])
-                await WriteAsync(OfWords([add, name, .. piece]));
+                await WriteAsync(FromWords([add, name, .. piece]));
         }
 
         return length;
@@ -107,20 +107,20 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
         var (cursor, lasting, (_, read, add)) = ("0", 0L, s_types[type]);
         do
         {
-            var reply = await ReadAsync(OfWords(read, key, cursor, "COUNT", step));
+            var reply = await ReadAsync(FromWords(read, key, cursor, "COUNT", step));
             cursor = reply.Items[0].Text;
             if (reply.Items[1].Items is not [_, ..] piece)
                 continue;
             RespValue[] fields = [.. piece.Where((_, i) => type == "set" || i % 2 == 0)];
             // The error of a server that doesn't know the command has no items.
             var times = type == "set" ? [] : (await source.SendAsync(
-                [OfWords(["HPEXPIRETIME", key, "FIELDS", fields.Length, .. fields])], token))[0].Items;
+                [FromWords(["HPEXPIRETIME", key, "FIELDS", fields.Length, .. fields])], token))[0].Items;
             RespCommand[] expiries =
             [
                 .. fields.Zip(times).Where(field => field.Second.Integer != -1).Select(field =>
-                    OfWords("HPEXPIREAT", name, Math.Max(1, field.Second.Integer), "FIELDS", 1, field.First)),
+                    FromWords("HPEXPIREAT", name, Math.Max(1, field.Second.Integer), "FIELDS", 1, field.First)),
             ];
-            await target.ExecuteAsync([OfWords([add, name, .. piece]), .. expiries], token);
+            await target.ExecuteAsync([FromWords([add, name, .. piece]), .. expiries], token);
             lasting += fields.Length - expiries.Length;
         }
         while (cursor != "0");

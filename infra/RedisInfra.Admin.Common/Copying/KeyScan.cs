@@ -18,7 +18,7 @@ internal sealed class KeyScan(KeyServer server, string? pattern = null)
     public async Task<List<ReadOnlyMemory<byte>>> NextAsync(CancellationToken token)
     {
         var reply = await server.ExecuteAsync(
-            RespCommand.Of(["SCAN", _cursor, "COUNT", "1000", .. pattern is null ? [] : new[] { "MATCH", pattern }]),
+            RespCommand.Create(["SCAN", _cursor, "COUNT", "1000", .. pattern is null ? [] : new[] { "MATCH", pattern }]),
             token);
         _cursor = reply.Items[0].Text;
         IsDone = _cursor == "0";

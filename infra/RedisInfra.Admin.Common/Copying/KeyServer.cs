@@ -9,7 +9,7 @@ namespace RedisInfra.Admin.Copying;
 internal sealed record KeyServer(
     string Name, Func<IReadOnlyList<RespCommand>, CancellationToken, Task<RespValue[]>> SendAsync)
 {
-    public static KeyServer Of(RespConnection connection) => new(connection.Name, connection.ExecuteManyAsync);
+    public static KeyServer From(RespConnection connection) => new(connection.Name, connection.ExecuteManyAsync);
 
     /// <exception cref="RedisErrorException">The first error among the replies.</exception>
     public async Task<RespValue[]> ExecuteAsync(IReadOnlyList<RespCommand> commands, CancellationToken token)
@@ -24,5 +24,5 @@ internal sealed record KeyServer(
         (await ExecuteAsync([command], token))[0];
 
     public async Task<InfoText> InfoAsync(string section, CancellationToken token) =>
-        InfoText.Parse((await ExecuteAsync(RespCommand.Of("INFO", section), token)).Text);
+        InfoText.Parse((await ExecuteAsync(RespCommand.Create("INFO", section), token)).Text);
 }

@@ -19,7 +19,7 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long larges
     public long Existing { get; private set; }
 
     /// <summary>The keys of both kinds that never expire.</summary>
-    public long Immutable { get; private set; }
+    public long PersistentKeys { get; private set; }
 
     public async Task AddAsync(KeyServer source, KeyCopier copier, KeyPart part, CancellationToken token)
     {
@@ -45,7 +45,7 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long larges
         async Task<bool> TryRebuildAsync(ReadOnlyMemory<byte> key)
         {
             var replies = await source.ExecuteAsync(
-                [RespCommand.OfWords("TYPE", key), RespCommand.OfWords("PEXPIRETIME", key)], token);
+                [RespCommand.FromWords("TYPE", key), RespCommand.FromWords("PEXPIRETIME", key)], token);
             var (type, expiry) = (replies[0].Text, replies[1].Integer);
             if (KeyRebuilder.Knows(type) && await rebuilder.AddAsync(key, type, expiry, part.Bytes) is { } isAdded)
                 Count(isAdded, expiry);
@@ -62,6 +62,6 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long larges
     private void Count(bool isAdded, long expiry)
     {
         (Added, Existing) = isAdded ? (Added + 1, Existing) : (Added, Existing + 1);
-        Immutable += expiry == -1 ? 1 : 0;
+        PersistentKeys += expiry == -1 ? 1 : 0;
     }
 }

@@ -15,34 +15,34 @@ internal sealed class StreamRebuilder(KeyServer source, KeyServer target, Cancel
     public async Task<long> CopyAsync(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> name, long step)
     {
         var about = await source.ExecuteAsync(
-            [OfWords("XINFO", "STREAM", key), OfWords("XINFO", "GROUPS", key)], token);
+            [FromWords("XINFO", "STREAM", key), FromWords("XINFO", "GROUPS", key)], token);
         // Only a group can create a stream without entries.
         await target.ExecuteAsync(
-            [OfWords("XGROUP", "CREATE", name, "", "0", "MKSTREAM"), OfWords("XGROUP", "DESTROY", name, "")], token);
+            [FromWords("XGROUP", "CREATE", name, "", "0", "MKSTREAM"), FromWords("XGROUP", "DESTROY", name, "")], token);
         await PagesAsync(
-            from => OfWords("XRANGE", key, from, "+", "COUNT", step),
-            entry => OfWords(["XADD", name, entry[0], .. entry[1].Items]));
+            from => FromWords("XRANGE", key, from, "+", "COUNT", step),
+            entry => FromWords(["XADD", name, entry[0], .. entry[1].Items]));
         var stream = about[0];
         await target.ExecuteAsync(
-            OfWords(
+            FromWords(
                 "XSETID", name, stream.Field("last-generated-id"), "ENTRIESADDED", stream.Field("entries-added"),
                 "MAXDELETEDID", stream.Field("max-deleted-entry-id")),
             token);
         foreach (var group in about[1].Items)
         {
             var (id, read) = (group.Field("name"), group.Field("entries-read"));
-            var consumers = await source.ExecuteAsync(OfWords("XINFO", "CONSUMERS", key, id), token);
+            var consumers = await source.ExecuteAsync(FromWords("XINFO", "CONSUMERS", key, id), token);
             await target.ExecuteAsync(
                 [
-                    OfWords(
+                    FromWords(
                         "XGROUP", "CREATE", name, id, group.Field("last-delivered-id"), "ENTRIESREAD",
                         read.IsNull ? -1 : read.Integer),
-                    .. consumers.Items.Select(one => OfWords("XGROUP", "CREATECONSUMER", name, id, one.Field("name"))),
+                    .. consumers.Items.Select(one => FromWords("XGROUP", "CREATECONSUMER", name, id, one.Field("name"))),
                 ],
                 token);
             await PagesAsync(
-                from => OfWords("XPENDING", key, id, from, "+", PendingAtOnce),
-                pending => OfWords(
+                from => FromWords("XPENDING", key, id, from, "+", PendingAtOnce),
+                pending => FromWords(
                     "XCLAIM", name, id, pending[1], 0, pending[0], "IDLE", pending[2], "RETRYCOUNT", pending[3],
                     "FORCE", "JUSTID"));
         }

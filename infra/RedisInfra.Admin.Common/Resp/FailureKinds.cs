@@ -26,7 +26,7 @@ public static class FailureKinds
     {
         if (exception is not DiagnosticException failure)
             return exception.Message.TrimEnd('.');
-        var facts = failure.Diagnostics.Select(finding => $"{finding.Where}: {finding.What} {finding.Why}".TrimEnd());
+        var facts = failure.Diagnostics.Select(finding => $"{finding.Where}: {finding.Text} {finding.Cause}".TrimEnd());
         return string.Join(' ', facts).TrimEnd('.');
     }
 }

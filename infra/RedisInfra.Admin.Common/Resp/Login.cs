@@ -5,7 +5,7 @@ namespace RedisInfra.Admin.Resp;
 /// <param name="Password">Its password.</param>
 public sealed record Login(string? User, string Password)
 {
-    internal RespCommand Command => RespCommand.Of(User is null ? ["AUTH", Password] : ["AUTH", User, Password]);
+    internal RespCommand Command => RespCommand.Create(User is null ? ["AUTH", Password] : ["AUTH", User, Password]);
 
     /// <summary>The user, never the password.</summary>
     public override string ToString() => User ?? "default";

@@ -22,7 +22,7 @@ public sealed class RespCommand
     internal byte[] Encoded { get; }
 
     /// <summary>A command of texts.</summary>
-    public static RespCommand Of(params ReadOnlySpan<string> words)
+    public static RespCommand Create(params ReadOnlySpan<string> words)
     {
         var arguments = new ReadOnlyMemory<byte>[words.Length];
         for (var i = 0; i < words.Length; i++)
@@ -43,13 +43,13 @@ public sealed class RespCommand
     /// holds those of the commands, errors among them.
     /// </summary>
     public static IReadOnlyList<RespCommand> Together(IEnumerable<RespCommand> commands) =>
-        [Of("MULTI"), .. commands, Of("EXEC")];
+        [Create("MULTI"), .. commands, Create("EXEC")];
 
     /// <summary>The command's name.</summary>
     public override string ToString() => Name;
 
     /// <summary>A command of texts, numbers, bytes and parts of replies.</summary>
-    internal static RespCommand OfWords(params ReadOnlySpan<RespWord> words)
+    internal static RespCommand FromWords(params ReadOnlySpan<RespWord> words)
     {
         var arguments = new ReadOnlyMemory<byte>[words.Length];
         for (var i = 0; i < words.Length; i++)

@@ -83,7 +83,7 @@ public sealed class RespConnection : IRedisConnection
     /// <summary>Sends a command of texts and gives its reply.</summary>
     /// <inheritdoc cref="ExecuteAsync(RespCommand, CancellationToken)"/>
     public Task<RespValue> ExecuteAsync(CancellationToken cancellationToken, params ReadOnlySpan<string> words) =>
-        ExecuteAsync(RespCommand.Of(words), cancellationToken);
+        ExecuteAsync(RespCommand.Create(words), cancellationToken);
 
     /// <inheritdoc/>
     public Task<RespValue[]> ExecuteManyAsync(
@@ -144,7 +144,7 @@ public sealed class RespConnection : IRedisConnection
         }
 
         if (_options.Push is not null)
-            await ExecuteAsync(RespCommand.Of("HELLO", "3"), cancellationToken);
+            await ExecuteAsync(RespCommand.Create("HELLO", "3"), cancellationToken);
     }
 
     private async Task SendAsync(IReadOnlyList<RespCommand> commands, Batch batch, CancellationToken cancellationToken)

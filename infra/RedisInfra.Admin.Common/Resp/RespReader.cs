@@ -29,9 +29,9 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
         var type = _buffer[at];
         switch (type)
         {
-            case (byte)'+': return RespValue.Of(RespKind.SimpleString, _buffer.AsSpan(at + 1, length - 1).ToArray());
-            case (byte)'-': return RespValue.Of(RespKind.Error, _buffer.AsSpan(at + 1, length - 1).ToArray());
-            case (byte)':': return RespValue.Of(Number(at + 1, length - 1));
+            case (byte)'+': return RespValue.Create(RespKind.SimpleString, _buffer.AsSpan(at + 1, length - 1).ToArray());
+            case (byte)'-': return RespValue.Create(RespKind.Error, _buffer.AsSpan(at + 1, length - 1).ToArray());
+            case (byte)':': return RespValue.Create(Number(at + 1, length - 1));
             case (byte)'$': return await ReadBulkAsync(Number(at + 1, length - 1), cancellationToken);
             case (byte)'*': return await ReadArrayAsync(Number(at + 1, length - 1), depth, cancellationToken);
             case (byte)'_' when takesPushes: return RespValue.Null;
@@ -64,7 +64,7 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
         if (_buffer[_start] != '\r' || _buffer[_start + 1] != '\n')
             throw Broken("a bulk string without its end");
         _start += 2;
-        return RespValue.Of(RespKind.Bulk, bytes);
+        return RespValue.Create(RespKind.Bulk, bytes);
     }
 
     private async ValueTask<RespValue> ReadArrayAsync(long count, int depth, CancellationToken cancellationToken)
@@ -78,7 +78,7 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
         var items = new List<RespValue>((int)Math.Min(count, 1024));
         while (items.Count < count)
             items.Add(await ReadValueAsync(depth + 1, cancellationToken));
-        return RespValue.Of([.. items]);
+        return RespValue.Create([.. items]);
     }
 
     /// <summary>Reads until the buffer starts with a whole line. Returns its length without the line end.</summary>

@@ -45,13 +45,13 @@ public readonly struct RespValue
     public static RespValue Null { get; }
 
     /// <summary>A simple string, error or bulk.</summary>
-    public static RespValue Of(RespKind kind, byte[] bytes) => new(kind, 0, bytes);
+    public static RespValue Create(RespKind kind, byte[] bytes) => new(kind, 0, bytes);
 
     /// <summary>An integer.</summary>
-    public static RespValue Of(long integer) => new(RespKind.Integer, integer, null);
+    public static RespValue Create(long integer) => new(RespKind.Integer, integer, null);
 
     /// <summary>An array.</summary>
-    public static RespValue Of(RespValue[] items) => new(RespKind.Array, 0, items);
+    public static RespValue Create(RespValue[] items) => new(RespKind.Array, 0, items);
 
     /// <summary>The values of an array, sent without being asked for.</summary>
     public static RespValue Push(RespValue array) => new(RespKind.Push, 0, array._content);

@@ -20,7 +20,7 @@ public sealed record TlsSettings
     /// <summary>
     /// The settings for servers on Kubernetes, from their Secret. Servers may ask for a certificate, and accept theirs.
     /// </summary>
-    public static TlsSettings Of(IReadOnlyDictionary<string, string> secret) => new()
+    public static TlsSettings FromSecret(IReadOnlyDictionary<string, string> secret) => new()
     {
         CaCertificate = secret.GetValueOrDefault("ca.crt", ""),
         Own = secret.GetValueOrDefault("tls.crt", "") is { Length: > 0 } certificate

@@ -129,7 +129,7 @@ public sealed class ClusterConnections(IMemberConnector reach, ClusterAccess acc
                 ConnectionFailure.Closed, $"the connection to {member.Name} was lost");
     }
 
-    private static RespCommand Naming(string name) => RespCommand.Of("CLIENT", "SETNAME", name);
+    private static RespCommand Naming(string name) => RespCommand.Create("CLIENT", "SETNAME", name);
 
     private RespConnectionOptions Options(Member member) => new()
     {

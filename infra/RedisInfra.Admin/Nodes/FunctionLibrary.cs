@@ -10,7 +10,7 @@ namespace RedisInfra.Admin.Nodes;
 internal sealed record FunctionLibrary(RespValue Name, RespValue Engine, RespValue Code)
 {
     /// <summary>The command that lists libraries. Servers before version 7 don't know it.</summary>
-    public static RespCommand Question { get; } = RespCommand.Of("FUNCTION", "LIST", "WITHCODE");
+    public static RespCommand Question { get; } = RespCommand.Create("FUNCTION", "LIST", "WITHCODE");
 
     /// <summary>Reads the libraries from a reply, sorted by name; none if it is an error.</summary>
     /// <exception cref="FormatException">A library has no name or code.</exception>

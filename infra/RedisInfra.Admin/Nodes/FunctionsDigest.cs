@@ -14,7 +14,7 @@ internal static class FunctionsDigest
     /// The digest; "" without functions, for servers before version 7, and if the ACL forbids FUNCTION.
     /// </summary>
     /// <exception cref="FormatException">A library has no name or code.</exception>
-    public static string Of(RespValue reply)
+    public static string Compute(RespValue reply)
     {
         var libraries = FunctionLibrary.Read(reply);
         if (libraries.Count == 0)

@@ -17,15 +17,15 @@ internal static class NodeObserver
     /// <summary>The commands, in the order that <see cref="Read"/> expects.</summary>
     public static IReadOnlyList<RespCommand> Questions { get; } =
     [
-        RespCommand.Of("CLUSTER", "NODES"),
-        RespCommand.Of("CLUSTER", "INFO"),
-        RespCommand.Of("INFO"),
-        RespCommand.Of("CONFIG", "GET", FormationDefaults.NodeTimeout),
-        RespCommand.Of("CONFIG", "GET", FormationDefaults.SyncDelay),
+        RespCommand.Create("CLUSTER", "NODES"),
+        RespCommand.Create("CLUSTER", "INFO"),
+        RespCommand.Create("INFO"),
+        RespCommand.Create("CONFIG", "GET", FormationDefaults.NodeTimeout),
+        RespCommand.Create("CONFIG", "GET", FormationDefaults.SyncDelay),
         FunctionLibrary.Question,
-        RespCommand.Of("CONFIG", "GET", SavedSetting.Setting),
-        RespCommand.Of("CLUSTER", "MIGRATION", "STATUS", "ALL"),
-        RespCommand.Of("CLUSTER", "GETSLOTMIGRATIONS"),
+        RespCommand.Create("CONFIG", "GET", SavedSetting.Setting),
+        RespCommand.Create("CLUSTER", "MIGRATION", "STATUS", "ALL"),
+        RespCommand.Create("CLUSTER", "GETSLOTMIGRATIONS"),
         SavedSetting.Question,
     ];
 
@@ -43,26 +43,26 @@ internal static class NodeObserver
         }
         catch (FormatException exception)
         {
-            return new NodeView.Silent(member, SilentReason.Unreachable, exception.Message);
+            return new NodeView.Unreachable(member, UnreachableReason.Unreachable, exception.Message);
         }
     }
 
     /// <summary>Converts an exception to the reason why a member is silent.</summary>
-    public static NodeView.Silent Silent(Member member, Exception exception)
+    public static NodeView.Unreachable Silent(Member member, Exception exception)
     {
         var reason = exception switch
         {
-            RedisErrorException { Code: "LOADING" } => SilentReason.Loading,
-            RedisErrorException { Code: "NOAUTH" or "WRONGPASS" or "NOPERM" } => SilentReason.AccessDenied,
+            RedisErrorException { Code: "LOADING" } => UnreachableReason.Loading,
+            RedisErrorException { Code: "NOAUTH" or "WRONGPASS" or "NOPERM" } => UnreachableReason.AccessDenied,
             RedisErrorException error when error.Error.Contains("without any password configured") =>
-                SilentReason.AccessDenied,
+                UnreachableReason.AccessDenied,
             RedisErrorException error when error.Error.Contains("cluster support disabled") =>
-                SilentReason.NotClustered,
-            RedisConnectionException { Failure: ConnectionFailure.Tls } => SilentReason.TlsFailed,
-            _ => SilentReason.Unreachable,
+                UnreachableReason.NotClustered,
+            RedisConnectionException { Failure: ConnectionFailure.Tls } => UnreachableReason.TlsFailed,
+            _ => UnreachableReason.Unreachable,
         };
         var detail = exception is RedisErrorException answered ? answered.Error : exception.Message;
-        return new NodeView.Silent(member, reason, detail);
+        return new NodeView.Unreachable(member, reason, detail);
     }
 
     private static NodeView ReadAnswers(Member member, RespValue[] replies)
@@ -70,26 +70,26 @@ internal static class NodeObserver
         var records = ClusterNodesText.Parse(replies[0].Text);
         if (records.Count(record => record.IsMyself) != 1)
         {
-            return new NodeView.Silent(member, SilentReason.Unreachable,
+            return new NodeView.Unreachable(member, UnreachableReason.Unreachable,
                 "CLUSTER NODES doesn't show which node answered");
         }
 
         var state = InfoText.Parse(replies[1].Text);
         var info = InfoText.Parse(replies[2].Text);
         if (info.IsLoading)
-            return new NodeView.Silent(member, SilentReason.Loading, "INFO reports loading:1");
+            return new NodeView.Unreachable(member, UnreachableReason.Loading, "INFO reports loading:1");
         var isReplica = info.Text("role") == "slave";
         var isRoleKept = SavedSetting.Has(SavedSetting.Template(replies[9]));
         var version = ServerVersion.TextOf(info);
         return new NodeView.Live(member, records, state.Text("cluster_state") == "ok", info.KeyCount,
             !isReplica || info.Text("master_link_status") == "up", version, Setting(replies[3]), Setting(replies[4]),
-            FunctionsDigest.Of(replies[5]))
+            FunctionsDigest.Compute(replies[5]))
         {
             // Before version 7.0 there is no such setting, and replicas may always migrate.
             AllowsReplicaMigration = isRoleKept || replies[6].Items.Count < 2 || replies[6].Items[1].Text == "yes",
             IsRoleKept = isRoleKept,
             RunId = info.Text("run_id"),
-            HandOvers = state.Number("cluster_stats_messages_mfstart_received"),
+            Switchovers = state.Number("cluster_stats_messages_mfstart_received"),
             SlotTasks = SlotTasksText.Read(replies[7], replies[8]),
         };
     }

@@ -25,7 +25,7 @@ public static class NodesExtensions
     {
         var offsets = await Task.WhenAll(replicas.Select(async member =>
         {
-            var replies = await nodes.ExecuteAsync(member, [RespCommand.Of("INFO", "replication")], cancellationToken);
+            var replies = await nodes.ExecuteAsync(member, [RespCommand.Create("INFO", "replication")], cancellationToken);
             return (member, Offset: InfoText.Parse(replies[0].Text).Number("slave_repl_offset"));
         }));
         return offsets.OrderByDescending(pair => pair.Offset).First().member;
@@ -38,7 +38,7 @@ public static class NodesExtensions
     public static async Task ForgetAsync(
         this INodes nodes, Member member, IEnumerable<NodeId> ids, CancellationToken cancellationToken)
     {
-        var commands = ids.Select(id => RespCommand.Of("CLUSTER", "FORGET", id.Value)).ToList();
+        var commands = ids.Select(id => RespCommand.Create("CLUSTER", "FORGET", id.Value)).ToList();
         var replies = await nodes.SendAsync(member, commands, default, cancellationToken);
         foreach (var reply in replies)
         {

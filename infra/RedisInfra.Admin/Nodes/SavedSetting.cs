@@ -19,7 +19,7 @@ internal static class SavedSetting
     private const string Note = "redisinfra:replica-migration-was-yes";
 
     /// <summary>The command that reads the text with the note.</summary>
-    public static RespCommand Question { get; } = RespCommand.Of("CONFIG", "GET", Holder);
+    public static RespCommand Question { get; } = RespCommand.Create("CONFIG", "GET", Holder);
 
     /// <summary>The text in a reply; null if the server doesn't have or report the setting.</summary>
     public static string? Template(RespValue reply) => reply.Items.Count > 1 ? reply.Items[1].Text : null;

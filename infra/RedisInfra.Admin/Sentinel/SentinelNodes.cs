@@ -18,13 +18,13 @@ public sealed record SentinelNodes(INodes Servers, INodes Sentinels)
     /// <exception cref="RedisErrorException">The Sentinel refused the command.</exception>
     public Task<RespValue> AskSentinelAsync(
         string endpoint, CancellationToken cancellationToken, params string[] words) =>
-        AskAsync(Sentinels, endpoint, RespCommand.Of(words), cancellationToken);
+        AskAsync(Sentinels, endpoint, RespCommand.Create(words), cancellationToken);
 
     /// <summary>Sends a command to a Redis server.</summary>
     /// <inheritdoc cref="AskSentinelAsync"/>
     public Task<RespValue> AskServerAsync(
         string endpoint, CancellationToken cancellationToken, params string[] words) =>
-        AskAsync(Servers, endpoint, RespCommand.Of(words), cancellationToken);
+        AskAsync(Servers, endpoint, RespCommand.Create(words), cancellationToken);
 
     private static async Task<RespValue> AskAsync(
         INodes nodes, string endpoint, RespCommand command, CancellationToken cancellationToken)

@@ -12,7 +12,7 @@ internal static class Databases
         SendAsync = async (commands, token) =>
         {
             var replies = await server.SendAsync(
-                [RespCommand.Of("SELECT", $"{database}"), .. commands, RespCommand.Of("SELECT", "0")], token);
+                [RespCommand.Create("SELECT", $"{database}"), .. commands, RespCommand.Create("SELECT", "0")], token);
             return replies[0].IsError
                 ? throw new RedisErrorException($"SELECT {database} at {server.Name}", replies[0].Text)
                 : replies[1..^1];

@@ -14,7 +14,7 @@ internal sealed class InstallationCopy(Installation source, TargetServers target
 
     public long Listed => _masters.Sum(master => master.Listed);
 
-    public long Strays => _masters.Sum(master => master.Strays);
+    public long MisplacedKeys => _masters.Sum(master => master.MisplacedKeys);
 
     /// <summary>Whether it learns of all changes.</summary>
     public bool IsFollowing { get; private set; } = true;
@@ -59,9 +59,9 @@ internal sealed class InstallationCopy(Installation source, TargetServers target
     /// <exception cref="IOException">It has more or fewer keys than the source.</exception>
     public async Task CountAsync(CancellationToken token)
     {
-        var (found, expected) = (await target.CheckAsync(token), _masters.Sum(master => master.Lasting));
+        var (found, expected) = (await target.CheckAsync(token), _masters.Sum(master => master.PersistentKeys));
         // SCAN may list a stray key twice, and clients may have added more of them.
-        if (found > expected || (found < expected && Strays == 0))
+        if (found > expected || (found < expected && MisplacedKeys == 0))
         {
             throw new IOException(
                 $"the source has {Amounts.Count(expected, "key")} without an expiry, and the copy has "

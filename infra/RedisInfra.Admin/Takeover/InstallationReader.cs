@@ -19,7 +19,7 @@ public sealed class InstallationReader
 
     private readonly ServerAccess _access;
     private readonly ServerSeeds _seeds;
-    private readonly Dictionary<ServerPlace, Answer> _answers = [];
+    private readonly Dictionary<ServerLocation, Answer> _answers = [];
     private readonly List<Lead> _leads = [];
 
     private InstallationReader(ServerAccess access, ServerSeeds seeds) => (_access, _seeds) = (access, seeds);
@@ -55,12 +55,12 @@ public sealed class InstallationReader
     {
         var answers = _answers.Values.Where(answer => answer.Server is not null)
             .DistinctBy(answer => (answer.Server!.Id, answer.Lead.Shard)).ToList();
-        List<SilentServer> silent =
+        List<UnreachableServer> silent =
         [
             .. from lead in Open()
                group lead by lead.Place into same
                where _answers[same.Key].Server is null
-               select new SilentServer(same.Key, _answers[same.Key].Why, same.Any(lead => lead.IsNeeded)),
+               select new UnreachableServer(same.Key, _answers[same.Key].Why, same.Any(lead => lead.IsNeeded)),
         ];
         var fence = answers.Select(answer => answer.Fence).OfType<RingFence>().MaxBy(one => one.Generation);
         if (_seeds.IsOwn && answers is [{ Lead.Shard: not "" } first, ..] && fence is not { Other: null })
@@ -78,8 +78,8 @@ public sealed class InstallationReader
             await using var connection = await _access.ConnectAsync(lead.Place, token);
             RespCommand[] questions =
             [
-                Of("INFO", "all"), Of("CLIENT", "INFO"), Of("CLUSTER", "NODES"), Of("SENTINEL", "MASTERS"),
-                ServerNote.Takeover.Read, ServerNote.Fence.Read, Of("PUBSUB", "NUMSUB", "__sentinel__:hello"),
+                Create("INFO", "all"), Create("CLIENT", "INFO"), Create("CLUSTER", "NODES"), Create("SENTINEL", "MASTERS"),
+                ServerMarker.Takeover.Read, ServerMarker.Fence.Read, Create("PUBSUB", "NUMSUB", "__sentinel__:hello"),
             ];
             var replies = await connection.ExecuteManyAsync(questions, s_answerTime, token);
             var server = new FoundServer(
@@ -92,15 +92,15 @@ public sealed class InstallationReader
                 return await OfSentinelAsync(lead, server, replies[3], connection, token);
             var nodes = server.Mode == "cluster" ? ClusterNodesText.Parse(replies[2].Text) : [];
             var clients = replies[6].Items is [_, { Integer: > 0 }] && lead.Shard == ""
-                ? (await connection.ExecuteManyAsync([Of("CLIENT", "LIST", "TYPE", "pubsub")], token))[0].Text : "";
+                ? (await connection.ExecuteManyAsync([Create("CLIENT", "LIST", "TYPE", "pubsub")], token))[0].Text : "";
             return new(lead)
             {
                 Server = server with
                 {
                     Node = nodes.FirstOrDefault(node => node.IsMyself),
-                    Note = ServerNote.TextOf(replies[4]),
+                    Marker = ServerMarker.TextOf(replies[4]),
                 },
-                Fence = RingFenceText.Read("", ServerNote.TextOf(replies[5])),
+                Fence = RingFenceText.Read("", ServerMarker.TextOf(replies[5])),
                 Neighbours = [.. nodes is [] ? OfReplication(lead, server.Info, clients) : OfCluster(lead, nodes)],
             };
         }
@@ -124,7 +124,7 @@ public sealed class InstallationReader
         }
 
         var lists = await connection.ExecuteManyAsync(
-            [Of("SENTINEL", "SLAVES", names[at]), Of("SENTINEL", "SENTINELS", names[at])], token);
+            [Create("SENTINEL", "SLAVES", names[at]), Create("SENTINEL", "SENTINELS", names[at])], token);
         return new(lead)
         {
             Server = server with { Watches = names[at] },
@@ -163,7 +163,7 @@ public sealed class InstallationReader
         select address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
 
     /// <summary>A place at which a server should be.</summary>
-    private sealed record Lead(ServerPlace Place, string Shard, bool IsNeeded, bool IsFromPod = false)
+    private sealed record Lead(ServerLocation Place, string Shard, bool IsNeeded, bool IsFromPod = false)
     {
         public NodeRecord? Node { get; init; }
 

@@ -22,7 +22,7 @@ internal static class KeyComparison
         var source = server.In(database);
         var read = part.Bytes > target.Largest ? "TYPE" : "DUMP";
         List<(ReadOnlyMemory<byte>, RespCommand Command)> questions =
-            [.. part.Keys.SelectMany(key => new[] { (key, OfWords(read, key)), (key, OfWords("PTTL", key)) })];
+            [.. part.Keys.SelectMany(key => new[] { (key, FromWords(read, key)), (key, FromWords("PTTL", key)) })];
         var copies = await target.ExecuteAsync(database, questions, token);
         var originals = await source.ExecuteAsync([.. questions.Select(question => question.Command)], token);
         List<ReadOnlyMemory<byte>> different = [], unsure = [];
@@ -49,7 +49,7 @@ internal static class KeyComparison
             var both = await Task.WhenAll(
                 DigestAsync(source, key, token), DigestAsync(target.For(key).In(database), key, token));
             return both[0].SetEquals(both[1])
-                || (await source.ExecuteAsync(OfWords("EXISTS", key), token)).Integer == 0;
+                || (await source.ExecuteAsync(FromWords("EXISTS", key), token)).Integer == 0;
         }
     }
 
@@ -60,7 +60,7 @@ internal static class KeyComparison
     private static async Task<HashSet<string>> DigestAsync(
         KeyServer server, ReadOnlyMemory<byte> key, CancellationToken token)
     {
-        var type = (await server.ExecuteAsync(OfWords("TYPE", key), token)).Text;
+        var type = (await server.ExecuteAsync(FromWords("TYPE", key), token)).Text;
         HashSet<string> digest = [type];
         if (type == "stream")
         {
@@ -96,7 +96,7 @@ internal static class KeyComparison
         return digest;
 
         // A client may replace the key meanwhile. The error then makes it differ.
-        async Task<RespValue> AskAsync(params RespWord[] words) => (await server.SendAsync([OfWords(words)], token))[0];
+        async Task<RespValue> AskAsync(params RespWord[] words) => (await server.SendAsync([FromWords(words)], token))[0];
     }
 
     private static string Score(string text) => double.TryParse(text, CultureInfo.InvariantCulture, out var score)

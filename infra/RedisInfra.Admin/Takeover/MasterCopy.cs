@@ -42,7 +42,7 @@ internal sealed class MasterCopy : IAsyncDisposable
         FoundServer master, RespConnection connection, TargetServers target, Func<ReadOnlySpan<byte>, bool> isOwn)
     {
         (_master, _connection, _target, _isOwn, _info) = (master, connection, target, isOwn, master.Info);
-        (_changed, Server) = (new(key => isOwn(key.Span)), KeyServer.Of(connection));
+        (_changed, Server) = (new(key => isOwn(key.Span)), KeyServer.From(connection));
     }
 
     public KeyServer Server { get; }
@@ -51,7 +51,7 @@ internal sealed class MasterCopy : IAsyncDisposable
     public long Listed { get; private set; }
 
     /// <summary>The keys that clients look for at another server. They aren't copied.</summary>
-    public long Strays { get; private set; }
+    public long MisplacedKeys { get; private set; }
 
     /// <summary>The largest key of the last round.</summary>
     public (string Name, long Bytes) Busiest { get; private set; }
@@ -63,7 +63,7 @@ internal sealed class MasterCopy : IAsyncDisposable
     public IReadOnlyList<FunctionLibrary> Libraries { get; private set; } = [];
 
     /// <summary>The number of its keys that don't expire in the last round, without those of RedisInfra.</summary>
-    public long Lasting { get; private set; }
+    public long PersistentKeys { get; private set; }
 
     public bool IsBehind => _changed.Count > MostWaiting;
 
@@ -71,7 +71,7 @@ internal sealed class MasterCopy : IAsyncDisposable
 
     /// <returns>Null if the server doesn't allow it.</returns>
     public static async Task<KeyTracker?> TrackAsync(
-        ServerAccess access, ServerPlace place, ChangedKeys changed, CancellationToken token)
+        ServerAccess access, ServerLocation place, ChangedKeys changed, CancellationToken token)
     {
         try
         {
@@ -86,11 +86,11 @@ internal sealed class MasterCopy : IAsyncDisposable
 
     public static async Task<MasterCopy> OpenAsync(
         ServerAccess access, FoundServer master, Func<ReadOnlySpan<byte>, bool> isOwn, TargetServers target,
-        CancellationToken token) => new(master, await access.ConnectAsync(master.Place, token), target, isOwn);
+        CancellationToken token) => new(master, await access.ConnectAsync(master.Location, token), target, isOwn);
 
     /// <returns>Whether it learns of changes from now on.</returns>
     public async Task<bool> FollowAsync(ServerAccess access, CancellationToken token) =>
-        (_tracker = await TrackAsync(access, _master.Place, _changed, token)) is not null;
+        (_tracker = await TrackAsync(access, _master.Location, _changed, token)) is not null;
 
     public async Task CopyAllAsync(CancellationToken token)
     {
@@ -101,7 +101,7 @@ internal sealed class MasterCopy : IAsyncDisposable
 
         int Stray()
         {
-            Strays++;
+            MisplacedKeys++;
             return -1;
         }
     }
@@ -113,15 +113,15 @@ internal sealed class MasterCopy : IAsyncDisposable
         await (_tracker?.CatchUpAsync(token) ?? Task.CompletedTask);
         var (changed, isFlushed) = _changed.Take();
         var replies = await Server.SendAsync(
-            [Of("INFO", "all"), FunctionLibrary.Question, _master.Node is null ? Of("PING") : Of("CLUSTER", "NODES")],
+            [Create("INFO", "all"), FunctionLibrary.Question, _master.Node is null ? Create("PING") : Create("CLUSTER", "NODES")],
             token);
         var (before, info) = (_info, _info = InfoText.Parse(replies[0].Text));
         if (ChangeIn(info, replies[2].Text, isFlushed) is { } change)
-            throw new ChangedServersException($"{_master.Place} {change}");
+            throw new ChangedServersException($"{_master.Location} {change}");
         Libraries = replies[1].IsError && info.Number("number_of_libraries") > 0
             ? throw new RedisErrorException($"FUNCTION LIST at {Server.Name}", replies[1].Text)
             : [.. TargetServers.LibrariesIn(replies[1])];
-        Lasting = info.KeyCount - info.ExpiringKeyCount;
+        PersistentKeys = info.KeyCount - info.ExpiringKeyCount;
 
         // A server that doesn't count its commands may have run any.
         var usesGroups = GroupCalls(info) != GroupCalls(before) || info.Calls("info") == 0;
@@ -153,7 +153,7 @@ internal sealed class MasterCopy : IAsyncDisposable
             await (_tracker?.CatchUpAsync(limit) ?? Task.CompletedTask);
             var usesGroups = GroupCalls(await Server.InfoAsync("all", limit)) != GroupCalls(_info);
             foreach (var key in keys.Where(key => !_changed.Contains(key) && !(usesGroups && _streams.Contains(key))))
-                differs(RingKeyText.Of(key.Span));
+                differs(KeyText.Format(key.Span));
         },
         token);
 
@@ -193,7 +193,7 @@ internal sealed class MasterCopy : IAsyncDisposable
         var sizes = await Server.In(database).ExecuteAsync([.. keys.Select(copier.Size)], token);
         var measured = keys.Zip(sizes, (key, size) => (Key: key, Bytes: size.Integer)).ToList();
         if (measured.MaxBy(key => key.Bytes) is var largest && largest.Bytes > Busiest.Bytes)
-            Busiest = (RingKeyText.Of(largest.Key.Span), largest.Bytes);
+            Busiest = (KeyText.Format(largest.Key.Span), largest.Bytes);
         foreach (var part in copier.Parts(0, measured))
             await CopyAsync(database, part, token);
     }
@@ -203,7 +203,7 @@ internal sealed class MasterCopy : IAsyncDisposable
     {
         var source = Server.In(database);
         if (part.Keys is [var only] && part.Bytes > _target.Largest
-            && (await source.ExecuteAsync(OfWords("TYPE", only), token)).Text is not "stream" and var type
+            && (await source.ExecuteAsync(FromWords("TYPE", only), token)).Text is not "stream" and var type
             && KeyRebuilder.Knows(type))
         {
             await RebuildAsync(database, only, part.Bytes, token);
@@ -216,7 +216,7 @@ internal sealed class MasterCopy : IAsyncDisposable
             if (!key.IsGone && DumpFormat.MayBeStream(key.Payload.Span))
                 _streams.Add(key.Key);
             if (key.IsGone)
-                writes.Add((key.Key, OfWords("UNLINK", key.Key)));
+                writes.Add((key.Key, FromWords("UNLINK", key.Key)));
             else if (_target.Format.Convert(key.Payload) is { } payload)
                 writes.Add((key.Key, (key with { Payload = payload }).Restore("REPLACE")));
             else
@@ -234,14 +234,14 @@ internal sealed class MasterCopy : IAsyncDisposable
         await _target.Rebuilding.WaitAsync(token);
         try
         {
-            var about = await source.ExecuteAsync([OfWords("TYPE", key), OfWords("PTTL", key)], token);
-            var now = (await target.ExecuteAsync([OfWords("UNLINK", key), Of("TIME")], token))[1].Items;
+            var about = await source.ExecuteAsync([FromWords("TYPE", key), FromWords("PTTL", key)], token);
+            var now = (await target.ExecuteAsync([FromWords("UNLINK", key), Create("TIME")], token))[1].Items;
             var (type, left) = (about[0].Text, about[1].Integer);
             var expiry = left < 0 ? -1 : (now[0].Integer * 1000) + (now[1].Integer / 1000) + left;
             if (KeyRebuilder.Knows(type))
                 await new KeyRebuilder(source, target, token).AddAsync(key, type, expiry, bytes);
             else if (type != "none")
-                throw new IOException($"{target.Name} can't read the {type} {RingKeyText.Of(key.Span)}");
+                throw new IOException($"{target.Name} can't read the {type} {KeyText.Format(key.Span)}");
         }
         catch (Exception exception) when (exception is RedisErrorException or IOException && _tracker is not null)
         {
@@ -249,7 +249,7 @@ internal sealed class MasterCopy : IAsyncDisposable
             await _tracker.CatchUpAsync(token);
             if (!_changed.Contains(key))
                 throw;
-            await target.ExecuteAsync(OfWords("UNLINK", KeyRebuilder.NameFor(key)), token);
+            await target.ExecuteAsync(FromWords("UNLINK", KeyRebuilder.NameFor(key)), token);
         }
         finally
         {

@@ -18,17 +18,17 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     /// <summary>Clients should have reached the new Sentinels when they lose the master.</summary>
     private static readonly TimeSpan s_reconnecting = TimeSpan.FromMilliseconds(100);
 
-    private static readonly RespCommand s_unpause = Of("CLIENT", "UNPAUSE");
+    private static readonly RespCommand s_unpause = Create("CLIENT", "UNPAUSE");
 
     /// <summary>StackExchange.Redis listens to this channel, and refreshes its topology after each message.</summary>
-    private static readonly RespCommand s_requestRefresh = Of("PUBLISH", "__Booksleeve_MasterChanged", "*");
+    private static readonly RespCommand s_requestRefresh = Create("PUBLISH", "__Booksleeve_MasterChanged", "*");
 
     private static readonly RespCommand[] s_kill =
-        [Of("CLIENT", "KILL", "TYPE", "normal"), Of("CLIENT", "KILL", "TYPE", "pubsub")];
+        [Create("CLIENT", "KILL", "TYPE", "normal"), Create("CLIENT", "KILL", "TYPE", "pubsub")];
 
-    private readonly Dictionary<ServerPlace, Task<RespConnection>> _connections = [];
+    private readonly Dictionary<ServerLocation, Task<RespConnection>> _connections = [];
 
-    private static RespCommand[] Question => [Of("CONFIG", "GET", ReplicasSetting), Of("CONFIG", "GET", LagSetting)];
+    private static RespCommand[] Question => [Create("CONFIG", "GET", ReplicasSetting), Create("CONFIG", "GET", LagSetting)];
 
     /// <returns>The settings of a server; null if it blocks CONFIG.</returns>
     public static async Task<WriteFence?> ReadFenceAsync(RespConnection connection, CancellationToken token) =>
@@ -38,34 +38,34 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     public async Task<IReadOnlyList<OldServer>> ReadAsync(Installation source, CancellationToken token) =>
         await Task.WhenAll(source.Servers.Select(async server =>
         {
-            var settings = FenceIn(await SendAsync(server.Place, Question, token));
+            var settings = FenceIn(await SendAsync(server.Location, Question, token));
             return new OldServer(
-                server.Place,
+                server.Location,
                 // That of another takeover is refused before. Ours is only left if it couldn't be lifted.
                 settings == fence ? WriteFence.None : settings,
-                server.Watches, access.Directory.OwnerOf(server.Place), server.Note)
+                server.Watches, access.Directory.OwnerOf(server.Location), server.Marker)
             {
                 Slots = server.Node?.Slots.ToString(),
                 IsMaster = server.IsMaster,
-                Hides = source.MasterName is not null && access.Directory.MayClose(server.Place),
+                Hides = source.MasterName is not null && access.Directory.MayClose(server.Location),
             };
         }));
 
     /// <summary>Lets writers wait. The fence would give them errors, also during a pause.</summary>
     public Task PauseAsync(IEnumerable<FoundServer> masters, TimeSpan time, CancellationToken token) =>
         Task.WhenAll(masters.Select(master =>
-            ExecuteAsync(master.Place, [Of("CLIENT", "PAUSE", $"{(long)time.TotalMilliseconds}", "WRITE")], token)));
+            ExecuteAsync(master.Location, [Create("CLIENT", "PAUSE", $"{(long)time.TotalMilliseconds}", "WRITE")], token)));
 
     /// <summary>Fences servers, so that none of them takes writes as a master.</summary>
     /// <exception cref="ChangedServersException">One has another role than it had when it was found.</exception>
     public Task FenceAsync(IEnumerable<FoundServer> servers, CancellationToken token) =>
         Task.WhenAll(servers.Select(async server =>
         {
-            if (FenceIn(await SendAsync(server.Place, Question, token)) is { IsClosed: true } other && other != fence)
-                throw new IOException($"another takeover has fenced {server.Place}");
-            var replies = await ExecuteAsync(server.Place, [.. Set(fence), Of("INFO", "replication")], token);
+            if (FenceIn(await SendAsync(server.Location, Question, token)) is { IsClosed: true } other && other != fence)
+                throw new IOException($"another takeover has fenced {server.Location}");
+            var replies = await ExecuteAsync(server.Location, [.. Set(fence), Create("INFO", "replication")], token);
             if (InfoText.Parse(replies[^1].Text).Text("role") != server.Info.Text("role"))
-                throw new ChangedServersException($"{server.Place} has another role now");
+                throw new ChangedServersException($"{server.Location} has another role now");
         }));
 
     /// <returns>The servers that may still have the fence, because they can't be asked.</returns>
@@ -73,7 +73,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         await FailedAsync(servers.Where(server => server.Settings is not null), async server =>
         {
             // The first of the two settings already marks it as ours.
-            var found = FenceIn(await SendAsync(server.Place, Question, token));
+            var found = FenceIn(await SendAsync(server.Location, Question, token));
             if (found is null)
                 return false;
             RespCommand[] commands =
@@ -81,7 +81,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
                 .. found.Lag == fence.Lag ? Set(server.Settings!).Reverse() : [],
                 .. found.IsClosed && found != fence ? [] : new[] { s_unpause },
             ];
-            return await ExecuteAsync(server.Place, commands, token) is not null;
+            return await ExecuteAsync(server.Location, commands, token) is not null;
         });
 
     /// <summary>The masters that answer, had the fence, and take writes again.</summary>
@@ -91,10 +91,10 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         var others = await FailedAsync(asked, async server =>
         {
             var replies = await SendAsync(
-                server.Place, [.. Question, Of("INFO", "replication"), ServerNote.Takeover.Read], token);
+                server.Location, [.. Question, Create("INFO", "replication"), ServerMarker.Takeover.Read], token);
             // With another note, it has taken over our keys in turn.
             return FenceIn(replies) is { IsClosed: false } && InfoText.Parse(replies[2].Text).Text("role") == "master"
-                && ServerNote.TextOf(replies[3]) == server.Note;
+                && ServerMarker.TextOf(replies[3]) == server.Marker;
         });
         return [.. asked.Except(others)];
     }
@@ -104,7 +104,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     public async Task<List<OldServer>> CloseSentinelsAsync(IEnumerable<OldServer> servers, CancellationToken token)
     {
         var sentinels = servers.Where(one => one.Watches is not null).ToList();
-        var silent = await TryAsync(sentinels, one => [Of("SENTINEL", "REMOVE", one.Watches!), .. s_kill], token);
+        var silent = await TryAsync(sentinels, one => [Create("SENTINEL", "REMOVE", one.Watches!), .. s_kill], token);
         await Task.Delay(sentinels is [] ? TimeSpan.Zero : s_reconnecting, token);
         return silent;
     }
@@ -130,8 +130,8 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             servers.Except(silent).Where(one => one.Watches is null),
             one =>
             [
-                .. Set(fence), Of("CONFIG", "REWRITE"),
-                one.Hides ? Of("CONFIG", "SET", "bind", "127.0.0.1") : Of("PING"), .. s_kill, s_unpause,
+                .. Set(fence), Create("CONFIG", "REWRITE"),
+                one.Hides ? Create("CONFIG", "SET", "bind", "127.0.0.1") : Create("PING"), .. s_kill, s_unpause,
             ],
             token));
         return silent;
@@ -140,12 +140,12 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         {
             string[] slots =
             [
-                .. from range in (await SendAsync(member.Place, [Of("CLUSTER", "SLOTS")], token))[0].Items
+                .. from range in (await SendAsync(member.Location, [Create("CLUSTER", "SLOTS")], token))[0].Items
                    let first = (int)range.Items[0].Integer
                    from slot in Enumerable.Range(first, (int)range.Items[1].Integer - first + 1)
                    select $"{slot}",
             ];
-            return slots is [] || await SendAsync(member.Place, [Of(["CLUSTER", "DELSLOTS", .. slots])], token) is [_];
+            return slots is [] || await SendAsync(member.Location, [Create(["CLUSTER", "DELSLOTS", .. slots])], token) is [_];
         }
     }
 
@@ -168,7 +168,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         var counts = new ConcurrentDictionary<OldServer, long>();
         await FailedAsync(members, async member =>
         {
-            var replies = await SendAsync(member.Place, [Of("INFO", "errorstats")], cancellationToken);
+            var replies = await SendAsync(member.Location, [Create("INFO", "errorstats")], cancellationToken);
             counts[member] = InfoText.Parse(replies[0].Text).Errors("CLUSTERDOWN");
             return true;
         });
@@ -188,8 +188,8 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     /// <summary>Redis 6.2 takes one setting at a time.</summary>
     private static RespCommand[] Set(WriteFence settings) =>
     [
-        Of("CONFIG", "SET", LagSetting, settings.Lag.ToString(CultureInfo.InvariantCulture)),
-        Of("CONFIG", "SET", ReplicasSetting, settings.Replicas.ToString(CultureInfo.InvariantCulture)),
+        Create("CONFIG", "SET", LagSetting, settings.Lag.ToString(CultureInfo.InvariantCulture)),
+        Create("CONFIG", "SET", ReplicasSetting, settings.Replicas.ToString(CultureInfo.InvariantCulture)),
     ];
 
     /// <summary>The servers for which an action gives false, or which can't be asked.</summary>
@@ -213,12 +213,12 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     /// <summary>Sends commands that a server may refuse.</summary>
     private Task<List<OldServer>> TryAsync(
         IEnumerable<OldServer> servers, Func<OldServer, RespCommand[]> commands, CancellationToken token) =>
-        FailedAsync(servers, async one => await SendAsync(one.Place, commands(one), token) is [_, ..]);
+        FailedAsync(servers, async one => await SendAsync(one.Location, commands(one), token) is [_, ..]);
 
-    private Task<RespValue[]> ExecuteAsync(ServerPlace place, RespCommand[] commands, CancellationToken token) =>
+    private Task<RespValue[]> ExecuteAsync(ServerLocation place, RespCommand[] commands, CancellationToken token) =>
         new KeyServer($"{place}", (_, limit) => SendAsync(place, commands, limit)).ExecuteAsync(commands, token);
 
-    private async Task<RespValue[]> SendAsync(ServerPlace place, RespCommand[] commands, CancellationToken token)
+    private async Task<RespValue[]> SendAsync(ServerLocation place, RespCommand[] commands, CancellationToken token)
     {
         Task<RespConnection>? opened;
         lock (_connections)

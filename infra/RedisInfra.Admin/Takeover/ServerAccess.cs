@@ -30,16 +30,16 @@ public sealed record ServerAccess
     public Login? SentinelLogin { get; init; }
 
     /// <summary>Whether a server lets clients in without a password.</summary>
-    public async Task<bool> IsOpenAsync(ServerPlace place, CancellationToken token)
+    public async Task<bool> IsOpenAsync(ServerLocation place, CancellationToken token)
     {
         var anonymous = this with { Login = null, SentinelLogin = null };
         await using var connection = await anonymous.ConnectAsync(place, token);
-        return !(await connection.ExecuteManyAsync([RespCommand.Of("PING")], token))[0].IsError;
+        return !(await connection.ExecuteManyAsync([RespCommand.Create("PING")], token))[0].IsError;
     }
 
     /// <summary>Connects and signs in. Sentinels often have no password although their servers do.</summary>
     internal async Task<RespConnection> ConnectAsync(
-        ServerPlace place, CancellationToken token, Action<RespValue>? push = null)
+        ServerLocation place, CancellationToken token, Action<RespValue>? push = null)
     {
         var member = new Member(place.Host, 0, 0, place.Host, place.Port);
         var options = new RespConnectionOptions

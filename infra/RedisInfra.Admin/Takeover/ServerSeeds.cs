@@ -7,7 +7,7 @@ namespace RedisInfra.Admin.Takeover;
 
 /// <summary>The places at which the search for the servers of an installation begins.</summary>
 /// <param name="Places">Each with the name of its shard in a ring, or "".</param>
-public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerPlace Place)> Places)
+public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Place)> Places)
 {
     /// <summary>Whether they are all pods of a deployment of RedisInfra. Its masters store their ring.</summary>
     public bool IsOwn { get; private init; }
@@ -20,7 +20,7 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerPlace Place)
 
     /// <summary>The source of a takeover.</summary>
     /// <exception cref="DiagnosticException">It doesn't exist, or it is a pool that can't be taken over.</exception>
-    public static ServerSeeds Of(TakeoverRequest request, PodDirectory directory)
+    public static ServerSeeds From(TakeoverRequest request, PodDirectory directory)
     {
         if (request.Deployment is { } name)
         {
@@ -43,12 +43,12 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerPlace Place)
         }
 
         var places = request.Service is not { } service
-            ? request.Nodes.SelectMany(node => Locate("", ServerPlace.Parse(node) ?? throw Refuse("it is no address")))
+            ? request.Nodes.SelectMany(node => Locate("", ServerLocation.Parse(node) ?? throw Refuse("it is no address")))
             : directory.Behind(directory.Service(service) ?? throw Refuse("it doesn't exist"))
                 .Select(place => ("", place));
         return new([.. places]) { MasterName = request.MasterName };
 
-        IEnumerable<(string, ServerPlace)> Locate(string shard, ServerPlace address) =>
+        IEnumerable<(string, ServerLocation)> Locate(string shard, ServerLocation address) =>
             directory.Locate(address).DefaultIfEmpty(address).Select(place => (shard, place));
 
         DiagnosticException Refuse(string why) => new(TakeoverPlanner.Unhealthy(request, [why]));

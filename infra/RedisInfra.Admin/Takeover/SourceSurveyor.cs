@@ -19,10 +19,10 @@ public static class SourceSurveyor
 
     private static readonly (string Name, RespCommand Command)[] s_probes =
     [
-        ("SCAN", Of("SCAN", "0", "COUNT", "1")), ("DUMP", Of("DUMP", NoKey)), ("PTTL", Of("PTTL", NoKey)),
-        ("TYPE", Of("TYPE", NoKey)), ("MEMORY USAGE", Of("MEMORY", "USAGE", NoKey)),
-        (SourceSurvey.Pause, Of("CLIENT", "PAUSE", "0", "WRITE")),
-        (SourceSurvey.Kill, Of("CLIENT", "KILL", "ID", $"{long.MaxValue}")),
+        ("SCAN", Create("SCAN", "0", "COUNT", "1")), ("DUMP", Create("DUMP", NoKey)), ("PTTL", Create("PTTL", NoKey)),
+        ("TYPE", Create("TYPE", NoKey)), ("MEMORY USAGE", Create("MEMORY", "USAGE", NoKey)),
+        (SourceSurvey.Pause, Create("CLIENT", "PAUSE", "0", "WRITE")),
+        (SourceSurvey.Kill, Create("CLIENT", "KILL", "ID", $"{long.MaxValue}")),
     ];
 
     /// <summary>Looks at all masters at once. It takes a few seconds.</summary>
@@ -52,15 +52,15 @@ public static class SourceSurveyor
     private static async Task<SourceSurvey> ReadAsync(
         ServerAccess access, FoundServer master, TimeProvider time, CancellationToken token)
     {
-        await using var connection = await access.ConnectAsync(master.Place, token);
-        var server = KeyServer.Of(connection);
+        await using var connection = await access.ConnectAsync(master.Location, token);
+        var server = KeyServer.From(connection);
         var lists = await server.SendAsync(
-            [Of("MODULE", "LIST"), Of("FT._LIST"), Of("ACL", "USERS"), Of("CLIENT", "LIST", "TYPE", "normal")], token);
+            [Create("MODULE", "LIST"), Create("FT._LIST"), Create("ACL", "USERS"), Create("CLIENT", "LIST", "TYPE", "normal")], token);
         var roundTrip = TimeSpan.MaxValue;
         for (var i = 0; i < 3; i++)
         {
             var start = time.GetTimestamp();
-            await server.ExecuteAsync(Of("PING"), token);
+            await server.ExecuteAsync(Create("PING"), token);
             roundTrip = new[] { roundTrip, time.GetElapsedTime(start) }.Min();
         }
 
@@ -68,8 +68,8 @@ public static class SourceSurveyor
         (string Name, RespCommand Command)[] probes =
         [
             .. s_probes,
-            (SourceSurvey.Config, Of("CONFIG", "SET", WriteFence.LagSetting, $"{fence?.Lag}")),
-            ("FUNCTION LIST", master.Info.Number("number_of_libraries") > 0 ? Of("FUNCTION", "LIST") : Of("PING")),
+            (SourceSurvey.Config, Create("CONFIG", "SET", WriteFence.LagSetting, $"{fence?.Lag}")),
+            ("FUNCTION LIST", master.Info.Number("number_of_libraries") > 0 ? Create("FUNCTION", "LIST") : Create("PING")),
         ];
         var replies = await server.SendAsync([.. probes.Select(probe => probe.Command)], token);
         var survey = new SourceSurvey
@@ -134,7 +134,7 @@ public static class SourceSurveyor
         ServerAccess access, KeyServer server, FoundServer master, TimeProvider time, CancellationToken token)
     {
         var changed = new ChangedKeys(_ => true);
-        await using (var tracker = await MasterCopy.TrackAsync(access, master.Place, changed, token))
+        await using (var tracker = await MasterCopy.TrackAsync(access, master.Location, changed, token))
         {
             if (tracker is null)
                 return null;
@@ -151,12 +151,12 @@ public static class SourceSurveyor
         KeyServer server, List<ReadOnlyMemory<byte>> keys, CancellationToken token)
     {
         var replies = await server.SendAsync(
-            [.. keys.SelectMany(key => new[] { OfWords("MEMORY", "USAGE", key), OfWords("TYPE", key) })], token);
+            [.. keys.SelectMany(key => new[] { FromWords("MEMORY", "USAGE", key), FromWords("TYPE", key) })], token);
         return
         [
             .. keys.Zip(replies.Chunk(2))
                 .Where(key => key.Second is [{ Integer: > 0 }, { IsError: false, Text: not "none" }])
-                .Select(key => (RingKeyText.Of(key.First.Span), key.Second[0].Integer, key.Second[1].Text)),
+                .Select(key => (KeyText.Format(key.First.Span), key.Second[0].Integer, key.Second[1].Text)),
         ];
     }
 

@@ -132,7 +132,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         var removed = $"The takeover of {record?.Source} is removed";
         // If the target is destroyed, only the source is left to write to. A silent server may come back.
         if (record?.Stage == TakeoverStage.Switching
-            && (await TargetAsync(token)).Found is not { Servers: [], Silent: [] })
+            && (await TargetAsync(token)).Found is not { Servers: [], Unreachable: [] })
         {
             throw new DiagnosticException(TakeoverErrors.SwitchInterrupted.At(
                 request.Target.Name, $"{removed}, and its switch was interrupted, so clients may be unable to write.",
@@ -168,8 +168,8 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     {
         var record = await site.ReadAsync(token);
         return record is null or { Stage: TakeoverStage.Copying }
-            && (await TargetAsync(token)).Found.Servers.FirstOrDefault(server => server.Note != "") is { } noted
-            ? new(noted.Note, TakeoverStage.Done, new(WriteFence.Closed, 1), []) : record;
+            && (await TargetAsync(token)).Found.Servers.FirstOrDefault(server => server.Marker != "") is { } noted
+            ? new(noted.Marker, TakeoverStage.Done, new(WriteFence.Closed, 1), []) : record;
     }
 
     /// <summary>The run that has set the fence may only hang. It must not record the switch afterwards.</summary>
@@ -181,11 +181,11 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
 
     /// <summary>Nothing says that a host, or a pod of another workload, is still the old server.</summary>
     private static List<OldServer> StillThere(TakeoverRecord record, ServerAccess access) =>
-        [.. record.Old.Where(one => one.Owner is not null && one.Owner == access.Directory.OwnerOf(one.Place))];
+        [.. record.Old.Where(one => one.Owner is not null && one.Owner == access.Directory.OwnerOf(one.Location))];
 
     /// <summary>Nothing else tells which slots the members of an old cluster have dropped.</summary>
     private static string SlotsIn(TakeoverRecord record) =>
-        record.Old.Where(one => one.Slots is [_, ..]).Select(one => $"\n  {one.Place} {one.Slots}").ToList()
+        record.Old.Where(one => one.Slots is [_, ..]).Select(one => $"\n  {one.Location} {one.Slots}").ToList()
             is [_, ..] lines ? $"\nTo go back, you need the slots of the old masters:{string.Concat(lines)}" : "";
 
     private static string Lifting(IEnumerable<OldServer> servers)
@@ -196,7 +196,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     }
 
     private static string Names(IEnumerable<OldServer> servers) =>
-        Amounts.List(servers.Select(server => $"{server.Place}"));
+        Amounts.List(servers.Select(server => $"{server.Location}"));
 
     /// <summary>See docs/explanation/takeover.md#clients-that-remember-servers.</summary>
     /// <returns>The servers that can't be asked.</returns>

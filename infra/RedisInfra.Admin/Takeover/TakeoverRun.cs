@@ -28,7 +28,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     private readonly TakeoverRecovery _recovery = new(site, request, time);
 
     /// <summary>The time for which an update waits at first until the source is healthy.</summary>
-    public static TimeSpan Patience { get; } = TimeSpan.FromSeconds(15);
+    public static TimeSpan Timeout { get; } = TimeSpan.FromSeconds(15);
 
     /// <summary>Receives what it is doing, many times a second.</summary>
     public Action<string> Report { get; init; } = _ => { };
@@ -75,7 +75,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
                 return said;
             try
             {
-                return await CopyAsync(record, attempt == 1 ? Patience : s_healthy, token);
+                return await CopyAsync(record, attempt == 1 ? Timeout : s_healthy, token);
             }
             catch (Exception failure)
                 when (failure.IsRequestFailure() || failure is ChangedServersException or FormatException)
@@ -87,7 +87,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
                     $"The copy of the keys of {request.Source} has stopped: {failure.Describe()}.");
                 if (!mayRetry || attempt == MostCopies)
                     throw new DiagnosticException(stopped);
-                await Warn(stopped with { Fix = "The copy starts again.", Severity = Severity.Warning });
+                await Warn(stopped with { Remedy = "The copy starts again.", Severity = Severity.Warning });
             }
         }
     }
@@ -95,7 +95,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     private async Task<(ServerAccess Access, Installation Found)> SourceAsync(CancellationToken token)
     {
         var access = await site.SourceAsync(token);
-        return (access, await InstallationReader.ReadAsync(access, ServerSeeds.Of(request, access.Directory), token));
+        return (access, await InstallationReader.ReadAsync(access, ServerSeeds.From(request, access.Directory), token));
     }
 
     private async Task<Look> LookAsync(TakeoverRecord? record, TimeSpan patience, CancellationToken token)
@@ -182,8 +182,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         await copy.StartAsync(look.Access, token);
         await copy.CopyAllAsync(() => Count("copied"), token);
         var done = $"copied {Amounts.Count(copy.Listed, "key")} of {request.Source} in "
-            + Amounts.Time(time.GetElapsedTime(start)) + (copy.Strays == 0 ? ""
-                : $", but not {Amounts.Count(copy.Strays, "key")} on shards where no client looks for them");
+            + Amounts.Time(time.GetElapsedTime(start)) + (copy.MisplacedKeys == 0 ? ""
+                : $", but not {Amounts.Count(copy.MisplacedKeys, "key")} on shards where no client looks for them");
         var isLive = copy.IsFollowing && !look.Survey.BlockedForSwitch.Any();
         if (request.Rehearse || !isLive)
             await copy.CompareAsync(() => Count("compared"), token);

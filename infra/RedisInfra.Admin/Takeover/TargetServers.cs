@@ -47,13 +47,13 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
     public async Task ConnectAsync(ServerAccess access, CancellationToken token)
     {
         foreach (var master in target.Masters)
-            _connections.Add(await access.ConnectAsync(master.Place, token));
-        Masters = [.. _connections.Select(KeyServer.Of)];
+            _connections.Add(await access.ConnectAsync(master.Location, token));
+        Masters = [.. _connections.Select(KeyServer.From)];
         _ledgers = [.. Masters.Select(master => new WriteLedger(master))];
         // A server with little memory would otherwise close the connection for a large stream.
         await EachAsync(master =>
-            master.ExecuteAsync([Of("CLIENT", "NO-EVICT", "ON"), Of("CLIENT", "SETNAME", Name)], token));
-        Format = DumpFormat.Of((await Masters[0].ExecuteAsync(Of("FUNCTION", "DUMP"), token)).Bytes.Span);
+            master.ExecuteAsync([Create("CLIENT", "NO-EVICT", "ON"), Create("CLIENT", "SETNAME", Name)], token));
+        Format = DumpFormat.Parse((await Masters[0].ExecuteAsync(Create("FUNCTION", "DUMP"), token)).Bytes.Span);
     }
 
     /// <summary>The master of a key. Commands that it gets this way count for <see cref="ExpectedWrites"/>.</summary>
@@ -80,7 +80,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
     /// <param name="cancellationToken">Cancels it.</param>
     public async Task<bool> HasDataAsync(bool isCopy, CancellationToken cancellationToken)
     {
-        var hasFinishedTakeover = target.Servers.Any(server => server.Note != "");
+        var hasFinishedTakeover = target.Servers.Any(server => server.Marker != "");
         if (hasFinishedTakeover)
             return true;
         if (isCopy)
@@ -123,8 +123,8 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
         // An earlier run that only hangs must not write when it wakes up.
         var earlier = (await ClientsAsync(master, token)).Where(client => client.Text("name") == Name);
         await master.ExecuteAsync(
-            [.. earlier.Select(client => Of("CLIENT", "KILL", "ID", client.Text("id"), "SKIPME", "yes"))], token);
-        await master.ExecuteAsync(Of("FLUSHALL", "ASYNC"), token);
+            [.. earlier.Select(client => Create("CLIENT", "KILL", "ID", client.Text("id"), "SKIPME", "yes"))], token);
+        await master.ExecuteAsync(Create("FLUSHALL", "ASYNC"), token);
         await LoadAsync(master, [], token);
         var wait = new Wait($"{master.Name} to free its memory", s_freeTimeout, s_poll, time);
         while ((await master.InfoAsync("memory", token)).Number("lazyfree_pending_objects") > 0)
@@ -158,16 +158,16 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
         foreach (var (before, info) in target.Masters.Zip(now))
         {
             if (info.Text("role") != "master")
-                throw new ChangedServersException($"{before.Place} is no master any more");
+                throw new ChangedServersException($"{before.Location} is no master any more");
             if (info.Number("evicted_keys") != before.Info.Number("evicted_keys"))
-                throw new IOException($"{before.Place} has evicted keys, so it needs more memory");
+                throw new IOException($"{before.Location} has evicted keys, so it needs more memory");
         }
 
         return now.Sum(info => info.KeyCount - info.ExpiringKeyCount);
     }
 
     public Task NoteAsync(string source, CancellationToken token) =>
-        EachAsync(master => master.ExecuteAsync(ServerNote.Takeover.Write(source), token));
+        EachAsync(master => master.ExecuteAsync(ServerMarker.Takeover.Write(source), token));
 
     public async ValueTask DisposeAsync()
     {
@@ -183,7 +183,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
 
     /// <summary>The libraries of a server's users.</summary>
     public static IEnumerable<FunctionLibrary> LibrariesIn(RespValue reply) =>
-        FunctionLibrary.Read(reply).Where(library => !ServerNote.IsNote(library.Name.Text));
+        FunctionLibrary.Read(reply).Where(library => !ServerMarker.IsMarker(library.Name.Text));
 
     /// <summary>Notes don't count: they aren't deleted, and every shard of a new pool already has one.</summary>
     private static async Task<ServerContents> ReadContentsAsync(KeyServer master, CancellationToken cancellationToken)
@@ -198,13 +198,13 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
         await master.ExecuteAsync(
             [
                 .. LibrariesIn(await master.ExecuteAsync(FunctionLibrary.Question, token))
-                    .Select(library => OfWords("FUNCTION", "DELETE", library.Name)),
-                .. libraries.Select(library => OfWords("FUNCTION", "LOAD", library.Code)),
+                    .Select(library => FromWords("FUNCTION", "DELETE", library.Name)),
+                .. libraries.Select(library => FromWords("FUNCTION", "LOAD", library.Code)),
             ],
             token);
 
     private static async Task<IEnumerable<InfoText>> ClientsAsync(KeyServer master, CancellationToken token) =>
-        ClientsIn(await master.ExecuteAsync(Of("CLIENT", "LIST", "TYPE", "normal"), token));
+        ClientsIn(await master.ExecuteAsync(Create("CLIENT", "LIST", "TYPE", "normal"), token));
 
     private Task<T[]> EachAsync<T>(Func<KeyServer, Task<T>> ask) => Task.WhenAll(Masters.Select(ask));
 }

@@ -25,7 +25,7 @@ internal sealed class WriteLedger(KeyServer master)
         var info = await master.InfoAsync("all", token);
         // Only the server knows which commands of its modules write. A command that it doesn't describe may write.
         var commands = info.Commands.ToList();
-        var descriptions = await master.ExecuteAsync(RespCommand.Of(["COMMAND", "INFO", .. commands]), token);
+        var descriptions = await master.ExecuteAsync(RespCommand.Create(["COMMAND", "INFO", .. commands]), token);
         var writes = commands.Where((_, index) => !IsKnownNotToWrite(descriptions.Items[index]));
         return (WriteCounters.FromInfo(info, writes), info.KeyCount > 0);
     }

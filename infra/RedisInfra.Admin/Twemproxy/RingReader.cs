@@ -41,7 +41,7 @@ public static class RingReader
         async Task<IEnumerable<Diagnostic>> OutsizedAsync(Member member, InfoText info) =>
             from key in await OutsizedKeys.FindAsync(nodes, member, info, info.KeyCount, cancellationToken)
             where change.NewOwner(key.Name.Span) != change.OldOwner(key.Name.Span)
-            select BigKeySample.Of(member, key.Name, key.Bytes)
+            select BigKeySample.ToBigKey(member, key.Name, key.Bytes)
                 .Outsized($"server {member.Name}", MemoryBudget.LargestKey(info.Number("maxmemory")));
     }
 
@@ -67,7 +67,7 @@ public static class RingReader
         var where = $"server {member.Name} at {member.Endpoint}";
         try
         {
-            var replies = await nodes.ExecuteAsync(member, [RespCommand.Of("INFO")], cancellationToken);
+            var replies = await nodes.ExecuteAsync(member, [RespCommand.Create("INFO")], cancellationToken);
             var info = InfoText.Parse(replies[0].Text);
             return (info, FindUnsuitable(where, info));
         }

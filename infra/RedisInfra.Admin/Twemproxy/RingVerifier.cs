@@ -31,7 +31,7 @@ public sealed class RingVerifier(INodes nodes, RingChange change)
         {
             var keys = await listing.NextAsync(cancellationToken);
             var misplaced = keys.Where(key => change.NewOwner(key.Span) != index).ToList();
-            var samples = misplaced.Take(MaxSamples - report.Samples.Length).Select(key => RingKeyText.Of(key.Span));
+            var samples = misplaced.Take(MaxSamples - report.Samples.Length).Select(key => KeyText.Format(key.Span));
             report = report with
             {
                 Keys = report.Keys + keys.Count,

@@ -29,7 +29,7 @@ internal static class BackupCommand
 
     public static async Task ListAsync(BackupSettings _, BackupStore store) => JobPod.Log.Write(
         LogLine.Done,
-        BackupJson.Line((await store.ListAsync()).Select(BackupRow.Of).OfType<BackupRow>().OrderBy(row => row.Time)));
+        BackupJson.Line((await store.ListAsync()).Select(BackupRow.From).OfType<BackupRow>().OrderBy(row => row.Time)));
 
     /// <summary>A new, empty folder on the scratch volume.</summary>
     public static string Scratch(string name)

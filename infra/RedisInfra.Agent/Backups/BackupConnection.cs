@@ -13,7 +13,7 @@ namespace RedisInfra.Agent;
 internal sealed class BackupConnection(RespConnection connection, BackupServer server, BackupTopology topology)
     : IAsyncDisposable
 {
-    public KeyServer Keys { get; } = KeyServer.Of(connection);
+    public KeyServer Keys { get; } = KeyServer.From(connection);
 
     /// <summary>The way to a server, with the password and the certificates that are mounted now.</summary>
     public static RespConnectionOptions OptionsOf(BackupServer server, BackupSettings settings)
@@ -26,7 +26,7 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
             User = settings.Restore is null ? BackupLayout.User : BackupLayout.RestoreUser,
             Password = access.Read(settings.Restore is null ? BackupLayout.Password : BackupLayout.RestorePassword),
             Tls = access.Read("internal") == "tls" && access.Certificates is { } own
-                ? new() { CaCertificate = own.Authority, Own = (own.Certificate, own.Key) } : null,
+                ? new() { CaCertificate = own.CaCertificate, Own = (own.Certificate, own.Key) } : null,
             Connect = async token =>
                 await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), token),
         };
@@ -36,11 +36,11 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
     {
         RespCommand[] more = topology switch
         {
-            BackupTopology.Cluster => [RespCommand.Of("CLUSTER", "INFO"), RespCommand.Of("CLUSTER", "NODES")],
-            BackupTopology.Twemproxy => [ServerNote.Fence.Read, ServerNote.Move.Read],
+            BackupTopology.Cluster => [RespCommand.Create("CLUSTER", "INFO"), RespCommand.Create("CLUSTER", "NODES")],
+            BackupTopology.Twemproxy => [ServerMarker.Fence.Read, ServerMarker.Move.Read],
             _ => [],
         };
-        var replies = await Keys.ExecuteAsync([RespCommand.Of("INFO"), .. more, ServerNote.Restore.Read], default);
+        var replies = await Keys.ExecuteAsync([RespCommand.Create("INFO"), .. more, ServerMarker.Restore.Read], default);
         var info = replies[0].Text;
         ServerReading reading = topology switch
         {
@@ -48,18 +48,18 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
                 new(server, $"{info}\n{replies[1].Text}") { Node = NodeTable.Parse(replies[2].Text).Self },
             BackupTopology.Twemproxy => new(server, info)
             {
-                Fence = RingFenceText.Read("", ServerNote.TextOf(replies[1])),
-                IsRingMoving = ServerNote.TextOf(replies[2]) != "",
+                Fence = RingFenceText.Read("", ServerMarker.TextOf(replies[1])),
+                IsRingMoving = ServerMarker.TextOf(replies[2]) != "",
             },
             _ => new(server, info),
         };
-        return reading with { Restore = ServerNote.TextOf(replies[^1]) };
+        return reading with { Restore = ServerMarker.TextOf(replies[^1]) };
     }
 
     /// <summary>A longer pause of somebody else isn't shortened by it.</summary>
     public async Task<ServerReading> PauseAndReadAsync(TimeSpan time)
     {
-        await Keys.ExecuteAsync(RespCommand.Of("CLIENT", "PAUSE", $"{(int)time.TotalMilliseconds}", "WRITE"), default);
+        await Keys.ExecuteAsync(RespCommand.Create("CLIENT", "PAUSE", $"{(int)time.TotalMilliseconds}", "WRITE"), default);
         return await ReadAsync();
     }
 

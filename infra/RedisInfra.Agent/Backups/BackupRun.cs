@@ -32,15 +32,15 @@ internal static class BackupRun
 
     private static async Task<(BackupManifest Manifest, string Folder)> CutAsync(BackupSettings settings)
     {
-        var wait = new Wait("a consistent snapshot", settings.Patience, s_tryAgain, TimeProvider.System);
-        var pauses = new Queue<TimeSpan>(CutPlanner.Pauses);
+        var wait = new Wait("a consistent snapshot", settings.Timeout, s_tryAgain, TimeProvider.System);
+        var pauses = new Queue<TimeSpan>(ConsistentSnapshotPlanner.Pauses);
         var last = "";
         while (true)
         {
             string why;
             try
             {
-                await using var cut = new CutAttempt(settings);
+                await using var cut = new SnapshotAttempt(settings);
                 var (plan, folder) = (await cut.PlanAsync(), BackupCommand.Scratch("snapshots"));
                 if (plan.Obstacles is [])
                 {

@@ -22,7 +22,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         $"{settings.Place}: {source.Files.Backup?.Id ?? BackupJson.Line(settings.Restore!.Files)}";
 
     private readonly Wait _nextAttempt =
-        new("the masters to answer", settings.Patience, s_tryAgain, TimeProvider.System);
+        new("the masters to answer", settings.Timeout, s_tryAgain, TimeProvider.System);
 
     private RestoreSurvey? _survey;
     private int _attempts;
@@ -81,7 +81,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             JobPod.Log.Write("keep", "waiting for disks and replicas");
             var summary = Verify(target, survey, await target.SettleAsync());
             // A note that stays would stop all backups.
-            await target.ExecuteAsync(ServerNote.Restore.Delete);
+            await target.ExecuteAsync(ServerMarker.Restore.Delete);
             return summary;
         }
         finally
@@ -111,10 +111,10 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
 
         // First, because they may fill the memory.
         await target.DeleteUnfinishedAsync();
-        await target.ExecuteAsync(ServerNote.Restore.Write(_note));
+        await target.ExecuteAsync(ServerMarker.Restore.Write(_note));
         foreach (var (name, code) in _survey.Libraries)
         {
-            foreach (var reply in await target.SendAsync(RespCommand.OfWords("FUNCTION", "LOAD", code)))
+            foreach (var reply in await target.SendAsync(RespCommand.FromWords("FUNCTION", "LOAD", code)))
             {
                 // A library that an application has loaded is newer.
                 if (reply.IsError && reply.Text != $"ERR Library '{name}' already exists")
@@ -134,7 +134,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         {
             await source.LoadAsync(index);
             var copier = source.CopierOf(file, target);
-            foreach (var select in file.Databases.Select(database => RespCommand.OfWords("SELECT", database)))
+            foreach (var select in file.Databases.Select(database => RespCommand.FromWords("SELECT", database)))
             {
                 await Task.WhenAll(source.Server.ExecuteAsync(select, default), target.ExecuteAsync(select));
                 await copier.EachPartAsync(
@@ -164,7 +164,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         var evicted = masters.Sum(Evicted) - target.Masters.Sum(master => Evicted(master.Reading));
         if (evicted > 0)
             throw Unfinished($"the servers have evicted {Amounts.Count(evicted, "key")}", "Give them more memory");
-        var missing = writers.Sum(writer => writer.Immutable) - survey.Files.Sum(file => file.ExpiringHashes)
+        var missing = writers.Sum(writer => writer.PersistentKeys) - survey.Files.Sum(file => file.ExpiringHashes)
             - masters.Sum(master => master.Info.KeyCount - master.Info.ExpiringKeyCount);
         if (missing > 0)
         {

@@ -53,7 +53,7 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
     /// <param name="stray">Called for each key that is left out, because it belongs to another shard.</param>
     public KeyCopier CopierOf(BackupFile file, RestoreTarget target, Action? stray = null)
     {
-        var own = KeyRouters.Of(file, files.Backup?.Manifest!.Ring);
+        var own = KeyRouters.Create(file, files.Backup?.Manifest!.Ring);
         return new(Server, Route, Math.Min(PartBytes, target.Largest)) { IsPrivate = true };
 
         int Route(ReadOnlySpan<byte> key)

@@ -59,7 +59,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
         var (bytes, copier) = (new long[_memory.Length], source.CopierOf(file, target, () => Strays++));
         foreach (var database in info.Databases)
         {
-            await source.Server.ExecuteAsync(RespCommand.OfWords("SELECT", database), default);
+            await source.Server.ExecuteAsync(RespCommand.FromWords("SELECT", database), default);
             await copier.EachPartAsync(
                 (part, token) =>
                 {
@@ -77,7 +77,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     private async Task CheckTypesAsync(KeyCopier copier, KeyPart part, CancellationToken token)
     {
         var types = await source.Server.ExecuteAsync(
-            [.. part.Keys.Select(key => RespCommand.OfWords("TYPE", key))], token);
+            [.. part.Keys.Select(key => RespCommand.FromWords("TYPE", key))], token);
         foreach (var (key, type) in part.Keys.Zip(types.Select(type => type.Text)))
         {
             if (KeyRebuilder.Knows(type) || _types.Contains(type)
@@ -98,13 +98,13 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
 
     private async Task ReadLibrariesAsync()
     {
-        var reply = await source.Server.ExecuteAsync(RespCommand.Of("FUNCTION", "LIST", "WITHCODE"), default);
+        var reply = await source.Server.ExecuteAsync(RespCommand.Create("FUNCTION", "LIST", "WITHCODE"), default);
         foreach (var library in reply.Items)
         {
             var (name, code) = (library.Field("library_name").Text, library.Field("library_code"));
-            if (ServerNote.IsNote(name) || Libraries.TryAdd(name, code) || Libraries[name].Text == code.Text)
+            if (ServerMarker.IsMarker(name) || Libraries.TryAdd(name, code) || Libraries[name].Text == code.Text)
                 continue;
-            if ((await target.ExecuteAsync(new ServerNote(name).Read)).Any(loaded => loaded.Items is []))
+            if ((await target.ExecuteAsync(new ServerMarker(name).Read)).Any(loaded => loaded.Items is []))
             {
                 _faults.Add(BackupErrors.LibraryConflict.At(
                     settings.Place, $"The files have different versions of the library {name}."));

@@ -25,20 +25,20 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     /// <summary>Whether a server knows HPEXPIREAT. Without arguments, it changes nothing.</summary>
     public static async Task<bool> ExpiresFieldsAsync(KeyServer server) =>
-        !(await server.SendAsync([RespCommand.Of("HPEXPIREAT")], default))[0].Text.Contains("unknown command");
+        !(await server.SendAsync([RespCommand.Create("HPEXPIREAT")], default))[0].Text.Contains("unknown command");
 
     public async Task ConnectAsync()
     {
         var masters = await ReadMastersAsync();
-        Route = KeyRouters.Of(masters, settings.Restore!.Ring);
+        Route = KeyRouters.Create(masters, settings.Restore!.Ring);
         foreach (var master in masters)
         {
             var connection = await RespConnection.ConnectAsync(
                 BackupConnection.OptionsOf(master.Server, settings) with { CommandTimeout = s_answerWithin });
             _open.Add(connection);
-            var server = KeyServer.Of(connection);
-            var functions = await server.ExecuteAsync(RespCommand.Of("FUNCTION", "DUMP"), default);
-            Masters.Add((master, server, new(server, DumpFormat.Of(functions.Bytes.Span), Largest)));
+            var server = KeyServer.From(connection);
+            var functions = await server.ExecuteAsync(RespCommand.Create("FUNCTION", "DUMP"), default);
+            Masters.Add((master, server, new(server, DumpFormat.Parse(functions.Bytes.Span), Largest)));
         }
     }
 
@@ -59,9 +59,9 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
             foreach (var database in reading.Info.Databases)
             {
                 List<RespCommand> left = [];
-                await server.ExecuteAsync(RespCommand.OfWords("SELECT", database), default);
+                await server.ExecuteAsync(RespCommand.FromWords("SELECT", database), default);
                 await new KeyScan(server, $"{KeyRebuilder.Unfinished}*").EachAsync(
-                    keys => left.AddRange(keys.Select(key => RespCommand.OfWords("UNLINK", key))), default);
+                    keys => left.AddRange(keys.Select(key => RespCommand.FromWords("UNLINK", key))), default);
                 await server.ExecuteAsync(left, default);
             }
         }
@@ -100,7 +100,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     private async Task<List<ServerReading>> ReadMastersAsync()
     {
-        await using var cut = new CutAttempt(settings);
+        await using var cut = new SnapshotAttempt(settings);
         var plan = await cut.PlanAsync();
         return plan.Obstacles is [] ? [.. plan.Shards.Select(shard => shard.Master)]
             : throw new IOException(string.Join("; ", plan.Obstacles));

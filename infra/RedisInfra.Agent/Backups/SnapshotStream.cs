@@ -31,10 +31,10 @@ internal sealed class SnapshotStream(Stream stream, BackupServer server) : IAsyn
         {
             await snapshot.ExecuteAsync(new Login(options.User, options.Password!).Command);
             await snapshot.ExecuteAsync(
-                RespCommand.Of("REPLCONF", "capa", "eof", "rdb-only", "1", "listening-port", InfoText.PortOfBackups));
+                RespCommand.Create("REPLCONF", "capa", "eof", "rdb-only", "1", "listening-port", InfoText.PortOfBackups));
             // Otherwise Valkey writes an old format, and fails if a field of a hash has an expiry time.
             if (source.ValkeyVersion is [_, ..] version)
-                await snapshot.ExecuteAsync(RespCommand.Of("REPLCONF", "version", version));
+                await snapshot.ExecuteAsync(RespCommand.Create("REPLCONF", "version", version));
             return snapshot;
         }
         catch
@@ -48,7 +48,7 @@ internal sealed class SnapshotStream(Stream stream, BackupServer server) : IAsyn
     public async Task BeginAsync()
     {
         // Either its length is known, or it ends with a random mark.
-        var line = await ExecuteAsync(RespCommand.Of("SYNC"));
+        var line = await ExecuteAsync(RespCommand.Create("SYNC"));
         if (line.StartsWith(Marked, StringComparison.Ordinal))
             _mark = Encoding.ASCII.GetBytes(line[Marked.Length..]);
         else

@@ -11,7 +11,7 @@ namespace RedisInfra.Agent;
 /// <summary>The server in another container of the pod, which loads one file at a time.</summary>
 internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposable
 {
-    public KeyServer Keys { get; } = KeyServer.Of(connection);
+    public KeyServer Keys { get; } = KeyServer.From(connection);
 
     /// <summary>Connects, and loads the modules of its image, as for every other server.</summary>
     public static async Task<TemporaryServer> ConnectAsync()
@@ -26,12 +26,12 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
         var id = (await server.Keys.InfoAsync("server", default)).Number("process_id");
         var loaded = (await server.ModulesAsync()).SelectMany(module => module.Items);
         var paths = JobPod.Processes.ListModules((int)id).Except(loaded.Select(field => field.Text));
-        await server.Keys.SendAsync([.. paths.Select(path => RespCommand.Of("MODULE", "LOAD", path))], default);
+        await server.Keys.SendAsync([.. paths.Select(path => RespCommand.Create("MODULE", "LOAD", path))], default);
         return server;
     }
 
     public async Task<IReadOnlyList<RespValue>> ModulesAsync() =>
-        (await Keys.ExecuteAsync(RespCommand.Of("MODULE", "LIST"), default)).Items;
+        (await Keys.ExecuteAsync(RespCommand.Create("MODULE", "LIST"), default)).Items;
 
     /// <summary>Replaces its data by that of a file on the scratch volume.</summary>
     /// <returns>Its INFO afterwards.</returns>
@@ -42,7 +42,7 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
         File.CreateSymbolicLink(link, Path.GetFileName(path));
         try
         {
-            await Keys.ExecuteAsync(RespCommand.Of("DEBUG", "RELOAD", "NOSAVE"), default);
+            await Keys.ExecuteAsync(RespCommand.Create("DEBUG", "RELOAD", "NOSAVE"), default);
             return await Keys.InfoAsync("default", default);
         }
         finally

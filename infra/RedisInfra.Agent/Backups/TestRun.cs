@@ -49,7 +49,7 @@ internal static class TestRun
         }
         catch (DiagnosticException failure)
         {
-            return $"{file.Name} can't be read: {failure.Diagnostics[0].What.TrimEnd('.')}";
+            return $"{file.Name} can't be read: {failure.Diagnostics[0].Text.TrimEnd('.')}";
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {

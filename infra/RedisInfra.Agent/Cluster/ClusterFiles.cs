@@ -81,7 +81,7 @@ internal sealed class ClusterFiles(ServerFiles server)
             return isAofDeclared ? MeasureAof() : new SavedData.Snapshot(0);
 
         using var snapshot = _pod.Files.OpenRead(server.Data.SnapshotFile);
-        return SavedData.Of(SnapshotHead.Read(snapshot));
+        return SavedData.From(SnapshotHead.Read(snapshot));
     }
 
     /// <summary>Empties the disk of a member that has left the cluster, so that a new member can use it.</summary>

@@ -44,7 +44,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
             {
                 // The next start needs the bus port that this member announces now.
                 if (round == 0 && hasJustStarted)
-                    await server.SendManyAsync([RespCommand.Of("CLUSTER", "SAVECONFIG")]);
+                    await server.SendManyAsync([RespCommand.Create("CLUSTER", "SAVECONFIG")]);
                 var known = await server.ReadNodesAsync();
                 var lost = RejoinPlanner.Lost(known, sinceMs).ToList();
                 completeRounds = lost.Count == 0 ? completeRounds + 1 : 0;
@@ -100,7 +100,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
 
     private async Task MeetAsync(ClusterPeers peers, NodeTable known, NodeRecord lost)
     {
-        var host = files.Cluster.Names.Of(lost);
+        var host = files.Cluster.Names.HostOf(lost);
         if ((await peers.QueryAsync(host, s_answerTimeout))?.Nodes is not { } answer)
             return;
         if (RejoinPlanner.AddressOf(lost, known, answer) is { } ip)

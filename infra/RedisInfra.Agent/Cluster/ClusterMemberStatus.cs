@@ -34,10 +34,10 @@ internal sealed record ClusterMemberStatus
     {
         var replies = await send(
         [
-            RespCommand.Of("CLUSTER", "NODES"), RespCommand.Of("CLUSTER", "INFO"),
-            RespCommand.Of("INFO", "replication", "persistence", "memory", "keyspace"),
-            RespCommand.Of("CONFIG", "GET", ClusterSettings.NodeTimeout, ClusterSettings.NoFailover),
-            RespCommand.Of("PING"),
+            RespCommand.Create("CLUSTER", "NODES"), RespCommand.Create("CLUSTER", "INFO"),
+            RespCommand.Create("INFO", "replication", "persistence", "memory", "keyspace"),
+            RespCommand.Create("CONFIG", "GET", ClusterSettings.NodeTimeout, ClusterSettings.NoFailover),
+            RespCommand.Create("PING"),
         ]);
         if (replies is not [var nodes, var clusterInfo, var info, var settings, var ping])
             return Unknown;
@@ -58,7 +58,7 @@ internal sealed record ClusterMemberStatus
     public NodeReport? ToReport()
     {
         if (Info is not null && Nodes is not null)
-            return NodeReport.Of(InfoText.Parse(Info), Nodes) with { Declines = Declines, HasDiskError = HasDiskError };
+            return NodeReport.From(InfoText.Parse(Info), Nodes) with { Declines = Declines, HasDiskError = HasDiskError };
         return IsEmpty ? new(Nodes: null) { IsNew = IsNew } : null;
     }
 }

@@ -138,7 +138,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private async Task FindOtherCopyAsync()
     {
         var known = _clusterFiles.ReadNodes();
-        var answers = await _peers.QueryAsync([.. known.ShardPeers.Select(_clusterFiles.Names.Of)], s_answerTimeout);
+        var answers = await _peers.QueryAsync([.. known.ShardPeers.Select(_clusterFiles.Names.HostOf)], s_answerTimeout);
         _state = _state with { OtherCopy = StartPlanner.CopyOf(known, answers) };
     }
 
@@ -214,7 +214,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private async Task<bool> WatchRunningMemberAsync()
     {
         var replies = await Server.SendManyAsync(
-            [RespCommand.Of("INFO", "replication", "persistence"), RespCommand.Of("PING")]);
+            [RespCommand.Create("INFO", "replication", "persistence"), RespCommand.Create("PING")]);
         if (replies[0].IsError)
             return false;
         var info = InfoText.Parse(replies[0].Text);

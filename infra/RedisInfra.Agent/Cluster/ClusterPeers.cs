@@ -49,7 +49,7 @@ internal sealed class ClusterPeers(ServerFiles files)
 
         var slots = openSlots.Where(open => open.Direction == OpenSlotDirection.Migrating)
             .GroupBy(open => open.Peer.Value, open => open.Slot)
-            .ToDictionary(destination => destination.Key, destination => $"{SlotSet.OfSlots(destination)}");
+            .ToDictionary(destination => destination.Key, destination => $"{SlotSet.FromSlots(destination)}");
         var order = new FailoverOrder(step, ticket, slots);
         await Requests.TryAsync(_pod.Time, s_orderTimeout, deadline => QueryAgentAsync(host, order, deadline));
     }
@@ -84,7 +84,7 @@ internal sealed class ClusterPeers(ServerFiles files)
         await using var server = await _pod.Network.ConnectToRedisAsync(
             endPoint, host, files.AdminLogin, files.InternalTls, cancellationToken);
         if (order is { } step)
-            await server.ExecuteAsync(RespCommand.Of(FailoverOrder.CommandFor(step)), cancellationToken);
+            await server.ExecuteAsync(RespCommand.Create(FailoverOrder.CommandFor(step)), cancellationToken);
         return await ClusterMemberStatus.ReadAsync(commands => server.ExecuteManyAsync(commands, cancellationToken));
     }
 

@@ -13,7 +13,7 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
 
     /// <summary>What the server last said while it was running. Reports repeat it while the server is down.</summary>
     public MemberReport LastRunning { get; private set; } =
-        new(files.Pod.Host, MemberPhase.Unreachable, terms.History.Of(null));
+        new(files.Pod.Host, MemberPhase.Unreachable, terms.History.TermOf(null));
 
     public async Task<MemberReport> ReportAsync()
     {
@@ -40,7 +40,7 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
                 return MemberPhase.Loading;
 
             // A server that has loaded an AOF has a new replication id, which belongs to no term.
-            LastRunning = report with { Term = terms.History.Of(state.IsFromAof ? null : report.ReplicationId) };
+            LastRunning = report with { Term = terms.History.TermOf(state.IsFromAof ? null : report.ReplicationId) };
             return MemberPhase.Running;
         }
         catch (RedisConnectionException failure) when (LocalServer.IsClosed(failure))

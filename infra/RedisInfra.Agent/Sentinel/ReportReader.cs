@@ -11,13 +11,13 @@ namespace RedisInfra.Agent;
 internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespValue[]>> send)
 {
     private static readonly RespCommand[] s_memberCommands =
-        [RespCommand.Of("INFO", "replication", "persistence", "memory", "keyspace"), RespCommand.Of("PING")];
+        [RespCommand.Create("INFO", "replication", "persistence", "memory", "keyspace"), RespCommand.Create("PING")];
 
     public async Task<MemberReport> ReadMemberAsync()
     {
         var replies = await send(s_memberCommands);
         var info = InfoText.Parse(Require(replies[0]).Text);
-        return MemberReport.Of(host, info) with { HasDiskError = replies[1].ErrorCode == "MISCONF" };
+        return MemberReport.From(host, info) with { HasDiskError = replies[1].ErrorCode == "MISCONF" };
     }
 
     /// <summary>Null if the Sentinel doesn't monitor this master.</summary>
@@ -25,8 +25,8 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
     {
         var replies = await send(
         [
-            RespCommand.Of("SENTINEL", "MYID"), RespCommand.Of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", masterName),
-            RespCommand.Of("SENTINEL", "MASTER", masterName),
+            RespCommand.Create("SENTINEL", "MYID"), RespCommand.Create("SENTINEL", "GET-MASTER-ADDR-BY-NAME", masterName),
+            RespCommand.Create("SENTINEL", "MASTER", masterName),
         ]);
         if (Require(replies[1]).Items is not [var master, ..])
             return null;
@@ -47,7 +47,7 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
     /// <summary>The other Sentinels that a Sentinel knows.</summary>
     public async Task<List<(SentinelAddress Address, bool IsDown)>> ReadKnownSentinelsAsync(string masterName)
     {
-        var replies = await send([RespCommand.Of("SENTINEL", "SENTINELS", masterName)]);
+        var replies = await send([RespCommand.Create("SENTINEL", "SENTINELS", masterName)]);
         List<(SentinelAddress, bool)> known = [];
         foreach (var fields in Require(replies[0]).Items.Select(ReadFields))
         {

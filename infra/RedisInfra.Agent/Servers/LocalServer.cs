@@ -100,12 +100,12 @@ internal sealed class LocalServer(ServerFiles files)
         var connection = await ConnectAsync();
         try
         {
-            return await connection.ExecuteAsync(RespCommand.Of(words));
+            return await connection.ExecuteAsync(RespCommand.Create(words));
         }
         catch (RedisErrorException refusal) when (refusal.Code == "NOPERM")
         {
             await RestoreUserAsync();
-            return await (await ConnectAsync()).ExecuteAsync(RespCommand.Of(words));
+            return await (await ConnectAsync()).ExecuteAsync(RespCommand.Create(words));
         }
     }
 
@@ -179,7 +179,7 @@ internal sealed class LocalServer(ServerFiles files)
                 _connection = await OpenAsync(login);
             }
 
-            await _connection.ExecuteManyAsync([RespCommand.Of("CLIENT", "NO-EVICT", "on")]);
+            await _connection.ExecuteManyAsync([RespCommand.Create("CLIENT", "NO-EVICT", "on")]);
             return _connection;
         }
         finally
@@ -192,7 +192,7 @@ internal sealed class LocalServer(ServerFiles files)
     private async Task RestoreUserAsync()
     {
         await using var admin = await OpenAsync(files.AdminLogin);
-        await admin.ExecuteAsync(RespCommand.Of(files.Configure(files.State).SetAgentUser));
+        await admin.ExecuteAsync(RespCommand.Create(files.Configure(files.State).SetAgentUser));
         _pod.Log.Write("restore-user", $"somebody has changed the user {ServerConfiguration.AgentUser}");
     }
 

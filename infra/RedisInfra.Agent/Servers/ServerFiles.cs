@@ -63,7 +63,7 @@ internal sealed class ServerFiles
                 return null;
             return new()
             {
-                CaCertificate = used.Authority,
+                CaCertificate = used.CaCertificate,
                 Own = (used.Certificate, used.Key),
                 // Certificates don't contain the addresses by which the master of a shard knows its replicas.
                 SkipNameCheck = Kind == ServerKind.Cluster,

@@ -46,7 +46,7 @@ internal class ServerSupervisor : RedisSupervisor
             return base.Repair(discard);
         if (discard)
             return FinishRepair($"discarded. The damaged files are in {Files.Data.SetAside()}");
-        if (check.Cut is var (part, length))
+        if (check.Truncation is var (part, length))
             return FinishRepair($"repaired. The damaged files are in {Files.Data.TruncateAof(part, length)}");
         return new(
             AgentOutcome.Refused,

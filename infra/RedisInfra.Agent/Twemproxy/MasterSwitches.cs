@@ -30,7 +30,7 @@ internal sealed class MasterSwitches(Pod pod)
         {
             await using var stream = await pod.Network.ConnectAsync(sentinel, deadline);
             await stream.WriteAsync(ProxyShards.LoginOf(pod).Command.Encoded, deadline);
-            await stream.WriteAsync(RespCommand.Of("SUBSCRIBE", "+switch-master").Encoded, deadline);
+            await stream.WriteAsync(RespCommand.Create("SUBSCRIBE", "+switch-master").Encoded, deadline);
             var buffer = new byte[512];
             while (await stream.ReadAsync(buffer, deadline) > 0)
                 _pause.End();

@@ -120,13 +120,13 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes)
         {
             var endPoint = new IPEndPoint(IPAddress.Loopback, pool.Port);
             await using var proxy = await pod.Network.ConnectToRedisAsync(endPoint, pool.Name, login, null, deadline);
-            return await proxy.ExecuteManyAsync([RespCommand.Of(words)], deadline);
+            return await proxy.ExecuteManyAsync([RespCommand.Create(words)], deadline);
         });
 
     private async Task<HttpReply> ReadMetricsAsync()
     {
         var json = await Requests.TryAsync(pod.Time, s_metricsTimeout, ReadStatisticsAsync);
-        return new(HttpStatusCode.OK, ProxyMetrics.Of(json ?? ""));
+        return new(HttpStatusCode.OK, ProxyMetrics.Render(json ?? ""));
     }
 
     private async Task<string?> ReadStatisticsAsync(CancellationToken cancellationToken)

@@ -91,7 +91,7 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
         if (host is null)
             return null;
         await using var server = await ConnectAsync(new(host, shard.Port), deadline);
-        return ServerNote.TextOf(await server.ExecuteAsync(ServerNote.Fence.Read, deadline));
+        return ServerMarker.TextOf(await server.ExecuteAsync(ServerMarker.Fence.Read, deadline));
     });
 
     private async Task UpdateMastersAsync(List<string> shards)
@@ -129,7 +129,7 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
     private Task DisconnectFromAsync(string formerMaster) => QueryAsync(async deadline =>
     {
         await using var server = await ConnectAsync(new(formerMaster, PodLayout.ServerPort), deadline);
-        await server.ExecuteAsync(RespCommand.Of("CLIENT", "KILL", "USER", "default"), deadline);
+        await server.ExecuteAsync(RespCommand.Create("CLIENT", "KILL", "USER", "default"), deadline);
         return null;
     });
 
@@ -151,7 +151,7 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
             connection = await ConnectAsync(sentinel, deadline);
         try
         {
-            var command = RespCommand.Of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", shard);
+            var command = RespCommand.Create("SENTINEL", "GET-MASTER-ADDR-BY-NAME", shard);
             var reply = await connection.ExecuteAsync(command, deadline);
             _sentinelConnections[sentinel] = connection;
             return reply.Items is [var host, _] ? host.Text : null;

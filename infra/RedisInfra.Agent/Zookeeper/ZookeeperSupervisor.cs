@@ -153,7 +153,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
             return;
 
         var folder = Pod.PathOf(PodLayout.TlsFolder);
-        Pod.Files.Write($"{folder}/trust.pem", next.Used.Authority);
+        Pod.Files.Write($"{folder}/trust.pem", next.Used.CaCertificate);
         Pod.Files.Write($"{folder}/server.pem", $"{next.Used.Key}\n{next.Used.Certificate}\n");
         StateFile.Write(Pod, next, StateFile.Default.CertificateRotation);
         if (_state.Certificates is not null)

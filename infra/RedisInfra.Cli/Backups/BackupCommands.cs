@@ -90,10 +90,10 @@ internal sealed class BackupCommands(IAnsiConsole console)
     private async Task<string> RunAsync(
         ParseResult parsed, string[] command, CancellationToken token, BackupDownload? download = null)
     {
-        var records = await StateReader.ReadAsync(console, ProjectFolder.Of(parsed), parsed.GetValue(_stack), token);
+        var records = await StateReader.ReadAsync(console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), token);
         var record = Choose(records.Backups, parsed.GetValue(_name));
         await using var client = await record.Pods.ConnectAsync(token);
-        var job = BackupJob.Of(await record.GetAsync(client, command[0] == BackupLayout.TestCommand, token));
+        var job = BackupJob.From(await record.GetAsync(client, command[0] == BackupLayout.TestCommand, token));
         // Only what the CronJob itself would do counts for status and alerts.
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
             job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };

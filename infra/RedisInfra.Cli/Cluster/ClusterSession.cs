@@ -59,7 +59,7 @@ internal sealed class ClusterSession : IAsyncDisposable
                 throw new DiagnosticException(refused);
 
             if (tries == 1)
-                report($"waiting: {refused[0].What}");
+                report($"waiting: {refused[0].Text}");
 
             if (!await wait.TryPauseAsync(cancellationToken))
                 throw new DiagnosticException(refused);

@@ -50,11 +50,11 @@ internal static class LeavingChoice
             return null;
         }
 
-        return RemovalRequest.Of(cluster.Name, cluster.Members.Concat(outside), leaving);
+        return RemovalRequest.Create(cluster.Name, cluster.Members.Concat(outside), leaving);
     }
 
     private static IEnumerable<Member> WithShard(DiscoveredCluster cluster, Member member) =>
-        cluster.Observed.Of(member) is { Self.IsReplica: true } ? [member]
+        cluster.Observed.ViewOf(member) is { Self.IsReplica: true } ? [member]
             : cluster.Members.Where(other => other.Shard == member.Shard);
 
     /// <summary>

@@ -49,7 +49,7 @@ internal static class ShardChoice
         }
 
         // Shards are numbered without gaps: those that leave come after those that stay.
-        var desired = DesiredCluster.Of(cluster.Name, stay.SelectMany((shard, i) => shard.Select(
+        var desired = DesiredCluster.Create(cluster.Name, stay.SelectMany((shard, i) => shard.Select(
             member => member with { Shard = i })));
         var left = cluster.Shards.Where(shard => goes.Contains(shard.Key)).SelectMany((shard, i) => shard.Select(
             member => member with { Shard = stay.Count + i }));

@@ -49,7 +49,7 @@ internal static class CompletionCommand
             // Or help would list them.
             stack.HelpName = "stack";
             stack.CompletionSources.Clear();
-            stack.CompletionSources.Add(context => new Project(ProjectFolder.Of(context.ParseResult)).Stacks);
+            stack.CompletionSources.Add(context => new Project(ProjectFolder.Read(context.ParseResult)).Stacks);
         }
 
         var shell = new Argument<string>("shell").AcceptOnlyFromAmong([.. s_scripts.Keys]);

@@ -46,9 +46,9 @@ internal sealed class ConnectCommand(IAnsiConsole console)
             throw new DiagnosticException([.. violations]);
 
         var (name, words) = (parsed.GetRequiredValue(_name), parsed.GetValue(_command) ?? []);
-        var place = parsed.GetValue(_namespace) is { } given ? new PodPlace(given, parsed.GetValue(_context), null)
+        var place = parsed.GetValue(_namespace) is { } given ? new PodLocation(given, parsed.GetValue(_context), null)
             : PlaceOf(name, await StateReader.ReadAsync(
-                console, ProjectFolder.Of(parsed), parsed.GetValue(_stack), cancellationToken));
+                console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken));
         try
         {
             await using var client = await place.ConnectAsync(cancellationToken);
@@ -96,7 +96,7 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         }
     }
 
-    private static PodPlace PlaceOf(string name, StackRecords records)
+    private static PodLocation PlaceOf(string name, StackRecords records)
     {
         var names = records.Places.Select(one => one.Name).Order(StringComparer.Ordinal).DefaultIfEmpty("none");
         return records.Places.Where(one => one.Name == name).ToList() is [var only] ? only.Place

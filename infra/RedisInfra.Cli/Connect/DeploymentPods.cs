@@ -107,8 +107,8 @@ internal sealed class DeploymentPods(
         async Task<PodRole> ReadAsync(CancellationToken token)
         {
             await using var connection = await OpenAsync(pod, admin, token);
-            var role = await connection.SendAsync(RespCommand.Of("ROLE"), token);
-            var nodes = await connection.SendAsync(RespCommand.Of("CLUSTER", "NODES"), token);
+            var role = await connection.SendAsync(RespCommand.Create("ROLE"), token);
+            var nodes = await connection.SendAsync(RespCommand.Create("CLUSTER", "NODES"), token);
             return new(
                 pod, role.IsError ? role.Text : role.Items[0].Text,
                 nodes.IsError ? null : ClusterNodesText.Parse(nodes.Text).Single(node => node.IsMyself));

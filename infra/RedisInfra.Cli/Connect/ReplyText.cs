@@ -20,12 +20,12 @@ internal static class ReplyText
         // Such as the reply to INFO.
         reply.Kind == RespKind.Bulk && reply.Text.EndsWith('\n')
             ? string.Join('\n', Escaped(reply.Bytes.Span, "").Replace(@"\x0d\x0a", @"\x0a").Split(@"\x0a"))
-            : $"{Of(reply)}\n");
+            : $"{Format(reply)}\n");
 
     /// <summary>Whether it is an error or contains one, as the reply to EXEC may.</summary>
     public static bool HasError(RespValue reply) => reply.IsError || reply.Items.Any(HasError);
 
-    private static string Of(RespValue reply) => reply.Kind switch
+    private static string Format(RespValue reply) => reply.Kind switch
     {
         RespKind.Null => "(nil)",
         RespKind.Integer => $"(integer) {reply.Text}",
@@ -36,7 +36,7 @@ internal static class ReplyText
         _ => string.Join('\n', reply.Items.Select((item, index) =>
         {
             var number = $"{index + 1}) ".PadLeft($"{reply.Items.Count}) ".Length);
-            return number + Of(item).Replace("\n", "\n".PadRight(number.Length + 1));
+            return number + Format(item).Replace("\n", "\n".PadRight(number.Length + 1));
         })),
     };
 

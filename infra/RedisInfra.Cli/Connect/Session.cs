@@ -34,7 +34,7 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
             await session.UseAsync(pod, cancellationToken);
             // Lets a replica of a Redis Cluster answer reads.
             if (await pods.RolesAsync(cancellationToken) is [{ Node.IsReplica: true }])
-                await session.Current.SendAsync(RespCommand.Of("READONLY"), cancellationToken);
+                await session.Current.SendAsync(RespCommand.Create("READONLY"), cancellationToken);
             return session;
         }
 
@@ -66,7 +66,7 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
                 break;
             await UseAsync(pod, cancellationToken);
             if (isAsk)
-                await Current.SendAsync(RespCommand.Of("ASKING"), cancellationToken);
+                await Current.SendAsync(RespCommand.Create("ASKING"), cancellationToken);
             reply = await Current.SendAsync(command, cancellationToken);
         }
 

@@ -56,10 +56,10 @@ internal static class PulumiCommands
         command.SetAction((parsed, token) =>
             new Update(verb, Rest(parsed), parsed.GetValue(s_yes), new ClusterGuard(new ClusterProbe(console)))
             {
-                Review = json => review.Of(parsed, json),
+                Review = json => review.Review(parsed, json),
                 NeedsReview = verb != "refresh" && review.IsAsked(parsed),
                 Confirm = console.Profile.Capabilities.Interactive ? ConfirmAsync : null,
-            }.RunAsync(ProjectFolder.Of(parsed), parsed.GetValue(s_stack), token));
+            }.RunAsync(ProjectFolder.Read(parsed), parsed.GetValue(s_stack), token));
         return command;
 
         Task<bool> ConfirmAsync(string question, CancellationToken cancellationToken) =>
@@ -72,7 +72,7 @@ internal static class PulumiCommands
         var command = new Command(verb, help) { s_stack, asksHelp, s_rest };
         command.SetAction(async (parsed, token) =>
         {
-            var (folder, name) = (ProjectFolder.Of(parsed), parsed.GetValue(s_stack));
+            var (folder, name) = (ProjectFolder.Read(parsed), parsed.GetValue(s_stack));
             var stack = verb == "config" && !parsed.GetValue(asksHelp)
                 ? await Stack.FindAsync(folder, name, token) : null;
             var cli = stack?.Cli ?? await PulumiCli.OpenAsync(new Project(folder), token);

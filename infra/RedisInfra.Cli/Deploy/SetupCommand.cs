@@ -17,7 +17,7 @@ internal static class SetupCommand
         };
         command.SetAction(async (parsed, token) =>
         {
-            var cli = await PulumiCli.OpenAsync(new Project(ProjectFolder.Of(parsed)), token);
+            var cli = await PulumiCli.OpenAsync(new Project(ProjectFolder.Read(parsed)), token);
             Console.Error.WriteLine(PulumiEnvironment.Describe(cli.Path));
             var variables = new Dictionary<string, string>(cli.Variables);
             var probe = new ClusterProbe(console);

@@ -47,7 +47,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
     {
         var (request, access) = Read(parsed);
         await using var client = request.Namespace == "" ? null
-            : await new PodPlace(request.Namespace, parsed.GetValue(_context), null).ConnectAsync(token);
+            : await new PodLocation(request.Namespace, parsed.GetValue(_context), null).ConnectAsync(token);
         try
         {
             if (client is not null)
@@ -72,7 +72,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
     private static async Task<Proposal> ProposeAsync(
         TakeoverRequest request, ServerAccess access, KubeClient? client, CancellationToken token)
     {
-        var seeds = ServerSeeds.Of(request, access.Directory);
+        var seeds = ServerSeeds.From(request, access.Directory);
         var source = await InstallationReader.ReadAsync(access, seeds, token);
         (string, string)? secret = null;
         var names = access.Login is null ? access.Directory.SecretsOf(seeds.Places.Select(seed => seed.Place)) : [];
@@ -92,7 +92,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         {
             throw new DiagnosticException(TakeoverPlanner.Unhealthy(request, problems) with
             {
-                Fix = "Name the servers or their Sentinels, not a proxy. Give a password in REDISINFRA_PASSWORD, "
+                Remedy = "Name the servers or their Sentinels, not a proxy. Give a password in REDISINFRA_PASSWORD, "
                     + "and --tls if they use TLS.",
             });
         }
@@ -102,9 +102,9 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         {
             Services = [.. access.Directory.ServicesOf(source)],
             Secret = secret,
-            PasswordLength = await access.IsOpenAsync(source.Masters[0].Place, token) ? 0
+            PasswordLength = await access.IsOpenAsync(source.Masters[0].Location, token) ? 0
                 : access.Login!.Password.Length,
-            HasOpenSentinels = sentinel is not null && await access.IsOpenAsync(sentinel.Place, token),
+            HasOpenSentinels = sentinel is not null && await access.IsOpenAsync(sentinel.Location, token),
         };
     }
 

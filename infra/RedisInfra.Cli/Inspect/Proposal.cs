@@ -66,26 +66,26 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     private IEnumerable<Setting> Settings()
     {
         if (Request.Namespace != "")
-            yield return Setting.Of("Namespace", Request.Namespace);
+            yield return Setting.Create("Namespace", Request.Namespace);
         if (Source.Masters[0].Info.Text("valkey_version") != "")
             yield return new("Engine", "valkey", "RedisEngine.Valkey");
         if (Source.MasterName is { } master && Source.Ring is null)
-            yield return Setting.Of("MasterName", master);
+            yield return Setting.Create("MasterName", master);
         foreach (var setting in Source.Ring is null ? Servers() : [Pool()])
             yield return setting;
         foreach (var setting in Passwords())
             yield return setting;
         if (Services.Count > 0)
-            yield return Setting.Of("Aliases", Services);
+            yield return Setting.Create("Aliases", Services);
         Setting?[] source =
         [
-            Request.Service is { } service ? Setting.Of("Service", service) : null,
-            Request.Nodes.Count > 0 ? Setting.Of("Nodes", Request.Nodes) : null,
-            Request.NutcrackerFile is { } file ? Setting.Of("NutcrackerFile", file) : null,
-            Request.Pool is { } pool ? Setting.Of("Pool", pool) : null,
-            Request.MasterName is { } name ? Setting.Of("MasterName", name) : null,
-            Request.User is { } user ? Setting.Of("User", user) : null,
-            Request.Tls ? Setting.Of("Tls", true) : null, Setting.Of("Rehearse", true),
+            Request.Service is { } service ? Setting.Create("Service", service) : null,
+            Request.Nodes.Count > 0 ? Setting.Create("Nodes", Request.Nodes) : null,
+            Request.NutcrackerFile is { } file ? Setting.Create("NutcrackerFile", file) : null,
+            Request.Pool is { } pool ? Setting.Create("Pool", pool) : null,
+            Request.MasterName is { } name ? Setting.Create("MasterName", name) : null,
+            Request.User is { } user ? Setting.Create("User", user) : null,
+            Request.Tls ? Setting.Create("Tls", true) : null, Setting.Create("Rehearse", true),
         ];
         yield return new("TakeOver", "", "new()") { Inner = [.. source.OfType<Setting>()] };
     }
@@ -95,8 +95,8 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         var ring = Source.Ring!;
         Setting[] settings =
         [
-            .. ring.ListenPort() is int port and >= 1024 ? [Setting.Of("Port", port)] : Array.Empty<Setting>(),
-            ring.HashTag == "" ? new("HashTag", "\"\"", "null") : Setting.Of("HashTag", ring.HashTag), .. Servers(),
+            .. ring.ListenPort() is int port and >= 1024 ? [Setting.Create("Port", port)] : Array.Empty<Setting>(),
+            ring.HashTag == "" ? new("HashTag", "\"\"", "null") : Setting.Create("HashTag", ring.HashTag), .. Servers(),
         ];
         return new("Pools", "", "") { Inner = [new("main", "", "new()") { Inner = settings }] };
     }
@@ -104,14 +104,14 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     private IEnumerable<Setting> Servers()
     {
         if (Topology is BackupTopology.Cluster or BackupTopology.Twemproxy)
-            yield return Setting.Of("Shards", Math.Max(Source.Masters.Count, Source.Ring is null ? 3 : 1));
+            yield return Setting.Create("Shards", Math.Max(Source.Masters.Count, Source.Ring is null ? 3 : 1));
         var replicas = Topology == BackupTopology.Sentinel ? Math.Max(Replicas, 1) : Replicas;
         if (Topology != BackupTopology.Standalone)
-            yield return Setting.Of("ReplicasPerShard", replicas);
+            yield return Setting.Create("ReplicasPerShard", replicas);
         // Room for what it was allowed to hold, and for half as much again as it has.
         var data = Source.Masters.Max(one => Math.Max(one.Info.Number("maxmemory"), one.Info.DataMemory * 3 / 2));
         var memory = Enumerable.Range(1, 1 << 12).Select(steps => steps * 512)
-            .First(size => MemoryBudget.Of(size * Mebibyte).Data >= data);
+            .First(size => MemoryBudget.Create(size * Mebibyte).Data >= data);
         var disk = Math.Max(8, BitOperations.RoundUpToPowerOf2((uint)memory / 512));
         yield return new(
             "Resources", $"{{ memory: {memory}Mi }}", $"new() {{ Memory = Quantity.Mebibytes({memory}) }}");
@@ -119,22 +119,22 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             "Storage", $"{{ claims: {{ size: {disk}Gi }} }}",
             $"new RedisStorage.Claims {{ Size = Quantity.Gibibytes({disk}) }}");
         if (Source.Masters[0].Info.Text("maxmemory_policy") is not ("noeviction" or "") and var policy)
-            yield return Setting.Of("MaxMemoryPolicy", policy);
+            yield return Setting.Create("MaxMemoryPolicy", policy);
     }
 
     private IEnumerable<Setting> Passwords()
     {
         const string FromConfig = "new Config().RequireSecret(\"redisPassword\")";
-        yield return PasswordLength == 0 ? Setting.Of("Password", "")
+        yield return PasswordLength == 0 ? Setting.Create("Password", "")
             : Secret is var (name, key)
             ? new("Password", $"{{ name: {name}, key: {key} }}", FromConfig) { Key = "passwordSecret" }
             : new("Password", "the old one, as a secret", FromConfig) { Key = "# password" };
         var hasOpenSentinels = HasOpenSentinels && PasswordLength > 0 && Source.Ring is null;
         if (hasOpenSentinels)
-            yield return Setting.Of("SentinelPassword", "");
+            yield return Setting.Create("SentinelPassword", "");
         // The password of another user says nothing about that of the clients.
         if (PasswordLength == 0 || (PasswordLength < StrongPassword && Request.User is null) || hasOpenSentinels)
-            yield return Setting.Of("AllowWeakPasswords", true);
+            yield return Setting.Create("AllowWeakPasswords", true);
     }
 
     /// <summary>An argument, with its value in a stack file and in C#.</summary>
@@ -144,7 +144,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
 
         public IReadOnlyList<Setting> Inner { get; init; } = [];
 
-        public static Setting Of(string name, object value) => new(name, Literal(value), Literal(value));
+        public static Setting Create(string name, object value) => new(name, Literal(value), Literal(value));
 
         public IEnumerable<string> Yaml() =>
             [$"{Key}: {InYaml}".TrimEnd(), .. Inner.SelectMany(one => one.Yaml()).Select(line => $"  {line}")];

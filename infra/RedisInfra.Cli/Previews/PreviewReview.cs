@@ -53,7 +53,7 @@ internal sealed class PreviewReview
     /// <summary>The effects as text; and why the command is refused, if it is.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
-    public (string Text, string? Refusal) Of(ParseResult parsed, JsonNode json)
+    public (string Text, string? Refusal) Review(ParseResult parsed, JsonNode json)
     {
         var preview = PreviewDocument.Read(json);
         var effects = PreviewEffects.In(preview);

@@ -7,7 +7,7 @@ namespace RedisInfra.Cli.Repairs;
 /// <param name="Place">Where its pod is.</param>
 /// <param name="Agent">Its agent.</param>
 /// <param name="Damage">What is damaged, and how much of it.</param>
-internal sealed record DamagedServer(PodPlace Place, PodAgent Agent, string Damage)
+internal sealed record DamagedServer(PodLocation Place, PodAgent Agent, string Damage)
 {
     public string Pod => Agent.Pod;
 

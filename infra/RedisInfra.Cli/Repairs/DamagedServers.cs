@@ -21,7 +21,7 @@ internal static class DamagedServers
             await using var client = await place.ConnectAsync(cancellationToken);
             var pods = await client.ListAsync(
                 "v1", "Pod", place.Namespace, new KubeSelector(Labels: selector), cancellationToken);
-            var agents = pods.Items.Where(pod => !PodDiagnosis.IsServing(pod)).Select(PodAgent.Of)
+            var agents = pods.Items.Where(pod => !PodDiagnosis.IsServing(pod)).Select(PodAgent.From)
                 .Where(agent => agent.Container is ServerContainers.Redis or "").ToList();
             var replies = await Concurrently.SelectAsync(
                 agents, agent => place.CallAsync(client, agent, new AgentCall.GetStatus(), cancellationToken));
@@ -45,7 +45,7 @@ internal static class DamagedServers
         return await server.Place.CallAsync(client, server.Agent, new AgentCall.Repair(discard), cancellationToken);
     }
 
-    private static Diagnostic? Finding(PodPlace place, string pod, AgentReply reply) => reply.Status switch
+    private static Diagnostic? Finding(PodLocation place, string pod, AgentReply reply) => reply.Status switch
     {
         null => CommandLineErrors.ServerNotChecked.At(
             $"{place.Namespace}/{pod}",

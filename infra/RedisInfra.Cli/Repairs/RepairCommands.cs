@@ -25,7 +25,7 @@ internal static class RepairCommands
         var data = new Command("data", "Repair files that Redis can't read, after copying them.") { discard, yes };
         data.SetAction(async (parsed, token) =>
         {
-            var records = await StateReader.ReadAsync(console, ProjectFolder.Of(parsed), parsed.GetValue(stack), token);
+            var records = await StateReader.ReadAsync(console, ProjectFolder.Read(parsed), parsed.GetValue(stack), token);
             return await RepairAsync(console, records, parsed.GetValue(discard), parsed.GetValue(yes), token);
         });
         return new Command("repair", "Repair servers that can't start.") { stack, data };

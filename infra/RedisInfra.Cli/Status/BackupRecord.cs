@@ -10,7 +10,7 @@ namespace RedisInfra.Cli.Status;
 /// <summary>The backups of a deployment, or of one of its pools, in a stack's state.</summary>
 /// <param name="CronJob">The name of the CronJob that takes them.</param>
 /// <param name="Pods">Its cluster and namespace.</param>
-internal sealed record BackupRecord(string CronJob, PodPlace Pods)
+internal sealed record BackupRecord(string CronJob, PodLocation Pods)
 {
     private const string ResourceType = "redisinfra:index:BackupCheck";
 
@@ -18,8 +18,8 @@ internal sealed record BackupRecord(string CronJob, PodPlace Pods)
     public string Name => CronJob[..CronJob.LastIndexOf('-')];
 
     /// <summary>Null for other resources.</summary>
-    public static BackupRecord? Of(StateResource resource) =>
-        resource.Type == ResourceType && PodPlace.Read(resource.Inputs["kubernetes"]) is { } place
+    public static BackupRecord? From(StateResource resource) =>
+        resource.Type == ResourceType && PodLocation.Read(resource.Inputs["kubernetes"]) is { } place
             ? new(SpecJson.Read<BackupCheckSpec>(resource.Inputs[SpecJson.InputName]).Name, place) : null;
 
     /// <summary>The CronJob of the backups, or that of their tests.</summary>

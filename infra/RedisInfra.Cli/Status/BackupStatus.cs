@@ -26,7 +26,7 @@ internal sealed record BackupStatus(string Name, string Target, DateTimeOffset? 
             var (taken, tested) = (CronJobs.HistoryOf(backups, jobs.Items), CronJobs.HistoryOf(tests, jobs.Items));
             var now = TimeProvider.System.GetUtcNow();
             return (
-                new(record.Name, BackupJob.Of(backups).ReadSettings()?.Place ?? "",
+                new(record.Name, BackupJob.From(backups).ReadSettings()?.Place ?? "",
                     taken.LastSuccess, tested.LastSuccess),
                 [.. new[] { taken.Judge(now, isTest: false), tested.Judge(now, isTest: true) }.OfType<Diagnostic>()]);
         }

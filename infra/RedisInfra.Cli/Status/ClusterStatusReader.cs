@@ -38,7 +38,7 @@ internal static class ClusterStatusReader
         IReadOnlyList<HealthFinding> findings =
         [
             .. observed.Live.Where(view => !facts.ContainsKey(view.Member.Name)).Select(view =>
-                new HealthFinding(HealthCode.MemberSilent, view.Member.Name, "stopped answering")),
+                new HealthFinding(HealthCode.MemberUnreachable, view.Member.Name, "stopped answering")),
             .. ClusterHealth.Check(observed),
         ];
         return new ClusterStatus(
@@ -54,7 +54,7 @@ internal static class ClusterStatusReader
     {
         try
         {
-            var replies = await connections.ExecuteAsync(member, [RespCommand.Of("INFO")], cancellationToken);
+            var replies = await connections.ExecuteAsync(member, [RespCommand.Create("INFO")], cancellationToken);
             return (member.Name, InfoText.Parse(replies[0].Text));
         }
         catch (Exception lost) when (lost.IsRequestFailure())
@@ -68,11 +68,11 @@ internal static class ClusterStatusReader
         IReadOnlyList<HealthFinding> findings)
     {
         var member = view.Member;
-        if (view is NodeView.Silent silent)
+        if (view is NodeView.Unreachable silent)
         {
             // Null, because 0 would mean that the member has no keys.
             return new MemberStatus(
-                member.Name, "", member.Shard, null, null, null, null, "", ClusterHealth.Words(silent.Reason));
+                member.Name, "", member.Shard, null, null, null, null, "", ClusterHealth.Describe(silent.Reason));
         }
 
         var live = (NodeView.Live)view;

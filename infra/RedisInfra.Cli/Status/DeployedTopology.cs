@@ -7,5 +7,5 @@ namespace RedisInfra.Cli.Status;
 /// <param name="Spec">The input record of its Topology, with complete hosts.</param>
 /// <param name="Access">The provider's login.</param>
 /// <param name="Pods">The Kubernetes cluster and the namespace of its pods.</param>
-internal sealed record DeployedTopology<TSpec>(TSpec Spec, ClusterAccess Access, PodPlace Pods)
+internal sealed record DeployedTopology<TSpec>(TSpec Spec, ClusterAccess Access, PodLocation Pods)
     where TSpec : ITopologySpec<TSpec>;

@@ -28,14 +28,14 @@ internal static class EnsembleStatusReader
             server.Id,
             Answer: await access.AskAsync(server, "srvr", cancellationToken)
                 + await access.AskAsync(server, "mntr", cancellationToken))));
-        return Of(spec, view.Configuration, answers.ToDictionary(one => one.Id, one => one.Answer));
+        return BuildStatus(spec, view.Configuration, answers.ToDictionary(one => one.Id, one => one.Answer));
     }
 
     /// <summary>The status from the servers' answers.</summary>
     /// <param name="spec">The declared ensemble.</param>
     /// <param name="now">The ensemble's configuration; null when no server reports it.</param>
     /// <param name="answers">Each server's answers to srvr and to mntr, by its number.</param>
-    public static EnsembleStatus Of(
+    public static EnsembleStatus BuildStatus(
         EnsembleSpec spec, ZookeeperConfiguration? now, IReadOnlyDictionary<int, string> answers)
     {
         var servers = ServersOf(spec, now);

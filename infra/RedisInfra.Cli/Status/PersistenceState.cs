@@ -9,7 +9,7 @@ internal readonly record struct PersistenceState(bool Ok, string Text)
 {
     /// <param name="info">The answer to INFO.</param>
     /// <param name="savePoints">The directive <c>save</c>; null when it isn't known.</param>
-    public static PersistenceState Of(InfoText info, string? savePoints)
+    public static PersistenceState From(InfoText info, string? savePoints)
     {
         if (info.IsLoading)
             return new(false, $"loading, {info.Text("loading_loaded_perc")} %");

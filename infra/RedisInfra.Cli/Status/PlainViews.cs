@@ -7,7 +7,7 @@ namespace RedisInfra.Cli.Status;
 /// <summary>Single servers, pools and ensembles as tables.</summary>
 internal static class PlainViews
 {
-    public static Table Of(IEnumerable<ServerStatus> servers)
+    public static Table Render(IEnumerable<ServerStatus> servers)
     {
         var table = new Table().Border(TableBorder.Rounded).Title("single servers");
         table.AddColumns("name", "endpoint");
@@ -24,7 +24,7 @@ internal static class PlainViews
         return table;
     }
 
-    public static Table Of(PoolStatus pool)
+    public static Table Render(PoolStatus pool)
     {
         var ring = pool.Generation is { } generation
             ? $"generation {generation} is {(pool.IsOpen is true ? "open" : "closed")}" : "no shard reports its ring";
@@ -45,7 +45,7 @@ internal static class PlainViews
         return table;
     }
 
-    public static Table Of(EnsembleStatus ensemble)
+    public static Table Render(EnsembleStatus ensemble)
     {
         var votes = ensemble.Votes is { } count
             ? $"{count} of {ensemble.Servers.Length} servers vote, configuration {ensemble.Version}"

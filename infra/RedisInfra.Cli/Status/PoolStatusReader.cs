@@ -23,18 +23,18 @@ internal static class PoolStatusReader
         await using var nodes = new ClusterConnections(masters, pool.Access);
         var answers = await Task.WhenAll(spec.Ring.Servers.Select((server, index) => ServerAnswers.AskAsync(
             nodes, new Member(server.Name, index, 0, server.Host, server.Port), cancellationToken)));
-        return Of(spec, ready.Count, all.Count, answers);
+        return BuildStatus(spec, ready.Count, all.Count, answers);
     }
 
     /// <summary>The status from the answers, one for each declared shard.</summary>
-    public static PoolStatus Of(
+    public static PoolStatus BuildStatus(
         PoolSpec spec, int proxiesReady, int proxies, IReadOnlyList<ServerAnswers> answers)
     {
         var words = answers.Select(answer => RingFenceText.Read(spec.Ring.Name, answer.Fence)).ToList();
         // A server may have restarted with an old snapshot, so the highest generation counts.
         var fence = words.OfType<RingFence>().MaxBy(word => word.Generation);
         var ring = new KeyRing(spec.Ring);
-        var shares = ring.Servers.Zip(RingShares.Of(ring)).ToDictionary(pair => pair.First.Name, pair => pair.Second);
+        var shares = ring.Servers.Zip(RingShares.Compute(ring)).ToDictionary(pair => pair.First.Name, pair => pair.Second);
         ImmutableArray<ShardStatus> shards =
         [
             .. spec.Ring.Servers.Select((server, index) => Shard(

@@ -38,7 +38,7 @@ internal static class SentinelStatusReader
             .FirstOrDefault(one => seen.Identity(one.Endpoint) == seen.Identity(endpoint))?.Name ?? endpoint;
         string StateOf(string endpoint, string? problem) => problem
             ?? found.FirstOrDefault(one => one.Severity == Severity.Error
-                && one.Where.EndsWith($" {endpoint}", StringComparison.Ordinal))?.What ?? "ok";
+                && one.Where.EndsWith($" {endpoint}", StringComparison.Ordinal))?.Text ?? "ok";
         var isWatched = seen.Watching.Any();
         return new SentinelStatus(
             set.MasterName,

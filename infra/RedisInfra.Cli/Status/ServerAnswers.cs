@@ -23,7 +23,7 @@ internal sealed record ServerAnswers(InfoText? Info, PersistenceState Persistenc
         {
             var replies = await nodes.SendAsync(
                 member,
-                [RespCommand.Of("INFO"), RespCommand.Of("CONFIG", "GET", "save"), ServerNote.Fence.Read],
+                [RespCommand.Create("INFO"), RespCommand.Create("CONFIG", "GET", "save"), ServerMarker.Fence.Read],
                 default, cancellationToken);
             if (replies[0].IsError)
                 return Silent(replies[0].Text);
@@ -31,7 +31,7 @@ internal sealed record ServerAnswers(InfoText? Info, PersistenceState Persistenc
                 return Silent(replies[2].Text);
             var info = InfoText.Parse(replies[0].Text);
             var save = replies[1].Items is [_, var value] ? value.Text : null;
-            return new ServerAnswers(info, PersistenceState.Of(info, save), ServerNote.TextOf(replies[2]), "");
+            return new ServerAnswers(info, PersistenceState.From(info, save), ServerMarker.TextOf(replies[2]), "");
         }
         catch (Exception lost) when (lost.IsRequestFailure())
         {

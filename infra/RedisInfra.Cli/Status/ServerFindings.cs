@@ -23,7 +23,7 @@ internal static class ServerFindings
             var pods = await client.ListAsync(
                 "v1", "Pod", place.Namespace, new KubeSelector(Labels: selector), cancellationToken);
             var servers = pods.Items.Where(pod => PodDiagnosis.IsServing(pod))
-                .Select(PodAgent.Of).Where(agent => agent.Container == ServerContainers.Redis);
+                .Select(PodAgent.From).Where(agent => agent.Container == ServerContainers.Redis);
             var findings = await Concurrently.SelectAsync(servers, async agent => Judge(
                 agent.Pod, await place.CallAsync(client, agent, new AgentCall.Describe(), cancellationToken)));
             found.AddRange(findings.SelectMany(own => own));
@@ -42,7 +42,7 @@ internal static class ServerFindings
         }
 
         var info = InfoText.Parse(report.Info);
-        yield return FullMemory.Of(pod, info);
+        yield return FullMemory.Check(pod, info);
         if (report.Restore is [_, ..] && info.Text("role") == "master")
             yield return RestorePlanner.Unfinished(pod, report.Restore);
     }

@@ -7,7 +7,7 @@ namespace RedisInfra.Cli.Status;
 /// <param name="Name">Its name.</param>
 /// <param name="Pods">The cluster and the namespace of its pod.</param>
 /// <param name="Selector">The label selector of its pod.</param>
-internal sealed record ServerRecord(string Name, PodPlace Pods, string Selector)
+internal sealed record ServerRecord(string Name, PodLocation Pods, string Selector)
 {
     public const string ComponentType = "redisinfra:index:RedisStandalone";
     public const int Port = 6379;
@@ -30,13 +30,13 @@ internal sealed record ServerRecord(string Name, PodPlace Pods, string Selector)
     public override string ToString() => Name;
 
     /// <summary>Reads it from the component's children; null while its workload doesn't exist.</summary>
-    public static ServerRecord? Of(StateResource component, IEnumerable<StateResource> resources)
+    public static ServerRecord? From(StateResource component, IEnumerable<StateResource> resources)
     {
         var children = resources.Where(one => one.Parent == component.Urn).ToList();
         var workload = children.FirstOrDefault(one => s_workloads.Contains(one.Type))?.Inputs;
         var labels = workload?["spec"]?["selector"]?["matchLabels"] as JsonObject ?? [];
         var secret = children.FirstOrDefault(one => one.Type == "redisinfra:index:Credentials")?.Inputs;
-        if (workload is null || PodPlace.Read(secret?["kubernetes"]) is not { } place)
+        if (workload is null || PodLocation.Read(secret?["kubernetes"]) is not { } place)
             return null;
         return new ServerRecord(
             component.Name, place,

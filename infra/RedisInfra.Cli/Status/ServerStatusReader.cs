@@ -20,11 +20,11 @@ internal static class ServerStatusReader
             new ClusterAccess { User = ServerRecord.User, Password = record.Password });
         var answers = await ServerAnswers.AskAsync(
             nodes, new Member(pod, 0, 0, record.Host, ServerRecord.Port), cancellationToken);
-        return Of(record, ready.Count, answers);
+        return BuildStatus(record, ready.Count, answers);
     }
 
     /// <summary>The status from the answers.</summary>
-    public static ServerStatus Of(ServerRecord record, int podsReady, ServerAnswers answers)
+    public static ServerStatus BuildStatus(ServerRecord record, int podsReady, ServerAnswers answers)
     {
         var state = answers.Silence.Length > 0 ? answers.Silence
             : podsReady == 0 ? "its pod isn't ready"

@@ -33,7 +33,7 @@ internal sealed record StackRecords(
     public ImmutableArray<BackupRecord> Backups { get; init; } = [];
 
     /// <summary>Where each deployment is, by its name.</summary>
-    public IEnumerable<(string Name, PodPlace Place)> Places { get; init; } = [];
+    public IEnumerable<(string Name, PodLocation Place)> Places { get; init; } = [];
 
     /// <summary>Whether some of them are in the user's current cluster.</summary>
     public bool UseCurrentContext => Clusters.Select(cluster => cluster.Pods)
@@ -42,24 +42,24 @@ internal sealed record StackRecords(
         .Any(place => place is { Kubeconfig: null, Context: null });
 
     /// <summary>Finds them among a state's resources.</summary>
-    public static StackRecords Of(IReadOnlyCollection<StateResource> resources) => new(
+    public static StackRecords From(IReadOnlyCollection<StateResource> resources) => new(
         Topologies<ClusterSpec>(resources),
         [
             .. resources.Where(one => one.Type == ServerRecord.ComponentType)
-                .Select(one => ServerRecord.Of(one, resources)).OfType<ServerRecord>(),
+                .Select(one => ServerRecord.From(one, resources)).OfType<ServerRecord>(),
         ],
         Topologies<PoolSpec>(resources), Topologies<DeclaredSet>(resources), Topologies<EnsembleSpec>(resources))
     {
-        Groups = [.. resources.Select(PodGroup.Of).OfType<PodGroup>()],
+        Groups = [.. resources.Select(PodGroup.From).OfType<PodGroup>()],
         Places =
             from one in resources
-            let place = PodPlace.Read(one.Inputs["kubernetes"])
+            let place = PodLocation.Read(one.Inputs["kubernetes"])
             where place is not null
             let name = (string?)one.Inputs["kubernetes"]!["deployment"]
             where name is not null
             group place by (name, place.Namespace, place.Context, place.Kubeconfig) into same
             select (same.Key.name, same.MaxBy(place => place.Identity is not null)!),
-        Backups = [.. resources.Select(BackupRecord.Of).OfType<BackupRecord>()],
+        Backups = [.. resources.Select(BackupRecord.From).OfType<BackupRecord>()],
         Unfinished = [.. resources.Where(one => IsUnfinished(one, resources)).Select(one => one.Name)],
     };
 
@@ -75,13 +75,13 @@ internal sealed record StackRecords(
     {
         var spec = SpecJson.Read<TSpec>(inputs[SpecJson.InputName]).WithDomain(SpecJson.Read<string>(inputs["domain"]));
         var access = new ClusterAccess { User = (string?)inputs["username"], Password = (string?)inputs["password"] };
-        return new DeployedTopology<TSpec>(spec, access, PodPlace.Read(inputs["kubernetes"])!);
+        return new DeployedTopology<TSpec>(spec, access, PodLocation.Read(inputs["kubernetes"])!);
     }
 
     private static bool IsUnfinished(StateResource component, IReadOnlyCollection<StateResource> resources)
     {
         if (component.Type == ServerRecord.ComponentType)
-            return ServerRecord.Of(component, resources) is null;
+            return ServerRecord.From(component, resources) is null;
         return s_componentsWithTopology.Contains(component.Type)
             && !resources.Any(child => child.Parent == component.Urn && child.Type == TopologyType);
     }

@@ -15,7 +15,7 @@ internal static class StateReader
     {
         var stack = await Stack.FindAsync(folder, name, cancellationToken);
         var state = await stack.ReadAsync(mayCreate: false, ["--show-secrets"], cancellationToken);
-        var records = StackRecords.Of(
+        var records = StackRecords.From(
         [
             .. (state["deployment"]?["resources"] as JsonArray ?? []).OfType<JsonObject>()
                 .Where(r => r["delete"] is null)

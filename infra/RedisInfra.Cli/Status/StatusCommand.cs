@@ -20,7 +20,7 @@ internal static class StatusCommand
         command.SetAction(async (parsed, token) =>
         {
             var records = await StateReader.ReadAsync(
-                console, ProjectFolder.Of(parsed), parsed.GetValue(stack), token);
+                console, ProjectFolder.Read(parsed), parsed.GetValue(stack), token);
             var status = await StackStatus.ReadAsync(records, token);
             if (parsed.GetValue(json))
                 await parsed.InvocationConfiguration.Output.WriteLineAsync(StatusView.ToJson(status));

@@ -40,18 +40,18 @@ internal static class StatusView
             console.WriteLine(finding);
 
         if (!stack.Servers.IsEmpty)
-            console.Write(PlainViews.Of(stack.Servers));
+            console.Write(PlainViews.Render(stack.Servers));
 
         foreach (var pool in stack.Pools)
         {
-            console.Write(PlainViews.Of(pool));
+            console.Write(PlainViews.Render(pool));
             foreach (var finding in pool.Findings)
                 console.WriteLine($"  {finding}");
         }
 
         foreach (var ensemble in stack.Ensembles)
         {
-            console.Write(PlainViews.Of(ensemble));
+            console.Write(PlainViews.Render(ensemble));
             foreach (var finding in ensemble.Findings)
                 console.WriteLine($"  {finding}");
         }

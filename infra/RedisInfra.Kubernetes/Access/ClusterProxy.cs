@@ -15,7 +15,7 @@ internal sealed class ClusterProxy(string? exceptions) : IWebProxy
         set => throw new NotSupportedException();
     }
 
-    public static IWebProxy Of(JsonObject cluster)
+    public static IWebProxy Create(JsonObject cluster)
     {
         if (cluster.Text("proxy-url") is not { } url)
         {

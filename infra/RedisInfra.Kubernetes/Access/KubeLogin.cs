@@ -22,7 +22,7 @@ internal sealed class KubeLogin : DelegatingHandler
     {
         var (context, cluster, user) = entry;
         SocketsHttpHandler? sockets = null;
-        _renewed = RenewedLogin.Of(entry);
+        _renewed = RenewedLogin.For(entry);
         var (certificate, key) = (user.Text("client-certificate-data"), user.Text("client-key-data"));
         var client = new k8s.Kubernetes(new KubernetesClientConfiguration
         {
@@ -106,8 +106,8 @@ internal sealed class KubeLogin : DelegatingHandler
         sockets.AllowAutoRedirect = false;
         sockets.AutomaticDecompression = DecompressionMethods.All;
         sockets.ConnectTimeout = s_connectTimeout;
-        sockets.Proxy = ClusterProxy.Of(cluster);
-        sockets.SslOptions.CertificateChainPolicy = Authorities.Of(cluster);
+        sockets.Proxy = ClusterProxy.Create(cluster);
+        sockets.SslOptions.CertificateChainPolicy = CaCertificates.ReadPolicy(cluster);
     }
 
     private static IEnumerable<(string Name, string Value)> Headers(JsonObject cluster, JsonObject user)

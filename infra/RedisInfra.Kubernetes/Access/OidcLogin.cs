@@ -18,7 +18,7 @@ internal sealed class OidcLogin(string context, JsonObject config)
         try
         {
             using var sockets = new SocketsHttpHandler();
-            sockets.SslOptions.CertificateChainPolicy = Authorities.Of(config, "idp-");
+            sockets.SslOptions.CertificateChainPolicy = CaCertificates.ReadPolicy(config, "idp-");
             using var http = new HttpClient(sockets);
             var about = await http.GetFromJsonAsync<JsonObject>(
                 $"{_issuer.TrimEnd('/')}/.well-known/openid-configuration", cancellationToken);

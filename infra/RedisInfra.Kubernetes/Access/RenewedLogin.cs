@@ -22,7 +22,7 @@ internal abstract class RenewedLogin(JsonObject? given) : ITokenProvider
     public X509Certificate2? Certificate { get; private set; }
 
     /// <summary>The login of the context's user; null when the kubeconfig's credentials don't expire.</summary>
-    public static RenewedLogin? Of(KubeconfigEntry entry)
+    public static RenewedLogin? For(KubeconfigEntry entry)
     {
         var key = $"{entry.Context.Name} {entry.Cluster.ToJsonString()} {entry.User.ToJsonString()}";
         return entry.User.Map("exec") is { } exec

@@ -14,7 +14,7 @@ namespace RedisInfra.Kubernetes.Agents;
 public sealed record PodAgent(string Pod, string Container, string Secret)
 {
     /// <summary>Reads a pod's object.</summary>
-    public static PodAgent Of(JsonObject pod)
+    public static PodAgent From(JsonObject pod)
     {
         var access = pod.At("spec", "volumes").Items().FirstOrDefault(one => one["name"].Text() == PodLayout.Access);
         var secret = access.At("secret", "secretName")

@@ -56,7 +56,7 @@ public sealed partial class KubeClient
     /// The requests in <paramref name="questions"/> that aren't allowed, as findings (RI4007); empty when all are.
     /// </summary>
     /// <exception cref="KubeException">The server refused to answer.</exception>
-    public async Task<IReadOnlyList<Diagnostic>> CheckRightsAsync(
+    public async Task<IReadOnlyList<Diagnostic>> CheckPermissionsAsync(
         IReadOnlyList<AccessQuestion> questions, CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(questions.Select(q => CanIAsync(q, cancellationToken)));

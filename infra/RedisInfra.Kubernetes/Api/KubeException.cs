@@ -39,7 +39,7 @@ public sealed class KubeException : Exception
         Status == HttpStatusCode.Forbidden && Causes.Count == 0 && !Message.Contains("exceeded quota");
 
     /// <summary>Whether it is forbidden for this user, and not by a policy for everybody.</summary>
-    public bool IsMissingRight => IsForbidden && Message.Contains(" cannot ") && Message.Contains(" resource \"");
+    public bool IsMissingPermission => IsForbidden && Message.Contains(" cannot ") && Message.Contains(" resource \"");
 
     /// <summary>Reads the body of a refusal. <paramref name="redact"/> removes secrets.</summary>
     internal static KubeException From(HttpStatusCode status, string body, string fallback, Func<string, string> redact)

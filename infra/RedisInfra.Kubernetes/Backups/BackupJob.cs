@@ -49,7 +49,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     public JsonObject Labels => Spec.At("template", "metadata", "labels")!.AsObject();
 
     /// <summary>The Job of a CronJob.</summary>
-    public static BackupJob Of(JsonObject cronJob) =>
+    public static BackupJob From(JsonObject cronJob) =>
         new(cronJob.Namespace()!, cronJob.Name(), cronJob.At("spec", "jobTemplate", "spec")!) { Owner = cronJob.Uid() };
 
     /// <summary>Whether a Job in the cluster has succeeded.</summary>
@@ -75,7 +75,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         if (image is not null && image != server["image"].Text())
         {
             server["image"] = image;
-            server["command"] = new JsonArray(ServerProgram.Of(image) ?? ServerProgram.Redis);
+            server["command"] = new JsonArray(ServerProgram.FromImage(image) ?? ServerProgram.Redis);
         }
 
         (server.At("resources", "requests")!["memory"], server.At("resources", "limits")!["memory"]) = (memory, memory);

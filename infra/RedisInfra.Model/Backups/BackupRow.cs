@@ -18,7 +18,7 @@ public sealed record BackupRow(
     public SignatureFault? SignatureFault { get; init; }
 
     /// <summary>Null for a folder whose manifest is missing or damaged.</summary>
-    public static BackupRow? Of(StoredBackup backup)
+    public static BackupRow? From(StoredBackup backup)
     {
         if (backup.SignatureFault != Backups.SignatureFault.None)
         {

@@ -27,7 +27,7 @@ public sealed record BackupSettings(
     public bool IsEncrypted { get; init; }
 
     /// <summary>How long a backup waits for a failover, a move or a save to end. 5 minutes by default.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(5);
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>What the servers should get from the target; null unless the Job restores.</summary>
     public RestoreRequest? Restore { get; init; }

@@ -12,18 +12,18 @@ public static class KeyRouters
     /// </summary>
     /// <param name="file">The file.</param>
     /// <param name="ring">As <see cref="BackupManifest.Ring"/>.</param>
-    public static KeyRouter Of(BackupFile file, string? ring) =>
+    public static KeyRouter Create(BackupFile file, string? ring) =>
         file.Slots is { } slots ? OfSlots([slots])
         : Read(ring) is { IsCertain: true } pool ? OfRing(pool, [file.Shard]) : _ => 0;
 
     /// <summary>Gives the index of the master at which clients look for a key.</summary>
     /// <param name="masters">All masters.</param>
     /// <param name="declared">As <see cref="RestoreRequest.Ring"/>. The ring that the masters have noted wins.</param>
-    public static KeyRouter Of(IReadOnlyList<ServerReading> masters, string? declared) =>
+    public static KeyRouter Create(IReadOnlyList<ServerReading> masters, string? declared) =>
         masters[0].Node is not null ? OfSlots([.. masters.Select(master => master.Node!.Slots.ToString())])
-        : (CutPlanner.RingOf(masters) ?? Read(declared)) is { IsCertain: true } pool
+        : (ConsistentSnapshotPlanner.RingOf(masters) ?? Read(declared)) is { IsCertain: true } pool
             ? OfRing(pool, [.. masters.Select(master => master.Server.Shard)])
-            : key => KeySlot.Of(key) % masters.Count;
+            : key => KeySlot.Compute(key) % masters.Count;
 
     private static RingPool? Read(string? ring) => ring is null ? null
         : RingFenceText.ReadLines("", ring.Split('\n')) ?? throw new FormatException("the ring can't be read");
@@ -38,7 +38,7 @@ public static class KeyRouters
                 owners[slot] = index;
         }
 
-        return key => owners[KeySlot.Of(key)];
+        return key => owners[KeySlot.Compute(key)];
     }
 
     /// <summary>Gives the index of the name that the ring has for a key.</summary>

@@ -30,7 +30,7 @@ public sealed class RestorePlanner(BackupSettings settings)
         var usable = whole.Where(known => known.Manifest is not null).Select(known => known.Id).ToList();
         var newestIds = usable.Count == 0 ? "" : $" The newest usable backups are {Amounts.List(usable)}.";
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
-            throw new DiagnosticException(refusal with { Fix = refusal.Fix + newestIds });
+            throw new DiagnosticException(refusal with { Remedy = refusal.Remedy + newestIds });
         var why = backup switch
         {
             null => "there is no such backup",

@@ -53,7 +53,7 @@ public sealed record Consent(string Allowed, string Change)
             _ => Offer(DestructiveAdvice.AllowRisk(risk.Loss, code)),
         };
 
-        Diagnostic Offer(string advice) => finding with { Fix = $"{finding.Fix} {advice}." };
+        Diagnostic Offer(string advice) => finding with { Remedy = $"{finding.Remedy} {advice}." };
     }
 
     private string CodeFor(string findingCode) => Prefix + Hash([Change, findingCode]);

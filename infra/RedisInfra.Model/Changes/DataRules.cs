@@ -15,7 +15,7 @@ public static class DataRules
     /// <param name="subject">The deployment in messages.</param>
     /// <param name="declared">Their new configuration.</param>
     /// <param name="servers">All servers that share the keys.</param>
-    public static IReadOnlyList<Risk> Of(
+    public static IReadOnlyList<Risk> FindRisks(
         string subject, DeclaredServers declared, IReadOnlyCollection<RunningServer> servers)
     {
         var restarting = servers.Where(server => server.Restarts).OrderBy(server => server.Pod.Name).ToList();
@@ -48,7 +48,7 @@ public static class DataRules
         from server in servers
         let why = server.Pod.Server switch
         {
-            Silent silent => silent.Reason,
+            Unreachable silent => silent.Reason,
             Stopped => "its server doesn't run",
             Redis { IsLoading: true } => "its server is loading its files",
             _ => null,
@@ -76,7 +76,7 @@ public static class DataRules
 
     /// <summary>The history has deleted keys, databases that are empty now, and commands of this version.</summary>
     private static bool CannotReplay(DeclaredServers declared, Answer one) =>
-        (declared.Limit < one.Server.Limit && one.Holds.PeakBytes > MemoryBudget.Of(declared.Limit).Data)
+        (declared.Limit < one.Server.Limit && one.Holds.PeakBytes > MemoryBudget.Create(declared.Limit).Data)
         || declared.Databases < one.Holds.Databases
         || (declared.Modules is { } kept && one.Holds.Modules.Except(kept).Any())
         || ((declared.Version, one.Holds.Version) is ({ } next, { } now)
@@ -240,7 +240,7 @@ public static class DataRules
         from server in loading
         let redis = server.Pod.Server is Redis { IsLoading: false } answer ? answer : null
         where declared.Folder < server.Folder || (declared.Persists && redis is { IsSaved: false })
-        let needed = MemoryBudget.Files(redis?.Holdings.Bytes ?? server.Limit, declared.Persists)
+        let needed = MemoryBudget.Files(redis?.Summary.Bytes ?? server.Limit, declared.Persists)
         where needed > declared.Folder
         select new Risk(RiskKind.Doubt, DataErrors.SizeLimitTooLow.At(
             subject,
@@ -265,7 +265,7 @@ public static class DataRules
     private static string Keys(Redis[] servers)
     {
         var holdings = (servers.Any(one => one.IsMaster) ? servers.Where(one => one.IsMaster) : servers)
-            .Select(one => one.Holdings).ToList();
+            .Select(one => one.Summary).ToList();
         return $"{Amounts.Count(holdings.Sum(one => one.Keys), "key")} "
             + $"({Amounts.Bytes(holdings.Sum(one => one.Bytes))})";
     }
@@ -279,7 +279,7 @@ public static class DataRules
 
     private sealed record Answer(RunningServer Server, Redis Data)
     {
-        public Holdings Holds => Data.Holdings;
+        public DataSummary Holds => Data.Summary;
 
         /// <summary>The bytes that it has when it restarts.</summary>
         public long Bytes { get; init; }

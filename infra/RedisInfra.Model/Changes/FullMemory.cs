@@ -12,7 +12,7 @@ public static class FullMemory
     /// <summary>An error, a warning, or null if there is room or the server can evict keys.</summary>
     /// <param name="name">The server in messages.</param>
     /// <param name="info">Its answer to INFO.</param>
-    public static Diagnostic? Of(string name, InfoText info)
+    public static Diagnostic? Check(string name, InfoText info)
     {
         var maxMemory = info.Number("maxmemory");
         var policy = info.Text("maxmemory_policy");

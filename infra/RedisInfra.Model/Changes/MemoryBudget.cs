@@ -25,7 +25,7 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
 
     /// <param name="limit">The memory limit of the container.</param>
     /// <param name="percent">The share of the data, if the user has set it.</param>
-    public static MemoryBudget Of(long limit, int? percent = null)
+    public static MemoryBudget Create(long limit, int? percent = null)
     {
         var buffers = limit / 10;
         var data = (long)(percent is { } share

@@ -6,12 +6,12 @@ namespace RedisInfra.Model.Diagnostics;
 /// </summary>
 /// <param name="Code">"RI" and four digits, as listed in docs/reference/errors.md.</param>
 /// <param name="Where">The place as the user knows it: <c>RedisCluster "cache"</c>, <c>Pulumi.dev.yaml</c>.</param>
-/// <param name="What">What happened: <c>The value 2 is too small.</c></param>
-/// <param name="Why">Why that happened, or why it is refused. May be empty.</param>
-/// <param name="Fix">What to do: <c>Use 3 or more.</c></param>
+/// <param name="Text">What happened: <c>The value 2 is too small.</c></param>
+/// <param name="Cause">Why that happened, or why it is refused. May be empty.</param>
+/// <param name="Remedy">What to do: <c>Use 3 or more.</c></param>
 /// <param name="Severity">The severity; an error by default.</param>
 public sealed record Diagnostic(
-    string Code, string Where, string What, string Why, string Fix, Severity Severity = Severity.Error)
+    string Code, string Where, string Text, string Cause, string Remedy, Severity Severity = Severity.Error)
 {
     /// <summary>
     /// The path of the argument or key at fault, if there is one: <c>Pools["a"].Port</c> in a component,
@@ -25,7 +25,7 @@ public sealed record Diagnostic(
     public override string ToString()
     {
         var place = Argument is null ? Where : $"{Where}: {Argument}";
-        var sentences = new[] { Why, Fix }.Where(part => part.Length > 0).Aggregate(What, Append);
+        var sentences = new[] { Cause, Remedy }.Where(part => part.Length > 0).Aggregate(Text, Append);
         return $"{Code} {place}: {sentences}";
     }
 

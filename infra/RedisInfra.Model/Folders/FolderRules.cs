@@ -109,7 +109,7 @@ public static class FolderRules
 
     private static string? WhyUnloadable(DataNeeds needs, DeclaredServers server)
     {
-        var writer = ServerVersion.Of(needs.Version);
+        var writer = ServerVersion.Parse(needs.Version);
         if (server.Version is { } reader && !reader.CanRead(writer))
             return $"{reader} can't read the files that {writer} has written";
         if (needs.LastDatabase >= server.Databases)

@@ -28,5 +28,5 @@ public static class FinalSave
         + $"killed {pod.GracePeriod.TotalSeconds:0} s after it is told to stop, which leaves little margin.");
 
     private static TimeSpan Estimate(ServerData.Redis server) => TimeSpan.FromSeconds(
-        Math.Max(server.LastSaveDuration.TotalSeconds, server.Holdings.Bytes / BytesPerSecond));
+        Math.Max(server.LastSaveDuration.TotalSeconds, server.Summary.Bytes / BytesPerSecond));
 }

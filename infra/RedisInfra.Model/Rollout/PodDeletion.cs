@@ -34,7 +34,7 @@ public static class PodDeletion
     /// <summary>The reason why a pod stays for which <see cref="IsAllowed"/> is false.</summary>
     public static Diagnostic Refusal(PodData pod)
     {
-        var cause = pod.Server is Silent silent
+        var cause = pod.Server is Unreachable silent
             ? $"It may have the last copy of some data, and its server doesn't say ({silent.Reason.TrimEnd('.')})."
             : $"Its data is only in {(pod.IsEphemeral ? "the pod" : "its memory")}, and no ready pod has a copy.";
         return RolloutErrors.LastCopy.At(

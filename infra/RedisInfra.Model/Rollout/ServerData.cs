@@ -13,10 +13,10 @@ public abstract record ServerData
     }
 
     /// <summary>Reads the reply to <see cref="AgentCall.Describe"/>.</summary>
-    public static ServerData Of(AgentReply reply)
+    public static ServerData From(AgentReply reply)
     {
         if (reply.Server is not { } report)
-            return reply.Outcome == AgentOutcome.NoServer ? new Stopped() : new Silent(reply.Message);
+            return reply.Outcome == AgentOutcome.NoServer ? new Stopped() : new Unreachable(reply.Message);
 
         var info = InfoText.Parse(report.Info);
         var isMaster = info.Text("role") == "master";
@@ -29,7 +29,7 @@ public abstract record ServerData
         var saveSeconds = Math.Max(info.Number("rdb_last_bgsave_time_sec"), info.Number("rdb_current_bgsave_time_sec"));
         return new Redis(info.Text("master_replid"), info.Number("master_repl_offset"))
         {
-            Holdings = Holdings.Of(report),
+            Summary = DataSummary.From(report),
             IsMaster = isMaster,
             IsLinked = info.Text("master_link_status") == "up",
             FormerReplicationId = info.Text("master_replid2"),
@@ -49,7 +49,7 @@ public abstract record ServerData
 
     /// <summary>A Redis server may run, but it doesn't say what it has.</summary>
     /// <param name="Reason">Its answer, or why there is none.</param>
-    public sealed record Silent(string Reason) : ServerData;
+    public sealed record Unreachable(string Reason) : ServerData;
 
     /// <summary>A ZooKeeper server. It writes each change to its log before it confirms it.</summary>
     public sealed record Zookeeper : ServerData;
@@ -63,7 +63,7 @@ public abstract record ServerData
         public string FormerReplicationId { get; init; } = "";
 
         /// <summary>Its keys, their size, and what they need of a server.</summary>
-        public Holdings Holdings { get; init; } = new();
+        public DataSummary Summary { get; init; } = new();
 
         /// <summary>Whether it is a master.</summary>
         public bool IsMaster { get; init; }

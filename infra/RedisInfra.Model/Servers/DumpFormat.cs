@@ -12,7 +12,7 @@ public readonly record struct DumpFormat(int Version)
     private const int FooterBytes = 10, LastCommon = 11, FirstOfValkey = 80;
 
     /// <summary>The format of a reply to DUMP or FUNCTION DUMP.</summary>
-    public static DumpFormat Of(ReadOnlySpan<byte> payload) =>
+    public static DumpFormat Parse(ReadOnlySpan<byte> payload) =>
         new(BinaryPrimitives.ReadUInt16LittleEndian(payload[^FooterBytes..]));
 
     /// <summary>Whether it may be a stream. Types 22 to 25 are hashes; all later ones count.</summary>
@@ -21,7 +21,7 @@ public readonly record struct DumpFormat(int Version)
     /// <summary>The same value in this format; null if this format doesn't have its type.</summary>
     public ReadOnlyMemory<byte>? Convert(ReadOnlyMemory<byte> payload)
     {
-        var from = Of(payload.Span).Version;
+        var from = Parse(payload.Span).Version;
         if (from <= Version && (from <= LastCommon || (from >= FirstOfValkey) == (Version >= FirstOfValkey)))
             return payload;
         if (payload.Span[0] > (Version >= LastCommon ? 21 : 19))

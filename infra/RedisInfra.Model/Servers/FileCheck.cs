@@ -2,8 +2,8 @@ namespace RedisInfra.Model.Servers;
 
 /// <summary>The result of reading all files that a server loads.</summary>
 /// <param name="Damage">What is damaged, and how much of it; null if nothing is.</param>
-/// <param name="Cut">The file and the length after which the rest can be loaded; null if nothing would help.</param>
-public sealed record FileCheck(string? Damage, (string File, long Length)? Cut = null)
+/// <param name="Truncation">The file and the length after which the rest can be loaded; null if nothing would help.</param>
+public sealed record FileCheck(string? Damage, (string File, long Length)? Truncation = null)
 {
     /// <summary>Nothing is damaged.</summary>
     public static FileCheck Intact { get; } = new(Damage: null);

@@ -36,7 +36,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         [
             ("tls-cert-file", $"{Root}{PodLayout.TlsFolder}/tls.crt", used.Certificate),
             ("tls-key-file", $"{Root}{PodLayout.TlsFolder}/tls.key", used.Key),
-            ("tls-ca-cert-file", $"{Root}{PodLayout.TlsFolder}/ca.crt", used.Authority),
+            ("tls-ca-cert-file", $"{Root}{PodLayout.TlsFolder}/ca.crt", used.CaCertificate),
         ];
 
     /// <summary>The declared settings and the ports, as <see cref="ServerState.Given"/> has them afterwards.</summary>

@@ -7,7 +7,7 @@ public static class ServerProgram
     public const string Redis = "redis-server", Valkey = "valkey-server";
 
     /// <summary>The one that the last part of an image's name suggests; null for neither.</summary>
-    public static string? Of(string image) => image.Split('/')[^1] switch
+    public static string? FromImage(string image) => image.Split('/')[^1] switch
     {
         var name when name.Contains("valkey", StringComparison.Ordinal) => Valkey,
         var name when name.Split(':', '@', '-')[0] == "redis" => Redis,

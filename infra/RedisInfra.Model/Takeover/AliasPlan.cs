@@ -20,7 +20,7 @@ public sealed class AliasPlan
     {
         (_routes, _spec, _isFar) = (routes, service?["spec"], place.Namespace != routes.Namespace);
         var name = $"{place.Namespace}/{place.Name}";
-        var ports = ServicePort.Of(service) is [_, ..] declared ? declared
+        var ports = ServicePort.Read(service) is [_, ..] declared ? declared
             : (routes.Data ?? routes.Sentinels)!.Ports;
         foreach (var port in ports.OrderByDescending(port => port.Kind))
             Add(name, port, ports.Any(one => one.IsTls) ? port.IsTls : isTls);

@@ -11,7 +11,7 @@ namespace RedisInfra.Model.Takeover;
 public sealed record ClientRules(
     TakeoverRequest Request, Installation Source, PodDirectory Directory, IReadOnlyList<Alias> Aliases)
 {
-    private IEnumerable<ServerPlace> Places => Source.Servers.Select(server => server.Place);
+    private IEnumerable<ServerLocation> Places => Source.Servers.Select(server => server.Location);
 
     private IEnumerable<JsonObject> Switched => Aliases.Select(alias => alias.Service).OfType<JsonObject>();
 
@@ -25,7 +25,7 @@ public sealed record ClientRules(
             changes.Add("they must use a new address, unless you name their Service in aliases");
         if (!knowsPassword)
             changes.Add("they must use another password, unless password and sentinelPassword are the old ones");
-        if (isTls && Request.Target.HasOwnAuthority)
+        if (isTls && Request.Target.HasOwnCa)
             changes.Add("they must trust a new CA, unless you set tls.secret or tls.issuer");
         var left = Directory.ServicesOf(Source)
             .Except(Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name));
@@ -62,7 +62,7 @@ public sealed record ClientRules(
 
     private string Advice()
     {
-        if ((Request.Deployment ?? Directory.DeploymentOf(Source.Masters[0].Place)) is { } old)
+        if ((Request.Deployment ?? Directory.DeploymentOf(Source.Masters[0].Location)) is { } old)
         {
             return $"To remove {old}, make sure that an update has run with keepServices on it. Then remove it from "
                 + "the program, together with takeOver.";
@@ -97,7 +97,7 @@ public sealed record ClientRules(
     private string? LeadsElsewhere(string @namespace, JsonObject service)
     {
         var pods = Directory.PodsOf(service).Select(pod => (string)pod["metadata"]!["name"]!).ToList();
-        var known = Places.Concat(Source.Silent.Select(silent => silent.Place)).Select(place => place.Host);
+        var known = Places.Concat(Source.Unreachable.Select(silent => silent.Location)).Select(place => place.Host);
         return service["spec"]?["selector"] is null ? null
             : @namespace != Directory.Namespace ? "it isn't in the namespace of the source"
             : pods.Count == 0 || pods.Intersect(known).Any() || Directory.PodsOf(service).All(IsProxy) ? null

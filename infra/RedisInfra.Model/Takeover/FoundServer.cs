@@ -4,10 +4,10 @@ using RedisInfra.Model.Servers;
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>A server or a Sentinel that has answered.</summary>
-/// <param name="Place">Where it is.</param>
+/// <param name="Location">Where it is.</param>
 /// <param name="Shard">Its name in a ring; "" elsewhere.</param>
 /// <param name="Info">Its reply to INFO.</param>
-public sealed record FoundServer(ServerPlace Place, string Shard, InfoText Info)
+public sealed record FoundServer(ServerLocation Location, string Shard, InfoText Info)
 {
     /// <summary>What it says of itself in a Redis Cluster; null elsewhere.</summary>
     public NodeRecord? Node { get; init; }
@@ -16,10 +16,10 @@ public sealed record FoundServer(ServerPlace Place, string Shard, InfoText Info)
     public string? Watches { get; init; }
 
     /// <summary>The source that it has taken over; "" if none.</summary>
-    public string Note { get; init; } = "";
+    public string Marker { get; init; } = "";
 
     /// <summary>The same at each address of one process.</summary>
-    public string Id => Info.Text("run_id") is { Length: > 0 } id ? id : $"{Place}";
+    public string Id => Info.Text("run_id") is { Length: > 0 } id ? id : $"{Location}";
 
     /// <summary>standalone, cluster or sentinel.</summary>
     public string Mode => Info.Text("redis_mode") + Info.Text("server_mode");

@@ -7,10 +7,10 @@ namespace RedisInfra.Model.Takeover;
 
 /// <summary>The servers that share a set of keys, as they are now: the source or the target of a takeover.</summary>
 /// <param name="Servers">All that have answered.</param>
-/// <param name="Silent">The others, each with the reason.</param>
+/// <param name="Unreachable">The others, each with the reason.</param>
 /// <param name="Ring">Their ring, if they are the servers of twemproxy.</param>
 public sealed record Installation(
-    IReadOnlyList<FoundServer> Servers, IReadOnlyList<SilentServer> Silent, RingPool? Ring = null)
+    IReadOnlyList<FoundServer> Servers, IReadOnlyList<UnreachableServer> Unreachable, RingPool? Ring = null)
 {
     /// <summary>The masters, in an order that doesn't depend on how they were found.</summary>
     public IReadOnlyList<FoundServer> Masters { get; } =
@@ -45,11 +45,11 @@ public sealed record Installation(
     /// <summary>The reasons why it isn't certain which master has a key.</summary>
     public IEnumerable<string> Problems()
     {
-        foreach (var silent in Silent.Where(silent => silent.IsNeeded || Servers.Count == 0))
+        foreach (var silent in Unreachable.Where(silent => silent.IsNeeded || Servers.Count == 0))
             yield return $"{silent}";
         foreach (var master in Masters.Where(master => master.Info.IsLoading))
-            yield return $"{master.Place} is loading its data";
-        if (Servers.Count == 0 && Silent.Count == 0)
+            yield return $"{master.Location} is loading its data";
+        if (Servers.Count == 0 && Unreachable.Count == 0)
             yield return "it has no pods";
         foreach (var problem in Servers.Count == 0 ? [] : Topology == BackupTopology.Cluster ? OfSlots() : OfShards())
             yield return problem;
@@ -73,12 +73,12 @@ public sealed record Installation(
         if (slots.Sum(one => one.Count) > covered.Count)
             yield return "two masters claim the same slots";
         foreach (var server in Servers.Where(server => server.Node is { OpenSlots: [_, ..] }))
-            yield return $"{server.Place} has open slots";
+            yield return $"{server.Location} has open slots";
     }
 
     private IEnumerable<string> OfShards() =>
         from shard in Ring?.Servers.Select(server => server.Name) ?? [""]
-        let masters = Masters.Where(master => master.Shard == shard).Select(master => $"{master.Place}").ToList()
+        let masters = Masters.Where(master => master.Shard == shard).Select(master => $"{master.Location}").ToList()
         where masters.Count != 1
         let subject = shard == "" ? "it" : $"the shard {shard}"
         select masters.Count == 0 ? $"{subject} has no master"

@@ -3,13 +3,13 @@ using RedisInfra.Model.Servers;
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>A server or a Sentinel of the source, as it was before the fence.</summary>
-/// <param name="Place">Where it is.</param>
+/// <param name="Location">Where it is.</param>
 /// <param name="Settings">Its own settings; null if it gets no fence.</param>
 /// <param name="Watches">The name of the master, if it is a Sentinel.</param>
 /// <param name="Owner">The uid of the workload of its pod. A pod of the same name may later belong to another.</param>
-/// <param name="Note">The source that it had taken over itself, if any.</param>
+/// <param name="Marker">The source that it had taken over itself, if any.</param>
 public sealed record OldServer(
-    ServerPlace Place, WriteFence? Settings = null, string? Watches = null, string? Owner = null, string Note = "")
+    ServerLocation Location, WriteFence? Settings = null, string? Watches = null, string? Owner = null, string Marker = "")
 {
     /// <summary>The slots that it had, if it is a member of a Redis Cluster; else null.</summary>
     public string? Slots { get; set; }

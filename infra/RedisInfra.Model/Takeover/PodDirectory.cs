@@ -20,7 +20,7 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
     public JsonObject? Service(string name) => Services.FirstOrDefault(service => NameOf(service) == name);
 
     /// <summary>The pod of a place; null if there is none.</summary>
-    public JsonObject? Pod(ServerPlace place) => Living.FirstOrDefault(pod => place.IsPod && NameOf(pod) == place.Host);
+    public JsonObject? Pod(ServerLocation place) => Living.FirstOrDefault(pod => place.IsPod && NameOf(pod) == place.Host);
 
     /// <summary>The pods that a Service selects, also those that aren't ready.</summary>
     public IEnumerable<JsonObject> PodsOf(JsonObject? service) => Living.Where(pod =>
@@ -28,41 +28,41 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
         && selector.All(label => JsonNode.DeepEquals(label.Value, pod["metadata"]?["labels"]?[label.Key])));
 
     /// <summary>The servers and Sentinels behind a Service; with a port, only those behind it.</summary>
-    public IEnumerable<ServerPlace> Behind(JsonObject? service, int? port = null) =>
-        from one in ServicePort.Of(service)
+    public IEnumerable<ServerLocation> Behind(JsonObject? service, int? port = null) =>
+        from one in ServicePort.Read(service)
         where (port ?? one.Number) == one.Number
         from pod in PodsOf(service)
         let number = PortOf(pod, one.Target)
         where number > 0
-        select new ServerPlace(NameOf(pod), number, IsPod: true);
+        select new ServerLocation(NameOf(pod), number, IsPod: true);
 
     /// <summary>The pods at an IP or a DNS name; none if it is outside of this namespace.</summary>
-    public IEnumerable<ServerPlace> Locate(ServerPlace address)
+    public IEnumerable<ServerLocation> Locate(ServerLocation address)
     {
         var (host, labels) = (address.Host, address.Host.TrimEnd('.').Split('.'));
         return Living.Where(pod => (string?)pod["status"]?["podIP"] == host
                 || Items(pod["status"]?["podIPs"]).Any(ip => (string?)ip?["ip"] == host)
                 || (labels is [var first, var second, .. var rest] && IsHere(rest)
                     && (first, second) == ((string?)pod["spec"]?["hostname"], (string?)pod["spec"]?["subdomain"])))
-            .Select(pod => new ServerPlace(NameOf(pod), address.Port, IsPod: true))
+            .Select(pod => new ServerLocation(NameOf(pod), address.Port, IsPod: true))
             .Concat(Services.Where(service => (NameOf(service) == labels[0] && IsHere(labels[1..]))
                     || Items(service["spec"]?["clusterIPs"]).Any(ip => (string?)ip == host))
                 .SelectMany(service => Behind(service, address.Port)));
     }
 
     /// <summary>Whether a place is in a pod that Kubernetes doesn't restart when its port is closed.</summary>
-    public bool MayClose(ServerPlace place) => Pod(place) is { } pod
+    public bool MayClose(ServerLocation place) => Pod(place) is { } pod
         && Items(pod["spec"]?["containers"]).All(container => container?["livenessProbe"]?["tcpSocket"] is null);
 
     /// <summary>The uid of the workload that has the pod of a place; null if there is none.</summary>
-    public string? OwnerOf(ServerPlace place) => (string?)Owner(Pod(place))?["uid"];
+    public string? OwnerOf(ServerLocation place) => (string?)Owner(Pod(place))?["uid"];
 
     /// <summary>The deployment of RedisInfra that has the pod of a place; null for others.</summary>
-    public string? DeploymentOf(ServerPlace place) =>
+    public string? DeploymentOf(ServerLocation place) =>
         Pod(place) is { } pod && App(pod, "managed-by") == "redisinfra" ? App(pod, "instance") : null;
 
     /// <summary>The workloads of these places, as kubectl names them.</summary>
-    public IEnumerable<string> Workloads(IEnumerable<ServerPlace> places) => (
+    public IEnumerable<string> Workloads(IEnumerable<ServerLocation> places) => (
         from pod in places.Select(Pod).OfType<JsonObject>()
         let name = (string?)Owner(pod)?["name"]
         select (string?)Owner(pod)?["kind"] switch
@@ -73,7 +73,7 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
         }).Distinct().Order(StringComparer.Ordinal);
 
     /// <summary>Whether the workloads of these places have pods that are at none of the places.</summary>
-    public bool WorkloadsHaveOtherPods(IEnumerable<ServerPlace> places)
+    public bool WorkloadsHaveOtherPods(IEnumerable<ServerLocation> places)
     {
         var pods = places.Select(Pod).OfType<JsonObject>().ToList();
         var owners = pods.Select(OwnerName).OfType<string>().ToList();
@@ -88,8 +88,8 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
     /// </summary>
     public IEnumerable<string> StatefulSetsOf(Installation source)
     {
-        var places = source.Servers.Select(one => one.Place).Concat(source.Silent.Select(one => one.Place)).ToHashSet();
-        var sentinels = source.Servers.Where(one => one.Watches is not null).Select(one => one.Place);
+        var places = source.Servers.Select(one => one.Location).Concat(source.Unreachable.Select(one => one.Location)).ToHashSet();
+        var sentinels = source.Servers.Where(one => one.Watches is not null).Select(one => one.Location);
         return from pod in Living
                where (string?)Owner(pod)?["kind"] == "StatefulSet"
                group pod by (string)Owner(pod)!["name"]! into set
@@ -108,12 +108,12 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
         from service in Services
         where (string?)service["spec"]?["clusterIP"] != "None" && Behind(service).Any(place => source.Ring is { } ring
             ? place.Port == ring.ListenPort() && IsProxy(Pod(place)!)
-            : source.Servers.Any(server => server.Place == place
-                || (DeploymentOf(server.Place) is { } own && own == DeploymentOf(place))))
+            : source.Servers.Any(server => server.Location == place
+                || (DeploymentOf(server.Location) is { } own && own == DeploymentOf(place))))
         select NameOf(service);
 
     /// <summary>The Secrets that the pods of these places have in variables or volumes.</summary>
-    public IEnumerable<string> SecretsOf(IEnumerable<ServerPlace> places) => places.Select(Pod).SelectMany(pod =>
+    public IEnumerable<string> SecretsOf(IEnumerable<ServerLocation> places) => places.Select(Pod).SelectMany(pod =>
         Items(pod?["spec"]?["containers"]).SelectMany(container => Items(container?["env"]))
             .Select(variable => (string?)variable?["valueFrom"]?["secretKeyRef"]?["name"])
             .Concat(Items(pod?["spec"]?["volumes"]).Select(volume => (string?)volume?["secret"]?["secretName"])))
@@ -127,7 +127,7 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
     /// The servers and Sentinels of a deployment of RedisInfra. Those behind twemproxy have a pool and a shard, and a
     /// shard with replicas is an instance of its own.
     /// </summary>
-    public IEnumerable<(string Pool, string Shard, ServerPlace Place)> OfDeployment(string name)
+    public IEnumerable<(string Pool, string Shard, ServerLocation Place)> OfDeployment(string name)
     {
         var own = Living.Where(pod => App(pod, "managed-by") == "redisinfra").ToList();
         var isPool = Services.Concat(own).Any(one => (App(one, "name"), App(one, "instance")) == ("twemproxy", name));
@@ -139,7 +139,7 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
                        && instance[(name.Length + 1)..].Split('-') is [var word, var index] && index.All(char.IsDigit)
                    ? word : null
                where pool is not null && part is "node" or "sentinel"
-               select (pool, pool == "" ? "" : instance == name ? NameOf(pod) : instance, new ServerPlace(
+               select (pool, pool == "" ? "" : instance == name ? NameOf(pod) : instance, new ServerLocation(
                    NameOf(pod), part == "node" ? PodLayout.ServerPort : PodLayout.SentinelPort, IsPod: true));
     }
 

@@ -21,7 +21,7 @@ public sealed record ServicePort(string Name, int Number, string Target)
     public bool IsTls => Name.Split('-').Contains("tls");
 
     /// <summary>The ports of a Service that clients use.</summary>
-    public static IReadOnlyList<ServicePort> Of(JsonObject? service) =>
+    public static IReadOnlyList<ServicePort> Read(JsonObject? service) =>
     [
         .. from port in service?["spec"]?["ports"]?.AsArray() ?? []
            let read = new ServicePort(

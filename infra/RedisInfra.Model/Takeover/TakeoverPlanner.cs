@@ -101,7 +101,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
             yield return $"the source has the maxmemory-policy {policy}, and this deployment has {Target.Policy}";
         if (IsLive && Pause > request.MaxPause && LastRound <= request.CopyTime)
             yield return "writers may wait longer than maxPause. Run up closer to the Kubernetes cluster to avoid that";
-        foreach (var silent in source.Silent)
+        foreach (var silent in source.Unreachable)
             yield return $"{silent}, so it gets no fence. Make sure that it doesn't come back as a master";
     }
 
@@ -132,7 +132,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
             is { } old)
         {
             yield return TakeoverErrors.SourceUnusable.At(
-                Target.Name, $"{old.Place} has {old.Program}, and a takeover needs Redis 6.2 or newer.",
+                Target.Name, $"{old.Location} has {old.Program}, and a takeover needs Redis 6.2 or newer.",
                 remedy: "Update the source first, or restore its RDB file: see docs/how-to/restore.md.");
         }
         else if (survey.Blocked.Except(survey.BlockedForSwitch).ToList() is [_, ..] blocked)

@@ -30,12 +30,12 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// </summary>
     public IReadOnlyList<OldServer> IncludeStillFenced(IReadOnlyList<OldServer> found)
     {
-        var unreachable = Old.ExceptBy(found.Select(server => server.Place), server => server.Place);
+        var unreachable = Old.ExceptBy(found.Select(server => server.Location), server => server.Location);
         return [.. found.Select(WithOriginalSettings), .. unreachable];
 
         OldServer WithOriginalSettings(OldServer server)
         {
-            var earlier = Old.FirstOrDefault(old => old.Place == server.Place);
+            var earlier = Old.FirstOrDefault(old => old.Location == server.Location);
             return server with { Settings = earlier?.Settings ?? server.Settings };
         }
     }

@@ -30,7 +30,7 @@ public sealed record TakeoverTarget
     public bool ExpiresFields { get; set; } = true;
 
     /// <summary>Whether it has TLS with a certificate authority that it makes itself.</summary>
-    public bool HasOwnAuthority { get; set; }
+    public bool HasOwnCa { get; set; }
 
     /// <summary>The name of its master in Sentinel; null for other topologies.</summary>
     public string? MasterName { get; set; }

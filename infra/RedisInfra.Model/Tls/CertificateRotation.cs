@@ -21,8 +21,8 @@ public sealed record CertificateRotation(Certificates Used, string? Authority, D
     {
         if (mounted is null)
             return before is null ? null : new(before.Used, null);
-        var settled = new CertificateRotation(mounted, mounted.Authority);
-        if (before?.Authority is not { } old || old == mounted.Authority
+        var settled = new CertificateRotation(mounted, mounted.CaCertificate);
+        if (before?.Authority is not { } old || old == mounted.CaCertificate
             || (before.Since is null && mounted.Certificate == before.Used.Certificate))
         {
             return settled;
@@ -30,7 +30,7 @@ public sealed record CertificateRotation(Certificates Used, string? Authority, D
 
         var since = before.Since ?? now;
         return now - since >= 2 * Spread ? settled : new(
-            (now - since >= Spread ? mounted : before.Used) with { Authority = $"{mounted.Authority}\n{old}" }, old,
+            (now - since >= Spread ? mounted : before.Used) with { CaCertificate = $"{mounted.CaCertificate}\n{old}" }, old,
             since);
     }
 }

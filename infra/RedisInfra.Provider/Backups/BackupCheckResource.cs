@@ -83,7 +83,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             return null;
         var cronJob = await objects.GetAsync(
             new(BackupJob.ApiVersion, "CronJob", declared.Namespace, declared.Name, ""), token);
-        var deployed = cronJob is null ? null : BackupJob.Of(cronJob);
+        var deployed = cronJob is null ? null : BackupJob.From(cronJob);
         if (deployed?.ReadSettings() is { } running)
         {
             var risks = inputs.Settings.RisksAfter(running);

@@ -137,7 +137,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             throw new DiagnosticException(RestorePlanner.ExistingKeys(change.Inputs.Id, Amounts.List(full) + from));
         }
 
-        await log.UncheckedAsync(change.Urn, Unchecked.Of("the keys", unreachable));
+        await log.UncheckedAsync(change.Urn, Unchecked.Create("the keys", unreachable));
     }
 
     private async Task<ServerAnswers> AskServersAsync(RestoreInputs inputs, CancellationToken token)

@@ -85,7 +85,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         void Refuse(IEnumerable<Risk> risks)
         {
             var refusals = risks.Select(declared.Consent!.Refusal).OfType<Diagnostic>()
-                .Select(refusal => refusal with { Fix = $"No pod was restarted. {refusal.Fix}" }).ToList();
+                .Select(refusal => refusal with { Remedy = $"No pod was restarted. {refusal.Remedy}" }).ToList();
             if (refusals.Count > 0)
                 throw new DiagnosticException(refusals);
         }
@@ -158,7 +158,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
             await log.WarnAsync(
                 urn, risk.Kind == RiskKind.Loss ? EffectKind.DataLoss : EffectKind.Unknown,
-                $"{risk.Finding.What} {risk.Finding.Why}".TrimEnd() + $" ({risk.Finding.Code})");
+                $"{risk.Finding.Text} {risk.Finding.Cause}".TrimEnd() + $" ({risk.Finding.Code})");
         }
 
         var slowPod = restart.Servers.Where(server => server is { Restarts: true, Pod.IsEphemeral: false })

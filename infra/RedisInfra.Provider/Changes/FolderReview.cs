@@ -62,7 +62,7 @@ internal sealed class FolderReview(
 
         Task<IReadOnlyList<FolderReport>?> AskAsync(JsonObject pod) => environment.AskAsync(
             Timeouts.Read,
-            async token => (await pods.CallAsync(PodAgent.Of(pod), new AgentCall.DescribeFolders(), token)).Folders,
+            async token => (await pods.CallAsync(PodAgent.From(pod), new AgentCall.DescribeFolders(), token)).Folders,
             _ => Task.CompletedTask, cancellationToken);
     }
 
@@ -155,7 +155,7 @@ internal sealed class FolderReview(
         CancellationToken cancellationToken)
     {
         var pod = InspectionPod.Create(inputs.Pod, Namespace, member, claims);
-        var agent = PodAgent.Of(inputs.Pod.AsPod(Namespace, pod.Name()));
+        var agent = PodAgent.From(inputs.Pod.AsPod(Namespace, pod.Name()));
         var (reply, failure) = await new TestPod(environment, objects, pods).CallAsync(
             pod, token => pods.CallAsync(agent, new AgentCall.DescribeFolders(), token), report, cancellationToken);
         if (reply?.Folders is { } folders)

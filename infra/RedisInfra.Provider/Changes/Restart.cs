@@ -35,7 +35,7 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IRead
     /// <summary>The maxmemory in bytes of the servers that restart with less. Their data was checked.</summary>
     public IReadOnlyList<long> LoweredMaxMemory =>
     [
-        .. Servers.Select(server => (server.Pod.Server as ServerData.Redis)?.Holdings.MaxMemory ?? server.MaxMemory)
+        .. Servers.Select(server => (server.Pod.Server as ServerData.Redis)?.Summary.MaxMemory ?? server.MaxMemory)
             .Where(maxMemory => maxMemory > Inputs.Servers.MaxMemory).Distinct().Order(),
     ];
 

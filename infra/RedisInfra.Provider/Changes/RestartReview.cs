@@ -86,8 +86,8 @@ internal sealed class RestartReview(
         return new(inputs, old, restarting)
         {
             Servers = servers,
-            Risks = [.. volumeRisks, .. DataRules.Of(inputs.Subject, inputs.Servers, servers)],
-            Gaps = [.. Unchecked.Of("the data", DataRules.Unasked(servers))],
+            Risks = [.. volumeRisks, .. DataRules.FindRisks(inputs.Subject, inputs.Servers, servers)],
+            Gaps = [.. Unchecked.Create("the data", DataRules.Unasked(servers))],
         };
 
         JsonObject? WorkloadOf(JsonObject pod) => workloads.FirstOrDefault(workload => Owns(workload.Name(), pod));
@@ -120,7 +120,7 @@ internal sealed class RestartReview(
         return restart with
         {
             Inputs = inputs with { Servers = real },
-            Risks = DataRules.Of(inputs.Subject, real, restart.Servers),
+            Risks = DataRules.FindRisks(inputs.Subject, real, restart.Servers),
         };
     }
 
@@ -131,7 +131,7 @@ internal sealed class RestartReview(
         {
             var pod = await objects.GetAsync(new("v1", "Pod", Namespace, name, ""), cancellationToken)
                 ?? throw new IOException($"{name} is being replaced. Run up again when it is ready");
-            await new AofRewrite(environment.Time, pods, PodAgent.Of(pod)).RunAsync(cancellationToken);
+            await new AofRewrite(environment.Time, pods, PodAgent.From(pod)).RunAsync(cancellationToken);
         }
     }
 
@@ -154,7 +154,7 @@ internal sealed class RestartReview(
             await objects.TryAsync(inputs.Pod.AsPod(Namespace, NameFor("dry-run")), cancellationToken);
             return null;
         }
-        catch (KubeException exception) when (exception.Status == 0 || exception.IsMissingRight)
+        catch (KubeException exception) when (exception.Status == 0 || exception.IsMissingPermission)
         {
             gaps.Add(new Unchecked("whether Kubernetes accepts the new pods", exception.Message));
             return null;

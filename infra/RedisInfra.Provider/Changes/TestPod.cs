@@ -16,17 +16,17 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(200);
 
     /// <summary>What the Redis server in it reports, if it has one; or why it doesn't start.</summary>
-    public async Task<(Holdings? Found, string? Failure)> RunAsync(
+    public async Task<(DataSummary? Found, string? Failure)> RunAsync(
         JsonObject pod, bool isRedis, Action<string> report, CancellationToken cancellationToken)
     {
         var (reply, failure) = await CallAsync(
             pod,
             token => isRedis
-                ? pods.CallAsync(PodAgent.Of(pod), new AgentCall.Describe(), token) : Task.FromResult(AgentReply.Done),
+                ? pods.CallAsync(PodAgent.From(pod), new AgentCall.Describe(), token) : Task.FromResult(AgentReply.Done),
             report, cancellationToken);
         if (reply is null || !isRedis)
             return (null, failure);
-        return reply.Server is { } server && Holdings.Of(server) is { Version: not null } found
+        return reply.Server is { } server && DataSummary.From(server) is { Version: not null } found
             ? (found, null) : (null, reply.Message);
     }
 

@@ -91,7 +91,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             {
                 await using var session = await TopologySession.OpenAsync(environment, inputs, Timeouts.Preview, token);
                 var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, token);
-                return !observed.Silent.Any() && OpenSlotPlan.IsOpen(observed);
+                return !observed.Unreachable.Any() && OpenSlotPlan.IsOpen(observed);
             },
             _ => Task.CompletedTask, cancellationToken);
 
@@ -134,7 +134,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     {
         if (change.Old?.Spec.Desired is not { } before)
             return null;
-        var changes = MemberChanges.Of(before.Members, change.Inputs.Spec.Desired.Members);
+        var changes = MemberChanges.Between(before.Members, change.Inputs.Spec.Desired.Members);
         return !changes.Any ? null : changes.Request(before.Name, before.Members) with
         {
             Retiring = change.Inputs.Kubernetes is null ? [] : [.. changes.Leaving.Except(change.Inputs.Spec.Pods)],
@@ -202,7 +202,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         while (true)
         {
             var plan = await drainer.PlanAsync(cancellationToken);
-            var isSettling = plan.Moves is RebalanceResult.NotReady && !plan.IsSilent;
+            var isSettling = plan.Moves is RebalanceResult.NotReady && !plan.IsUnreachable;
             if (!isSettling || !await wait.TryPauseAsync(cancellationToken))
                 return plan;
         }
@@ -234,7 +234,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     {
         var others = observed.Live.SelectMany(view => view.Peers)
             .Where(record => record is { IsFailing: false, IsConnected: true } && observed.ById(record.Id) is null
-                && observed.Silent.All(silent => !Is(record, silent.Member)))
+                && observed.Unreachable.All(silent => !Is(record, silent.Member)))
             .DistinctBy(record => record.Id).ToList();
         if (others.Count == 0)
             return null;

@@ -40,7 +40,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         while (true)
         {
             var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
-            yield return observed.Silent.Any() ? Drift.Unknown(TopologySession.Unseen(observed.Silent))
+            yield return observed.Unreachable.Any() ? Drift.Unknown(TopologySession.Unseen(observed.Unreachable))
                 : DriftOf(observed, inputs.Spec.Desired, WasAdopted(request.OldOutputs) is true);
         }
     }
@@ -99,11 +99,11 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var plan = FormationPlan.Plan(observed, inputs.Spec.Desired);
         if (plan is FormationResult.Steps { IsResumed: false } || await session.ArePodsGoneAsync(cancellationToken))
             return new ReadResponse { Id = "" };
-        var silent = observed.Silent.ToList();
+        var silent = observed.Unreachable.ToList();
         if (silent.Count > 0)
         {
             var who = string.Join("; ", silent.Select(view =>
-                $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})"));
+                $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})"));
             throw new UnreachableException(ProviderErrors.CannotRefresh.At(
                 inputs.Where, $"The state of these members can't be read: {who}."));
         }
@@ -143,7 +143,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
                 session.Connections, new RebalanceRequest(desired), MoveLine.Options(log, change)).RunAsync(
                     cancellationToken);
         var report = await new ClusterVerifier(session.Connections, desired).VerifyAsync(cancellationToken);
-        await log.InfoAsync(urn, Summary(outcome, report) + MoveLine.Of(moved));
+        await log.InfoAsync(urn, Summary(outcome, report) + MoveLine.Format(moved));
         // Uneven slots were found before they moved. Dead replicas would be reported as nodes that aren't declared.
         var differences = dead.Count > 0 ? [DeadReplicas.Warning(desired.Name, dead)]
             : outcome.Differences.Where(found => moved is null || !IsOfSlots(found));
@@ -161,7 +161,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var wait = new Wait("each replica to answer or to be marked as failed", limit, s_lookAgain, environment.Time);
         do
         {
-            if (DeadReplicas.Of(await session.Connections.ObserveAsync(desired, cancellationToken)) is { } dead)
+            if (DeadReplicas.Find(await session.Connections.ObserveAsync(desired, cancellationToken)) is { } dead)
                 return dead;
             log.Progress(urn, "waiting: a member doesn't answer");
         }

@@ -13,7 +13,7 @@ internal static class DrainChecks
     {
         var stood = old.Members;
         var desired = declared.Members;
-        var changes = MemberChanges.Of(stood, desired);
+        var changes = MemberChanges.Between(stood, desired);
         var wanted = desired.ToDictionary(member => member.Name, StringComparer.Ordinal);
         var moved = stood.Where(member => wanted.TryGetValue(member.Name, out var to)
             && to.Shard != member.Shard).ToList();

@@ -12,7 +12,7 @@ internal sealed record MemberChanges(IReadOnlySet<string> Leaving, IReadOnlyDict
     /// <summary>Whether any member leaves or changes its shard.</summary>
     public bool Any => Leaving.Count + Changing.Count > 0;
 
-    public static MemberChanges Of(IEnumerable<Member> before, IEnumerable<Member> desired)
+    public static MemberChanges Between(IEnumerable<Member> before, IEnumerable<Member> desired)
     {
         var stood = before.ToList();
         var wanted = desired.ToDictionary(member => member.Name, StringComparer.Ordinal);
@@ -39,5 +39,5 @@ internal sealed record MemberChanges(IReadOnlySet<string> Leaving, IReadOnlyDict
 
     /// <summary>The request that the cluster let members leave or change their shards.</summary>
     public RemovalRequest Request(string cluster, IEnumerable<Member> before) =>
-        RemovalRequest.Of(cluster, before, Leaving, Changing);
+        RemovalRequest.Create(cluster, before, Leaving, Changing);
 }

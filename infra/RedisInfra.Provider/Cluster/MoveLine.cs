@@ -9,7 +9,7 @@ namespace RedisInfra.Provider.Cluster;
 internal static class MoveLine
 {
     /// <summary>The slots and keys that were moved, as the end of a sentence.</summary>
-    public static string Of(RebalanceOutcome? outcome)
+    public static string Format(RebalanceOutcome? outcome)
     {
         if (outcome is null || outcome.Moves.IsEmpty)
             return "";
@@ -23,10 +23,10 @@ internal static class MoveLine
     {
         Timeout = change.TimeoutOr(new MoveOptions().Timeout),
         Report = line => log.Progress(change.Urn, line),
-        Progress = ProgressPace.Of<MoveProgress>(progress => log.Progress(change.Urn, Of(progress))),
+        Progress = ProgressPace.Throttle<MoveProgress>(progress => log.Progress(change.Urn, Format(progress))),
     };
 
-    private static string Of(MoveProgress progress)
+    private static string Format(MoveProgress progress)
     {
         var left = progress.Left is { } time ? $", about {Amounts.About(time)} left" : "";
         var rate = progress.KeysPerSecond.ToString("N0", CultureInfo.InvariantCulture);

@@ -25,8 +25,8 @@ internal sealed class PlanFiles(string? folder, EngineLog log)
         try
         {
             Directory.CreateDirectory(folder);
-            await File.WriteAllTextAsync($"{path}.json", PlanDocument.Of(plan).ToJson());
-            await File.WriteAllTextAsync($"{path}.md", $"### {id}: {kind}\n\n{lines}\n\n{PlanMarkdown.Of(plan)}");
+            await File.WriteAllTextAsync($"{path}.json", PlanDocument.From(plan).ToJson());
+            await File.WriteAllTextAsync($"{path}.md", $"### {id}: {kind}\n\n{lines}\n\n{PlanMarkdown.Format(plan)}");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -40,7 +40,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         await using var session = await TopologySession.OpenAsync(
             environment, old ?? inputs, inputs, Timeouts.Preview, cancellationToken);
         var declared = inputs.Spec.Desired.Members.ToList();
-        if (MemberChanges.Of(before, declared).Moves(declared) is { Length: > 0 } moves)
+        if (MemberChanges.Between(before, declared).Moves(declared) is { Length: > 0 } moves)
         {
             // The slots' owners depend on which replica takes over. The drain's plan shows what happens first.
             await log.InfoAsync(
@@ -53,7 +53,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             inputs.Spec.Desired.Members.Concat(leaving), cancellationToken);
         var hasSlots = before.Count > 0 && observed.ClaimedSlots.Count > 0;
         // What the drain leaves behind can't be foreseen without the members that stay.
-        var isSilent = observed.Silent.Any(view => names.Contains(view.Member.Name)
+        var isSilent = observed.Unreachable.Any(view => names.Contains(view.Member.Name)
             && before.Any(one => one.Name == view.Member.Name));
         if (!leaving.IsEmpty && (isSilent || !hasSlots))
             await log.InfoAsync(urn, EffectKind.Data, unknown);
@@ -63,7 +63,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             await FormAsync(urn, inputs, observed, unknown);
         await log.UncheckedAsync(
             urn,
-            TopologySession.Unseen(observed.Silent.Where(view => before.Any(one => one.Name == view.Member.Name))));
+            TopologySession.Unseen(observed.Unreachable.Where(view => before.Any(one => one.Name == view.Member.Name))));
     }
 
     private async Task FormAsync(Urn urn, ClusterInputs inputs, ObservedCluster observed, string unknown)
@@ -109,9 +109,9 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         ObservedCluster observed, DesiredCluster desired, IReadOnlyCollection<Member> before)
     {
         var joining = desired.Members.Where(member => !ForecastMembers.HasJoined(observed, member)).ToList();
-        var lost = joining.Where(member => observed.Of(member) is { KeyCount: 0 }
+        var lost = joining.Where(member => observed.ViewOf(member) is { KeyCount: 0 }
             && before.Any(one => one.Name == member.Name)).ToList();
-        var silent = joining.Where(member => observed.Of(member) is null && before.Any(one => one.Name == member.Name));
+        var silent = joining.Where(member => observed.ViewOf(member) is null && before.Any(one => one.Name == member.Name));
         var others = string.Join(", ", joining.Except(lost).Except(silent).Select(member => member.Name));
         var steps = lost.Select(member => $"{member.Name} is empty and joins {Place(observed, member)}").ToList();
         steps.AddRange(silent.Select(member => $"{member.Name} doesn't answer"));

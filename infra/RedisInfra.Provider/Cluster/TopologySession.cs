@@ -40,14 +40,14 @@ internal sealed class TopologySession : IAsyncDisposable
         if ((declared.Access.User, declared.Access.Password) == (before.Access.User, before.Access.Password))
             return session;
         var observed = await session.Connections.ObserveAsync(before.Spec.Desired, cancellationToken);
-        if (observed.Silent.All(view => view.Reason != SilentReason.AccessDenied))
+        if (observed.Unreachable.All(view => view.Reason != UnreachableReason.AccessDenied))
             return session;
         await session.DisposeAsync();
         return await OpenAsync(environment, inputs with { Access = before.Access }, timeout, cancellationToken);
     }
 
     /// <summary>The members that didn't answer.</summary>
-    public static IEnumerable<Unchecked> Unseen(IEnumerable<NodeView.Silent> silent) => Unchecked.Of(
+    public static IEnumerable<Unchecked> Unseen(IEnumerable<NodeView.Unreachable> silent) => Unchecked.Create(
         "the state",
         silent.Select(view => (view.Member.Name, view.Detail)));
 

@@ -78,7 +78,7 @@ internal sealed class ComponentInputs
         }
 
         return errors.ConvertAll(
-            error => error with { What = Hide(error.What), Why = Hide(error.Why), Fix = Hide(error.Fix) });
+            error => error with { Text = Hide(error.Text), Cause = Hide(error.Cause), Remedy = Hide(error.Remedy) });
     }
 
     private static bool IsItemOf(string path, string list) =>

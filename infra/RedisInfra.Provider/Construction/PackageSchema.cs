@@ -70,7 +70,7 @@ internal sealed class PackageSchema
         foreach (var (name, property) in component.Outputs)
         {
             var output = TypeOf(property.PropertyType, isPlain: false);
-            output["description"] = _docs.Of(property, "summary");
+            output["description"] = _docs.Read(property, "summary");
             outputs.Properties[name] = output;
             if (new NullabilityInfoContext().Create(property).GenericTypeArguments[0].ReadState
                 is NullabilityState.NotNull)
@@ -82,7 +82,7 @@ internal sealed class PackageSchema
         return new()
         {
             ["isComponent"] = true,
-            ["description"] = _docs.Of(component.Type),
+            ["description"] = _docs.Read(component.Type),
             ["inputProperties"] = _inputs.Properties,
             ["requiredInputs"] = _inputs.Required,
             ["properties"] = outputs.Properties,
@@ -93,9 +93,9 @@ internal sealed class PackageSchema
     /// <summary>Adds the keys of a type's arguments. Those that lead into a group come last, after the group.</summary>
     private void Add(Type type, Group group)
     {
-        foreach (var argument in Keys.ArgumentsOf(type).OrderBy(argument => Keys.Of(argument).Contains('.')))
+        foreach (var argument in Keys.ArgumentsOf(type).OrderBy(argument => Keys.NameOf(argument).Contains('.')))
         {
-            var (key, input) = (Keys.Of(argument), InputOf(argument));
+            var (key, input) = (Keys.NameOf(argument), InputOf(argument));
             if (key.StartsWith('/'))
                 _inputs.Properties[key[1..]] = input;
             else if (key.Split('.') is [var outer, var inner])
@@ -133,7 +133,7 @@ internal sealed class PackageSchema
         var input = argument.Name == nameof(TwemproxyPoolArgs.Pools)
             ? MapOf(TypeOf(type.GenericTypeArguments[0], isPlain))
             : TypeOf(type, isPlain);
-        var value = _docs.Of(argument, "value");
+        var value = _docs.Read(argument, "value");
         if (Keys.NoneOf(argument) is { } none)
         {
             value = ArgumentDocs.WithNone(value, $"\"{none}\"");
@@ -141,7 +141,7 @@ internal sealed class PackageSchema
                 input = OneOf(input, Scalar("string"));
         }
 
-        input["description"] = $"{_docs.Of(argument, "summary")} {value}".Trim();
+        input["description"] = $"{_docs.Read(argument, "summary")} {value}".Trim();
         if (isPlain)
             input["plain"] = true;
         if (Keys.IsPassword(argument))
@@ -172,12 +172,12 @@ internal sealed class PackageSchema
     private JsonObject ChoiceOf(Type type) => new()
     {
         ["type"] = "string",
-        ["description"] = _docs.Of(type),
+        ["description"] = _docs.Read(type),
         ["enum"] = new JsonArray([.. Keys.WordsOf(type).Select(choice => new JsonObject
         {
             ["name"] = $"{choice.Value}",
             ["value"] = choice.Word,
-            ["description"] = _docs.Of((Enum)choice.Value),
+            ["description"] = _docs.Read((Enum)choice.Value),
         })]),
     };
 
@@ -190,11 +190,11 @@ internal sealed class PackageSchema
         foreach (var kind in type.IsAbstract ? type.GetNestedTypes() : [])
         {
             var input = TypeOf(kind, isPlain: true);
-            input["description"] = _docs.Of(kind);
+            input["description"] = _docs.Read(kind);
             group.Properties[Keys.InCamelCase(kind.Name)] = input;
         }
 
-        return group.AsType(_docs.Of(type));
+        return group.AsType(_docs.Read(type));
     }
 
     private JsonObject Declare(string name, JsonObject type, bool isPlain)

@@ -46,7 +46,7 @@ internal sealed class IdentityGuard(
         }
 
         var expected = ClusterFate.Successor(recorded);
-        var isPreflight = request.Type == ObjectSchema.Of<Components.Preflight>().Token;
+        var isPreflight = request.Type == ObjectSchema.For<Components.Preflight>().Token;
         var settings = declared with { Namespace = old.Namespace };
         var look = await LookAsync(settings, expected, Timeouts.Read, cancellationToken);
         if (look.Found is { } found && found.Uid != expected)

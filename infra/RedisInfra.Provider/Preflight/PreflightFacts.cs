@@ -28,7 +28,7 @@ internal sealed record TaintFact(string Key, string Value, string Effect);
 internal sealed record NodePortFact(int Port, string Namespace, string Service);
 
 /// <summary>A right that we don't have.</summary>
-internal sealed record MissingRight(string Verb, string Resource, bool IsClusterWide);
+internal sealed record MissingPermission(string Verb, string Resource, bool IsClusterWide);
 
 /// <summary>The cluster's answers to the questions of a preflight.</summary>
 internal sealed record PreflightFacts
@@ -77,7 +77,7 @@ internal sealed record PreflightFacts
     /// <summary>The API versions in which the cluster has PodDisruptionBudgets.</summary>
     public Answer<IReadOnlyList<string>> BudgetVersions { get; init; } = Answer<IReadOnlyList<string>>.NotAsked;
 
-    public Answer<IReadOnlyList<MissingRight>> Rights { get; init; } = Answer<IReadOnlyList<MissingRight>>.NotAsked;
+    public Answer<IReadOnlyList<MissingPermission>> Rights { get; init; } = Answer<IReadOnlyList<MissingPermission>>.NotAsked;
 
     /// <summary>The questions without an answer, with the reasons.</summary>
     public IEnumerable<(string What, string Why)> Gaps

@@ -110,7 +110,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
         needs.Select(async need => CertificateFact.Read(
             need.Secret, await client.GetAsync("v1", "Secret", @namespace, need.Secret, cancellationToken))));
 
-    private async Task<IReadOnlyList<MissingRight>> RightsAsync(
+    private async Task<IReadOnlyList<MissingPermission>> RightsAsync(
         ImmutableArray<AccessRule> rules, CancellationToken cancellationToken)
     {
         var rights = rules.SelectMany(rule => rule.Resources.SelectMany(resource => rule.Verbs.Select(verb =>
@@ -126,7 +126,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
         }));
         return
         [
-            .. rights.Zip(answers).Where(pair => !pair.Second.IsAllowed).Select(pair => new MissingRight(
+            .. rights.Zip(answers).Where(pair => !pair.Second.IsAllowed).Select(pair => new MissingPermission(
                 pair.First.Verb, Words(pair.First.Rule.Group, pair.First.Resource), pair.First.Rule.IsClusterWide)),
         ];
     }

@@ -99,20 +99,20 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         ProviderEnvironment environment, IKubernetesPods pods, JsonObject pod, CancellationToken cancellationToken)
     {
         if (ServerOf(pod) is not { } container)
-            return new ServerData.Silent(ServerContainers.Missing);
+            return new ServerData.Unreachable(ServerContainers.Missing);
         if (container == ServerContainers.Zookeeper)
             return new ServerData.Zookeeper();
         if (!PodDiagnosis.IsRunning(pod, container))
             return new ServerData.Stopped();
         var why = "";
-        var agent = PodAgent.Of(pod) with { Container = container };
+        var agent = PodAgent.From(pod) with { Container = container };
         var reply = await environment.AskAsync(
             Timeouts.Read, token => pods.CallAsync(agent, new AgentCall.Describe(), token),
             reason => Task.FromResult(why = reason), cancellationToken);
-        var server = reply is null ? new ServerData.Silent(why) : ServerData.Of(reply);
+        var server = reply is null ? new ServerData.Unreachable(why) : ServerData.From(reply);
         // A ready pod has a server, even if the usual port is closed.
         return server is ServerData.Stopped && PodDiagnosis.IsReady(pod)
-            ? new ServerData.Silent("it refuses the connection") : server;
+            ? new ServerData.Unreachable("it refuses the connection") : server;
     }
 
     private static string? ServerOf(JsonObject pod) => s_servers.FirstOrDefault(name =>

@@ -124,7 +124,7 @@ internal sealed class RolloutPods : IAsyncDisposable
 
     /// <summary>Waits until another pod of its workload has taken over from a master that was deleted.</summary>
     /// <returns>Whether one has in time, and the workloads in which no pod was deleted are still ready.</returns>
-    public async Task<bool> AwaitHandoverAsync(
+    public async Task<bool> AwaitSwitchoverAsync(
         RolloutPod master, IEnumerable<string> deleted, CancellationToken cancellationToken)
     {
         var wait = new Wait($"a successor of {master.Name}", s_handedOverWithin, s_askAgain, _environment.Time);

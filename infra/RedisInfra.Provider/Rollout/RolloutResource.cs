@@ -41,7 +41,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 await log.InfoAsync(change.Urn, EffectKind.Restart,
                     $"restart order: {names}; {RolloutWork.Pace(rounds.Max(round => round.Length))}, in about "
                     + $"{Amounts.About(RolloutPlan.Duration(rounds))} plus the time to load the data");
-                await log.UncheckedAsync(change.Urn, Unchecked.Of("the role", pods.Unasked.Order()));
+                await log.UncheckedAsync(change.Urn, Unchecked.Create("the role", pods.Unasked.Order()));
             },
             why => change.IsNew ? Task.CompletedTask
                 : log.UncheckedAsync(change.Urn, new Unchecked("the pods that restart", why)),

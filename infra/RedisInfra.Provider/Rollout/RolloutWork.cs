@@ -80,7 +80,7 @@ internal sealed class RolloutWork(
             if (refusal is null || _deleted.Count > 0)
                 nextDeletion.Renew();
             else if (!await nextDeletion.TryPauseAsync(cancellationToken))
-                throw new DiagnosticException(refusal with { Fix = $"{State([.. round, .. left])} {refusal.Fix}" });
+                throw new DiagnosticException(refusal with { Remedy = $"{State([.. round, .. left])} {refusal.Remedy}" });
         }
 
         if (!_done.IsEmpty)
@@ -98,7 +98,7 @@ internal sealed class RolloutWork(
         RolloutPod? last = null;
         foreach (var step in RolloutPlan.Steps(round))
         {
-            if (last is { IsMaster: true } && !await pods.AwaitHandoverAsync(last, _deleted.Keys, cancellationToken))
+            if (last is { IsMaster: true } && !await pods.AwaitSwitchoverAsync(last, _deleted.Keys, cancellationToken))
                 break;
             var tried = await pods.TryDeleteAsync(step, cancellationToken);
             foreach (var (name, old, _) in tried.Where(pod => pod.Refusal is null))

@@ -62,7 +62,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
 
         await using var session = await OpenAsync(old, inputs, cancellationToken);
         var outcome = await _work.RunAsync(change, session, old.Spec, Plan, cancellationToken);
-        var handed = outcome.Done.Any(step => step is SentinelSetStep.HandOver) ? "the master handed over, " : "";
+        var handed = outcome.Done.Any(step => step is SentinelSetStep.Switchover) ? "the master handed over, " : "";
         await log.InfoAsync(urn, $"{inputs.Spec.Where}: {Names(old, inputs)} can be removed: {handed}the master is "
             + $"{inputs.Spec.NameOf(outcome.Seen.Master?.Endpoint ?? "")}");
     }

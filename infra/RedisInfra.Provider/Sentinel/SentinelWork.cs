@@ -29,8 +29,8 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
             cancellationToken, environment.EngineGone, late.Token);
         var options = new SentinelSetOptions
         {
-            Patience = s_patience,
-            Step = step => log.Progress(urn, SentinelSetStepText.Of(
+            Timeout = s_patience,
+            Step = step => log.Progress(urn, SentinelSetStepText.Format(
                 step, endpoint => inputs.Spec.NameOf(endpoint, before?.Members.Concat(before.Sentinels)))),
             Report = line => log.Progress(urn, line),
         };
@@ -62,14 +62,14 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
                 {
                     SentinelSetPlan.Steps steps =>
                         log.InfoAsync(urn, EffectKind.Data, string.Join('\n', steps.All.Select(
-                        step => SentinelSetStepText.Of(step, endpoint => inputs.Spec.NameOf(endpoint, leaving)))
+                        step => SentinelSetStepText.Format(step, endpoint => inputs.Spec.NameOf(endpoint, leaving)))
                         .Prepend($"{inputs.Spec.Where}: {Amounts.Count(steps.All.Count(), "step")}"))),
                     SentinelSetPlan.Refused refused =>
                         log.WarnAsync(urn, EffectKind.Data, string.Join('\n', refused.Reasons)),
                     SentinelSetPlan.NotReady waiting when Answers(seen) => log.InfoAsync(
                         urn, EffectKind.Data, $"{unknown}; now: "
                         + Amounts.List(waiting.Reasons.Select(found => $"{found.Where}: "
-                            + $"{found.What.TrimEnd('.')}"), 3)),
+                            + $"{found.Text.TrimEnd('.')}"), 3)),
                     SentinelSetPlan.NotReady => log.InfoAsync(urn, EffectKind.Data, unknown),
                     _ => Task.CompletedTask,
                 });
@@ -86,7 +86,7 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
     }
 
     /// <summary>The servers and Sentinels of <paramref name="set"/> that didn't report their state.</summary>
-    public static IEnumerable<Unchecked> Unseen(ObservedSet seen, DeclaredSet set) => Unchecked.Of(
+    public static IEnumerable<Unchecked> Unseen(ObservedSet seen, DeclaredSet set) => Unchecked.Create(
         "the state",
         from one in set.Members.Concat(set.Sentinels)
         join found in seen.Sentinels.Select(sentinel => (sentinel.Endpoint, sentinel.Problem)).Concat(

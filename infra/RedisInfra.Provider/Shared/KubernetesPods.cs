@@ -104,7 +104,7 @@ internal sealed class KubernetesPods : IKubernetesPods
     internal static PodState Read(JsonObject pod)
     {
         var (spec, status) = (pod["spec"], pod["status"]);
-        var (_, server, secret) = PodAgent.Of(pod);
+        var (_, server, secret) = PodAgent.From(pod);
         return new PodState(
             Name(pod),
             // Without a container of that name, any other may run the server.

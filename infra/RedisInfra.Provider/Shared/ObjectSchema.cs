@@ -47,7 +47,7 @@ internal sealed class ObjectSchema
     ];
 
     /// <typeparam name="T">A <see cref="RedisInfraResource{TSelf,TArgs}"/>, or arguments.</typeparam>
-    public static ObjectSchema Of<T>() => Of(typeof(T));
+    public static ObjectSchema For<T>() => For(typeof(T));
 
     /// <summary>Finds inputs that don't exist, and required inputs that are missing.</summary>
     public IEnumerable<CheckFailure> Check(PropertyBag bag)
@@ -60,7 +60,7 @@ internal sealed class ObjectSchema
             yield return new("", InputValues.Invalid(member.Name, "The value is missing.").Message);
     }
 
-    private static ObjectSchema Of(Type type) => s_known.GetOrAdd(type, type => new(type));
+    private static ObjectSchema For(Type type) => s_known.GetOrAdd(type, type => new(type));
 
     private IEnumerable<string> With<TAttribute>() =>
         Members.Where(member => member.Member.IsDefined(typeof(TAttribute))).Select(member => member.Name);

@@ -38,7 +38,7 @@ internal sealed class PodConnector(IKubernetesPods pods) : IMemberConnector
         if (caSecret is null)
             return this;
         var files = await pods.SecretAsync(caSecret, cancellationToken);
-        return new SecureConnector(this, TlsSettings.Of(files));
+        return new SecureConnector(this, TlsSettings.FromSecret(files));
     }
 
     /// <summary>
@@ -47,7 +47,7 @@ internal sealed class PodConnector(IKubernetesPods pods) : IMemberConnector
     /// </summary>
     public IMemberConnector WithMountedTls(IReadOnlyDictionary<string, string> files)
     {
-        if (TlsSettings.Of(files) is not { CaCertificate.Length: > 0 } tls)
+        if (TlsSettings.FromSecret(files) is not { CaCertificate.Length: > 0 } tls)
             return this;
         return new SecureConnector(this, tls with { SkipNameCheck = true });
     }

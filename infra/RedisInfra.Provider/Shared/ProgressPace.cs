@@ -13,7 +13,7 @@ internal sealed class ProgressPace(TimeProvider time)
     private long? _output;
 
     /// <summary>Reports progress at this pace.</summary>
-    public static Action<T> Of<T>(Action<T> report)
+    public static Action<T> Throttle<T>(Action<T> report)
     {
         var pace = new ProgressPace(TimeProvider.System);
         return progress =>

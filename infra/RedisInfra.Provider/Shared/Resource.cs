@@ -16,7 +16,7 @@ namespace RedisInfra.Provider.Shared;
 internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec>, TInputs> combine) : IResource
     where TDeclaration : CustomResource where TInputs : class
 {
-    public ObjectSchema Schema { get; } = ObjectSchema.Of<TDeclaration>();
+    public ObjectSchema Schema { get; } = ObjectSchema.For<TDeclaration>();
 
     /// <summary>The outputs beside the inputs. They are unknown in a preview, unless they are expected.</summary>
     protected virtual IEnumerable<string> ComputedOutputs => Schema.Outputs;

@@ -30,7 +30,7 @@ internal sealed class ServerWithoutAgent(
                 // The kind isn't known here. A server outside of a cluster refuses CLUSTER NODES, which does no harm.
                 var report = await ServerReportReader.ReadAsync(
                     ServerKind.Cluster,
-                    words => connection.ExecuteAsync(RespCommand.Of(words), cancellationToken),
+                    words => connection.ExecuteAsync(RespCommand.Create(words), cancellationToken),
                     commands => connection.ExecuteManyAsync(commands, cancellationToken));
                 return AgentReply.Done with { Server = report };
             }
@@ -57,7 +57,7 @@ internal sealed class ServerWithoutAgent(
         Host = pod,
         Connect = async token => await connect(useTls ? PodLayout.ServerPort + 1 : PodLayout.ServerPort, token),
         // A tunnel is opened to a pod, not to a host name.
-        Tls = useTls ? TlsSettings.Of(files) with { SkipNameCheck = true } : null,
+        Tls = useTls ? TlsSettings.FromSecret(files) with { SkipNameCheck = true } : null,
         User = PodLayout.AdminUser,
         Password = files.GetValueOrDefault(PodLayout.Credential, "").TrimEnd('\n'),
     };

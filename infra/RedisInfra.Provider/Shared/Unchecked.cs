@@ -16,7 +16,7 @@ internal sealed record Unchecked(string What, string Why)
     /// <summary>One for all these servers, or none without any. If their reasons differ, it has the first.</summary>
     /// <param name="what">What should be checked at each.</param>
     /// <param name="silent">The servers that couldn't be asked.</param>
-    public static IEnumerable<Unchecked> Of(string what, IEnumerable<(string Name, string Why)> silent)
+    public static IEnumerable<Unchecked> Create(string what, IEnumerable<(string Name, string Why)> silent)
     {
         if (silent.ToList() is not [var (name, why), ..] all)
             yield break;

@@ -21,7 +21,7 @@ internal sealed record ExpansionPlan(
     /// <param name="old">The inputs that were declared before; null when there were none. Then an existing StatefulSet
     /// may be somebody else's, and isn't replaced.</param>
     /// <param name="facts">The cluster's objects; none when it couldn't be asked.</param>
-    public static ExpansionPlan Of(VolumesSpec inputs, VolumesSpec? old, VolumeFacts facts)
+    public static ExpansionPlan Create(VolumesSpec inputs, VolumesSpec? old, VolumeFacts facts)
     {
         var small = inputs.Claims.SelectMany(claim => inputs.NamesOf(claim)
             .Select(facts.Find).OfType<VolumeClaim>().Where(one => !one.IsOf(claim.Size))

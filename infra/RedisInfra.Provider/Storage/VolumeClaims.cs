@@ -44,7 +44,7 @@ internal sealed class VolumeClaims : IVolumeClaims
         List<AccessQuestion> needs = [new("patch", "persistentvolumeclaims")];
         if (letsGo)
             needs.Add(new("delete", "statefulsets", "apps"));
-        return [.. (await _client.CheckRightsAsync(needs, cancellationToken)).Select(missing => missing.ToString())];
+        return [.. (await _client.CheckPermissionsAsync(needs, cancellationToken)).Select(missing => missing.ToString())];
     }
 
     public Task GrowAsync(string claim, string size, CancellationToken cancellationToken) => _client.PatchAsync(

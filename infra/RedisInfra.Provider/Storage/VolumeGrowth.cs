@@ -23,7 +23,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         CancellationToken cancellationToken)
     {
         var found = await claims.FindAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
-        return ExpansionPlan.Of(inputs, old, new VolumeFacts
+        return ExpansionPlan.Create(inputs, old, new VolumeFacts
         {
             Claims = [.. found],
             Classes = found.Count > 0 ? await claims.ClassesAsync(cancellationToken) : null,

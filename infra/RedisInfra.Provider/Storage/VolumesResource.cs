@@ -65,7 +65,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
             why => old is not null && inputs.Spec.Differs(old) ? log.UncheckedAsync(urn, new Unchecked("its PVCs", why))
                 : _growth.UnaskedAsync(urn, inputs.Spec, why),
             cancellationToken);
-        refusals ??= [.. ExpansionPlan.Of(inputs.Spec, old, new VolumeFacts()).Refusals.Select(one => one.ToString())];
+        refusals ??= [.. ExpansionPlan.Create(inputs.Spec, old, new VolumeFacts()).Refusals.Select(one => one.ToString())];
         return refusals.Select(refusal => new CheckFailure("", refusal));
     }
 

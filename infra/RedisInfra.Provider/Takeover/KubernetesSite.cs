@@ -47,7 +47,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             Login = inputs.Password is { Length: > 0 } password ? new(Request.User, password) : null,
             SentinelLogin = inputs.SentinelPassword is { Length: > 0 } other ? new(null, other) : null,
             Tls = Request.TlsSecret is { } secret
-                ? TlsSettings.Of(await client.SecretAsync(Request.Namespace, secret, token))
+                ? TlsSettings.FromSecret(await client.SecretAsync(Request.Namespace, secret, token))
                 : Request.Tls ? new() : null,
         };
     });
@@ -92,7 +92,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         var aliases = await _aliases.ReadAsync(IsTls, token);
         var found = new ClientRules(Request, source, access.Directory, aliases).Check(
             await KnowsPasswordsAsync(access, source, token),
-            IsTls || aliases.Any(alias => ServicePort.Of(alias.Service).Any(port => port.IsTls)));
+            IsTls || aliases.Any(alias => ServicePort.Read(alias.Service).Any(port => port.IsTls)));
         List<Diagnostic> refusals = [.. found.Refusals];
         foreach (var alias in aliases.Where(alias => alias.IsForeign && found.Refusals.Count == 0))
         {
@@ -121,7 +121,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             await _aliases.ApplyAsync(alias, isDryRun: false, token);
             await _aliases.AwaitAsync(alias, (await pods).Items.Select(pod => pod.Name()).ToHashSet(), time, token);
         });
-        var hasSentinels = aliases.Any(one => ServicePort.Of(one.Service).Any(port => port.Kind == PortKind.Sentinel));
+        var hasSentinels = aliases.Any(one => ServicePort.Read(one.Service).Any(port => port.Kind == PortKind.Sentinel));
         await Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels), time, token);
         foreach (var selector in record.Proxies)
         {
@@ -161,7 +161,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             || await IsAmongAsync(inputs.OwnSentinelPasswords, sentinel, access.SentinelLogin?.Password ?? password));
 
         async Task<bool> IsAmongAsync(IReadOnlyList<string> own, FoundServer server, string? old) =>
-            (await access.IsOpenAsync(server.Place, token) ? "" : old) is not { } used || own.Contains(used);
+            (await access.IsOpenAsync(server.Location, token) ? "" : old) is not { } used || own.Contains(used);
     }
 
     private PodConnector Tunnels(PodDirectory directory) => new(client, directory.Namespace);

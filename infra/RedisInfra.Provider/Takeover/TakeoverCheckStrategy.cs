@@ -37,7 +37,7 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
             {
                 if (await run.RecoverAsync(token) is { } said)
                     await log.InfoAsync(change.Urn, $"finished the interrupted switch. {said}");
-                if (await run.PlanAsync(TakeoverRun.Patience, token) is { } plan)
+                if (await run.PlanAsync(TakeoverRun.Timeout, token) is { } plan)
                     await ReportAsync(change.Urn, plan);
             },
             cancellationToken);

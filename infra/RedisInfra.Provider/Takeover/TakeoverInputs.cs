@@ -38,7 +38,7 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
         await using var client = await environment.OpenClient(Kubernetes, either.Token);
         var run = new TakeoverRun(new KubernetesSite(client, this, environment.Time), Request, environment.Time)
         {
-            Report = urn is { } at ? ProgressPace.Of<string>(text => log.Progress(at, text)) : _ => { },
+            Report = urn is { } at ? ProgressPace.Throttle<string>(text => log.Progress(at, text)) : _ => { },
             Warn = warning => urn is { } own ? log.WarnAsync(own, $"{warning}") : Task.CompletedTask,
         };
         await act(run, either.Token);

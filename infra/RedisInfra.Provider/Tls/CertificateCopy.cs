@@ -17,9 +17,9 @@ internal static class CertificateCopy
     private const string Declared = "declared";
 
     private static readonly string[] s_outputs =
-        [Revision, .. ObjectSchema.Of<Components.GeneratedCertificate>().Outputs];
+        [Revision, .. ObjectSchema.For<Components.GeneratedCertificate>().Outputs];
 
-    public static string Of(GeneratedCertificateSpec spec, PropertyBag outputs) => JsonSerializer.Serialize(
+    public static string Serialize(GeneratedCertificateSpec spec, PropertyBag outputs) => JsonSerializer.Serialize(
         s_outputs.Where(name => outputs.Text(name) is not null).ToDictionary(name => name, name => outputs.Text(name))
             .Append(new(Declared, TextOf(spec))).ToDictionary());
 

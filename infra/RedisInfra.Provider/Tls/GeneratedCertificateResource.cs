@@ -45,7 +45,7 @@ internal sealed class GeneratedCertificateResource(
     {
         var inputs = Require(request.NewInputs);
         var lacksCopy = inputs.KubernetesOrNull is not null
-            && await FindCopyAsync(inputs, cancellationToken) != CertificateCopy.Of(inputs.Spec, request.OldOutputs);
+            && await FindCopyAsync(inputs, cancellationToken) != CertificateCopy.Serialize(inputs.Spec, request.OldOutputs);
         foreach (var finding in Ending(inputs.Spec, request.OldOutputs))
             await log.WarnAsync(request.Urn, $"{finding with { Severity = Severity.Warning }}");
         yield return lacksCopy ? Drift.Work : Drift.None;
@@ -91,7 +91,7 @@ internal sealed class GeneratedCertificateResource(
         change.Outputs["caPrivateKey"] = new PropertyValue(authority.PrivateKey).WithSecret(true);
         if (inputs.KubernetesOrNull is { } settings)
         {
-            var text = CertificateCopy.Of(inputs.Spec, change.Outputs.ToImmutableDictionary());
+            var text = CertificateCopy.Serialize(inputs.Spec, change.Outputs.ToImmutableDictionary());
             await copies.KeepAsync(settings, CertificateCopy.Key, text, cancellationToken);
         }
     }

@@ -53,7 +53,7 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
             .Select(server => server.Name).ToHashSet();
         if (needed.IsSubsetOf(stays))
             return;
-        var missing = Amounts.List(needed.Except(view.Standing).Order(StringComparer.Ordinal));
+        var missing = Amounts.List(needed.Except(view.Existing).Order(StringComparer.Ordinal));
         var leaving = Amounts.List(needed.Except(stays).Order(StringComparer.Ordinal));
         throw new DiagnosticException(TwemproxyErrors.CannotDrain.At(
             inputs.Where, $"{leaving} would be removed, and {missing} can't be reached."));

@@ -13,9 +13,9 @@ internal static class RingForecast
     {
         var found = ImmutableArray.CreateBuilder<string>();
         if (old.Hash != desired.Hash)
-            found.Add($"hash was {RingNames.Of(old.Hash)}, is {RingNames.Of(desired.Hash)}");
+            found.Add($"hash was {RingNames.NameOf(old.Hash)}, is {RingNames.NameOf(desired.Hash)}");
         if (old.Distribution != desired.Distribution)
-            found.Add($"distribution was {RingNames.Of(old.Distribution)}, is {RingNames.Of(desired.Distribution)}");
+            found.Add($"distribution was {RingNames.NameOf(old.Distribution)}, is {RingNames.NameOf(desired.Distribution)}");
         if (old.HashTag != desired.HashTag)
             found.Add($"hash tag was \"{old.HashTag}\", is \"{desired.HashTag}\"");
         var (before, after) = (Weights(old), Weights(desired));
@@ -37,7 +37,7 @@ internal static class RingForecast
         if (!desired.IsCertain || !old.IsCertain)
             return 100;
         var (before, after) = (new KeyRing(old), new KeyRing(desired));
-        var stays = RingShares.Of(before, after)
+        var stays = RingShares.Compute(before, after)
             .Where(share => before.Servers[share.Old].Name == after.Servers[share.Desired].Name).Sum(share =>
                 share.Part);
         return (int)Math.Round(100 * (1 - stays), MidpointRounding.AwayFromZero);

@@ -68,7 +68,7 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     {
         var missing = (view?.Steps ?? []).SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
             .Select(server => server.Name).Union(inputs.Spec.Pods)
-            .Where(shard => view?.Standing.Contains(shard) is not true).ToList();
+            .Where(shard => view?.Existing.Contains(shard) is not true).ToList();
         var undeclared = missing.Except(inputs.Spec.Pods).ToList();
         if (undeclared.Count == 0)
             return ServerErrors.Unreachable.At(inputs.Where, $"{Amounts.List(missing)} can't be reached.");

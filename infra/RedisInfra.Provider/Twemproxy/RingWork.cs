@@ -30,7 +30,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         RingSession session, RingInputs inputs, CancellationToken cancellationToken)
     {
         var missing = inputs.Spec.Shards.Except(await session.StandingAsync(inputs.Spec.Shards, cancellationToken));
-        return [.. Unchecked.Of("the state", missing.Select(server => (server.Name, "there is no such pod")))];
+        return [.. Unchecked.Create("the state", missing.Select(server => (server.Name, "there is no such pod")))];
     }
 
     /// <summary>Carries out the view's steps.</summary>
@@ -47,7 +47,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
             Replicas = ReplicaCounts(inputs, change.Old),
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), inputs.Spec.Name),
             Report = line => log.Progress(urn, line),
-            Progress = ProgressPace.Of<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
+            Progress = ProgressPace.Throttle<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
         }, any.Token);
         foreach (var outcome in done)
             await log.InfoAsync(urn, $"{inputs.Where}: {Summary(inputs, outcome)}");

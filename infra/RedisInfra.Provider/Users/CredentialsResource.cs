@@ -26,7 +26,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             return new ReadResponse { Id = "" };
         await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var answers = await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken);
-        var drift = ServerDrift.Of(answers);
+        var drift = ServerDrift.From(answers);
         foreach (var warning in drift.Warnings)
             await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
         await log.UncheckedAsync(request.Urn, drift.Unchecked);
@@ -47,7 +47,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         var found = await objects.GetAsync(inputs.Secret, cancellationToken);
         await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         yield return found is not null && inputs.Content.IsIn(found)
-            ? ServerDrift.Of(await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken))
+            ? ServerDrift.From(await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken))
             : Drift.Work;
     }
 

@@ -8,7 +8,7 @@ namespace RedisInfra.Provider.Users;
 internal static class ServerDrift
 {
     /// <summary>Reads the answers of pods. A difference that several pods have is reported once.</summary>
-    public static Drift Of(IReadOnlyList<PodAnswer> answers)
+    public static Drift From(IReadOnlyList<PodAnswer> answers)
     {
         Diagnostic[] found =
         [
@@ -26,7 +26,7 @@ internal static class ServerDrift
     }
 
     /// <summary>The pods that didn't do what they were asked.</summary>
-    public static IEnumerable<Unchecked> Unseen(IEnumerable<PodAnswer> answers) => Unchecked.Of(
+    public static IEnumerable<Unchecked> Unseen(IEnumerable<PodAnswer> answers) => Unchecked.Create(
         "the users and settings",
         answers.Where(answer => !answer.IsDone).Select(answer => (answer.Pod, answer.Why)));
 

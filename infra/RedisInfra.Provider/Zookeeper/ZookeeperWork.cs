@@ -66,7 +66,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
             var silent = inputs.Spec.Servers.Where(server => view.Roles[server.Id] == ZookeeperRole.None).ToList();
             if (silent.Count > 0)
             {
-                yield return Drift.Unknown(Unchecked.Of(
+                yield return Drift.Unknown(Unchecked.Create(
                     "the state", silent.Select(server => (server.Pod, "no answer, or no leader"))));
             }
             else if (view is not { Configuration: { } now, Split: null })

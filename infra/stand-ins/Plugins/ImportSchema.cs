@@ -6,7 +6,7 @@ namespace RedisInfra.StandIns.Plugins;
 /// <summary>The least of a schema with which <c>pulumi import</c> prints code: resources with untyped inputs.</summary>
 internal static class ImportSchema
 {
-    public static GetSchemaResponse Of(string name, IEnumerable<string> types, IEnumerable<string> inputs)
+    public static GetSchemaResponse For(string name, IEnumerable<string> types, IEnumerable<string> inputs)
     {
         var any = new Dictionary<string, string> { ["$ref"] = "pulumi.json#/Any" };
         var resource = new { inputProperties = inputs.ToDictionary(input => input, _ => any) };

@@ -18,12 +18,12 @@ internal sealed partial class ArgumentDocs(Stream xml)
     /// <summary>The text with the stack file's word in place of "null".</summary>
     public static string WithNone(string text, string? none) => Null().Replace(text, $"`{none}`");
 
-    public string Of(Type type) => Text(_members[$"T:{NameOf(type)}"].Element("summary")!);
+    public string Read(Type type) => Text(_members[$"T:{NameOf(type)}"].Element("summary")!);
 
-    public string Of(Enum value) => Text(_members[$"F:{NameOf(value.GetType())}.{value}"].Element("summary")!);
+    public string Read(Enum value) => Text(_members[$"F:{NameOf(value.GetType())}.{value}"].Element("summary")!);
 
     /// <summary>The "summary" or the "value" of a property. Those of a record are documented as parameters.</summary>
-    public string Of(PropertyInfo argument, string part)
+    public string Read(PropertyInfo argument, string part)
     {
         var type = NameOf(argument.DeclaringType!);
         if (_members.TryGetValue($"P:{type}.{argument.Name}", out var property))
@@ -57,7 +57,7 @@ internal sealed partial class ArgumentDocs(Stream xml)
         if (kind == 'F')
             return $"{type!.GetField(member)!.GetRawConstantValue()}";
         return kind == 'P' && type!.GetProperty(member) is { SetMethod: not null } argument
-            ? Keys.Of(argument).TrimStart('/')
+            ? Keys.NameOf(argument).TrimStart('/')
             : member;
     }
 

@@ -78,9 +78,9 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         return finding with
         {
             Argument = key is null ? deployment.Path : deployment.PathOf(key),
-            What = InKeys(finding.What),
-            Why = InKeys(finding.Why),
-            Fix = InKeys(finding.Fix),
+            Text = InKeys(finding.Text),
+            Cause = InKeys(finding.Cause),
+            Remedy = InKeys(finding.Remedy),
         };
     }
 
@@ -90,7 +90,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         var isWhole = true;
         foreach (var argument in Keys.ArgumentsOf(args.GetType()))
         {
-            var (keys, key) = Place(group, Keys.Of(argument));
+            var (keys, key) = Place(group, Keys.NameOf(argument));
             var name = prefix + argument.Name;
             _keys[name] = keys.PathOf(key)[(deployment.Path.Length + 1)..];
             if (Keys.NoneOf(argument) is { } none && keys.Says(key, none))

@@ -48,7 +48,7 @@ internal static class Keys
             && (type, property.Name) != (typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.Name))
         select property;
 
-    public static string Of(PropertyInfo argument) =>
+    public static string NameOf(PropertyInfo argument) =>
         s_otherKeys.GetValueOrDefault(argument.Name) ?? InCamelCase(argument.Name);
 
     public static bool IsPassword(PropertyInfo argument) =>

@@ -70,7 +70,7 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
 
     private static List<(Member Master, SlotSet Slots)> OwnersOf(LoopbackServers servers) =>
     [
-        .. SlotLayout.Even(servers.Desired.Shards.Length).Select((own, i) => (servers.Members[i], SlotSet.Of(own))),
+        .. SlotLayout.Even(servers.Desired.Shards.Length).Select((own, i) => (servers.Members[i], SlotSet.FromRanges(own))),
     ];
 
     private static async Task<double> TimeAsync(Func<Task> act)
@@ -138,7 +138,7 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
         var waits = await Task.WhenAll(OwnersOf(servers).Select(async owner =>
         {
             var key = Enumerable.Range(0, keys).Select(KeyLoader.Key).First(
-                name => owner.Slots.Contains(KeySlot.Of(name)));
+                name => owner.Slots.Contains(KeySlot.Compute(name)));
             var longest = 0.0;
             for (; !backup.IsCompleted; await Task.Delay(1, token))
                 longest = Math.Max(longest, await TimeAsync(() => ExecuteAsync(nodes, owner.Master, "SET", key, "1")));
@@ -149,7 +149,7 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
     }
 
     private async Task<RespValue> ExecuteAsync(INodes nodes, Member member, params string[] words) =>
-        await nodes.SendAsync(member, [RespCommand.Of(words)], new(TimeSpan.FromMinutes(10)), token) is [var reply]
+        await nodes.SendAsync(member, [RespCommand.Create(words)], new(TimeSpan.FromMinutes(10)), token) is [var reply]
         && !reply.IsError ? reply : throw new InvalidOperationException($"{words[0]} has failed at {member.Endpoint}");
 
     private Task<MeasuredProcess> RedisCliAsync(params string[] arguments) =>

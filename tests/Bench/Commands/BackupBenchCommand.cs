@@ -28,9 +28,9 @@ internal static class BackupBenchCommand
 
     public static Command Create(IAnsiConsole console)
     {
-        var keys = NumberOption.Of("--keys", "How many keys. Default: 1000000.", 1000, 100_000_000);
-        var bytes = NumberOption.Of("--value-bytes", "The size of a value. Default: 100.", 32, 1_000_000);
-        var rounds = NumberOption.Of("--rounds", "How often. Default: 3.", 1, 100);
+        var keys = NumberOption.Create("--keys", "How many keys. Default: 1000000.", 1000, 100_000_000);
+        var bytes = NumberOption.Create("--value-bytes", "The size of a value. Default: 100.", 32, 1_000_000);
+        var rounds = NumberOption.Create("--rounds", "How often. Default: 3.", 1, 100);
         var shared = new ServerBenchOptions("The servers");
         var command = new Command("backup", "A backup of 3 shards and its restore into 5, beside redis-cli.")
         {
@@ -55,14 +55,14 @@ internal static class BackupBenchCommand
         List<BackupBenchRow> rows = [];
         while (rows.Count < rounds)
         {
-            output.Say($"round {rows.Count + 1} of {rounds}");
+            output.Report($"round {rows.Count + 1} of {rounds}");
             rows.Add(await bench.RunAsync());
         }
 
         foreach (var (name, of) in s_figures)
         {
             var sorted = rows.Select(of).Order().ToList();
-            output.Say(FormattableString.Invariant(
+            output.Report(FormattableString.Invariant(
                 $"{name,-46} {sorted[sorted.Count / 2],7:0.00} ({sorted[0]:0.00} to {sorted[^1]:0.00})"));
         }
 

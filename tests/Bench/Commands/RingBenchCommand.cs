@@ -13,10 +13,10 @@ internal static class RingBenchCommand
 {
     public static Command Create(IAnsiConsole console)
     {
-        var keys = NumberOption.Of("--keys", "How many keys. Default: 1000000.", 1000, 100_000_000);
-        var bytes = NumberOption.Of("--value-bytes", "The size of a value. Default: 100.", 32, 1_000_000);
-        var rounds = NumberOption.Of("--rounds", "How often. Default: 3.", 1, 100);
-        var rate = NumberOption.Of("--rate", "Operations a second of clients. Default: 2000.", 8, 1_000_000);
+        var keys = NumberOption.Create("--keys", "How many keys. Default: 1000000.", 1000, 100_000_000);
+        var bytes = NumberOption.Create("--value-bytes", "The size of a value. Default: 100.", 32, 1_000_000);
+        var rounds = NumberOption.Create("--rounds", "How often. Default: 3.", 1, 100);
+        var rate = NumberOption.Create("--rate", "Operations a second of clients. Default: 2000.", 8, 1_000_000);
         var idle = NumberOption.Duration("--idle", "How long clients work before anything moves. Default: 5s.",
             TimeSpan.FromSeconds(1), TimeSpan.FromHours(1));
         var shared = new ServerBenchOptions("The servers");
@@ -53,11 +53,11 @@ internal static class RingBenchCommand
     private static async Task<int> RunAsync(
         RingBenchOptions options, CommandOutput output, CancellationToken cancellationToken)
     {
-        var rows = await RingBench.RunAsync(options, output.Say, cancellationToken);
+        var rows = await RingBench.RunAsync(options, output.Report, cancellationToken);
         foreach (var same in rows.GroupBy(row => (row.Client is not null, row.Direction)))
         {
             var ratios = same.Select(row => row.Ratio).Order().ToList();
-            output.Say(string.Create(CultureInfo.InvariantCulture,
+            output.Report(string.Create(CultureInfo.InvariantCulture,
                 $"{same.Key.Direction}{(same.Key.Item1 ? ", clients" : "")}: median {ratios[ratios.Count / 2]:0.00} "
                 + $"of a pair ({ratios[0]:0.00} to {ratios[^1]:0.00}), longest pause "
                 + $"{same.Max(row => row.Outcome.Pause).TotalMilliseconds:0} ms"));

@@ -23,8 +23,8 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
             all => new DistanceBench(all, "docker.io/lab/redis:7.0-debian12").RunAsync),
     ];
 
-    private readonly NumberOption _keys = NumberOption.Of("--keys", "How many keys. Default: 1000000.", 100, 1e8);
-    private readonly NumberOption _runs = NumberOption.Of("--runs", "Runs of each side. Default: 5.", 1, 100);
+    private readonly NumberOption _keys = NumberOption.Create("--keys", "How many keys. Default: 1000000.", 100, 1e8);
+    private readonly NumberOption _runs = NumberOption.Create("--runs", "Runs of each side. Default: 5.", 1, 100);
 
     private readonly Option<string?> _build = new("--build")
     {

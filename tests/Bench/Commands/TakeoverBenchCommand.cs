@@ -12,7 +12,7 @@ internal static class TakeoverBenchCommand
 {
     public static Command Create(IAnsiConsole console)
     {
-        var keys = NumberOption.Of("--keys", "How many keys. Default: 1000000.", 1000, 100_000_000);
+        var keys = NumberOption.Create("--keys", "How many keys. Default: 1000000.", 1000, 100_000_000);
         var shared = new ServerBenchOptions("The servers");
         // The measured process.
         var copy = new Option<string[]>("--copy") { Hidden = true, AllowMultipleArgumentsPerToken = true };

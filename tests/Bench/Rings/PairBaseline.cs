@@ -24,10 +24,10 @@ internal static class PairBaseline
         var (from, to) = (servers.Members[0], servers.Members[1]);
         for (var i = 0; i < Keys; i += AtOnce)
         {
-            await nodes.ExecuteAsync(from, [.. Enumerable.Range(i, AtOnce).Select(key => RespCommand.Of(
+            await nodes.ExecuteAsync(from, [.. Enumerable.Range(i, AtOnce).Select(key => RespCommand.Create(
                 "SET", KeyLoader.Key(key), RingBenchKeys.Value(key, 0, options.ValueBytes)))], cancellationToken);
         }
-        var batches = Enumerable.Range(0, Keys).Chunk(Batch).Select(keys => RespCommand.Of(
+        var batches = Enumerable.Range(0, Keys).Chunk(Batch).Select(keys => RespCommand.Create(
             ["MIGRATE", to.Host, $"{to.Port}", "", "0", "5000", "KEYS", .. keys.Select(KeyLoader.Key)])).ToList();
         long began = 0;
         for (var i = 0; i < batches.Count; i++)

@@ -63,7 +63,7 @@ public static class RingBench
         private async Task<RingBenchRow> MoveAsync(
             string direction, RingPool from, RingPool to, bool isLoaded, CancellationToken cancellationToken)
         {
-            var change = RingChange.Of(from, to);
+            var change = RingChange.Between(from, to);
             await proxies.PrepareAsync(to, cancellationToken);
             await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
             RingMoveOutcome outcome;

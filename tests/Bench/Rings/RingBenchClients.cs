@@ -62,7 +62,7 @@ internal sealed class RingBenchClients(BenchProxies proxies, RingBenchKeys keys,
             var began = Stopwatch.GetTimestamp();
             if (i % 3 == 2)
             {
-                (proxy, var reply) = await SendAsync(proxy, RespCommand.Of("GET", KeyLoader.Key(key)));
+                (proxy, var reply) = await SendAsync(proxy, RespCommand.Create("GET", KeyLoader.Key(key)));
                 if (reply.Text != keys.Expected(key))
                     Interlocked.Increment(ref _stale);
                 Interlocked.Increment(ref _reads);

@@ -31,7 +31,7 @@ internal sealed class RingBenchKeys(int count, int valueBytes)
 
     /// <summary>The write after the last acknowledged one.</summary>
     public RespCommand Write(int key) =>
-        RespCommand.Of("SET", KeyLoader.Key(key), Value(key, this[key] + 1, valueBytes));
+        RespCommand.Create("SET", KeyLoader.Key(key), Value(key, this[key] + 1, valueBytes));
 
     /// <summary>Each key at the server that the ring gives it.</summary>
     public async Task LoadAsync(INodes nodes, KeyRing ring, CancellationToken cancellationToken)
@@ -44,7 +44,7 @@ internal sealed class RingBenchKeys(int count, int valueBytes)
             foreach (var chunk in keys.Chunk(LoadAtOnce))
             {
                 await nodes.ExecuteAsync(member, [.. chunk.Select(
-                    key => RespCommand.Of("SET", KeyLoader.Key(key), Expected(key)))], cancellationToken);
+                    key => RespCommand.Create("SET", KeyLoader.Key(key), Expected(key)))], cancellationToken);
             }
         }));
     }
@@ -64,7 +64,7 @@ internal sealed class RingBenchKeys(int count, int valueBytes)
             foreach (var chunk in Enumerable.Range(0, count).Where(key => key % Readers == reader).Chunk(ReadAtOnce))
             {
                 var replies = await proxy.ExecuteManyAsync(
-                    [.. chunk.Select(key => RespCommand.Of("GET", KeyLoader.Key(key)))], cancellationToken);
+                    [.. chunk.Select(key => RespCommand.Create("GET", KeyLoader.Key(key)))], cancellationToken);
                 Interlocked.Add(ref wrong, chunk.Where((key, i) => replies[i].Text != Expected(key)).LongCount());
             }
         }));

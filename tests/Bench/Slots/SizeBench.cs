@@ -49,7 +49,7 @@ internal static class SizeBench
         }
 
         async Task<InfoText> AskAsync(Member member, params string[] words) =>
-            InfoText.Parse((await nodes.ExecuteAsync(member, [RespCommand.Of(words)], cancellationToken))[0].Text);
+            InfoText.Parse((await nodes.ExecuteAsync(member, [RespCommand.Create(words)], cancellationToken))[0].Text);
     }
 
     /// <summary>Without the command that has reset the count.</summary>

@@ -55,7 +55,7 @@ internal sealed class SteadyClient(IEnumerable<int> ports) : IDisposable
 
     private void Increment(int number)
     {
-        var (command, slot) = ($"INCR counter:{number}", KeySlot.Of($"counter:{number}"));
+        var (command, slot) = ($"INCR counter:{number}", KeySlot.Compute($"counter:{number}"));
         var reply = Send(_owners.GetValueOrDefault(slot, _servers.Keys.First()), command);
         for (var i = 0; i < MostRedirections && reply.Split(' ', ':') is ["-MOVED" or "-ASK", .., var port]; i++)
         {

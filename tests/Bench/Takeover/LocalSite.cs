@@ -31,7 +31,7 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
     /// <inheritdoc/>
     public Task<(ServerAccess Access, ServerSeeds Seeds)> TargetAsync(CancellationToken token) =>
         Task.FromResult((Target, IsDestroyed
-            ? ServerSeeds.OfDeployment(PodDirectory.Empty, "") : ServerSeeds.Of(target, PodDirectory.Empty)));
+            ? ServerSeeds.OfDeployment(PodDirectory.Empty, "") : ServerSeeds.From(target, PodDirectory.Empty)));
 
     /// <inheritdoc/>
     public Task<TakeoverRecord?> ReadAsync(CancellationToken token) => Task.FromResult(Record);

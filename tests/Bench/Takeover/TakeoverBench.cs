@@ -40,7 +40,7 @@ internal sealed class TakeoverBench(ServerBuild build, CancellationToken token)
             token);
         var during = await P99Async(nodes, source, running);
         var run = await running;
-        var ranges = (await nodes.ExecuteAsync(cluster.Members[0], [RespCommand.Of("CLUSTER", "SLOTS")], token))[0];
+        var ranges = (await nodes.ExecuteAsync(cluster.Members[0], [RespCommand.Create("CLUSTER", "SLOTS")], token))[0];
         List<(Member, SlotSet)> owners =
         [
             .. from range in ranges.Items
@@ -60,7 +60,7 @@ internal sealed class TakeoverBench(ServerBuild build, CancellationToken token)
             for (; !work.IsCompleted; await Task.Delay(1, token))
             {
                 var start = Stopwatch.GetTimestamp();
-                await nodes.ExecuteAsync(server, [RespCommand.Of("INCR", $"counter:{waits.Count % 500}")], token);
+                await nodes.ExecuteAsync(server, [RespCommand.Create("INCR", $"counter:{waits.Count % 500}")], token);
                 waits.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
             }
         }

@@ -44,6 +44,6 @@ internal sealed class KeyClient(LiveCluster cluster) : IAsyncDisposable
         if (!_open.TryGetValue(address, out var connection))
             _open[address] = connection = await cluster.ConnectAsync(address);
 
-        return await connection.ExecuteAsync(RespCommand.Of(command));
+        return await connection.ExecuteAsync(RespCommand.Create(command));
     }
 }

@@ -112,7 +112,7 @@ internal sealed class LiveCluster(CliProject project, string name = CliProject.D
     private async Task<RespValue> AskOnceAsync(string address, params string[] command)
     {
         await using var connection = await ConnectAsync(address);
-        return await connection.ExecuteAsync(RespCommand.Of(command));
+        return await connection.ExecuteAsync(RespCommand.Create(command));
     }
 
     private async Task<string> DescribeAsync(KeyValuePair<string, string> pod)

@@ -55,13 +55,13 @@ internal sealed class ProxyClient(string address, int port, string password, str
     public Task<string?> AskAsync(params string[] words) => TryAsync(words);
 
     /// <summary>The reply to any command, or the error's words.</summary>
-    public async Task<string> SaysAsync(params string[] words) => (await SendAsync([RespCommand.Of(words)]))[0].Text;
+    public async Task<string> SaysAsync(params string[] words) => (await SendAsync([RespCommand.Create(words)]))[0].Text;
 
     private async Task<string?> TryAsync(params string[] words)
     {
         try
         {
-            var reply = (await SendAsync([RespCommand.Of(words)]))[0];
+            var reply = (await SendAsync([RespCommand.Create(words)]))[0];
             return reply.IsError ? null : reply.IsNull ? "" : reply.Text;
         }
         catch (Exception broken) when (broken is RedisConnectionException or RedisErrorException or SocketException)
@@ -125,6 +125,6 @@ internal sealed class ProxyClient(string address, int port, string password, str
         [.. Enumerable.Range(first, Math.Min(Batch, count - first)).Select(number =>
         {
             var name = string.Create(CultureInfo.InvariantCulture, $"{key}:{number}");
-            return verb == "SET" ? RespCommand.Of(verb, name, Value(number)) : RespCommand.Of(verb, name);
+            return verb == "SET" ? RespCommand.Create(verb, name, Value(number)) : RespCommand.Create(verb, name);
         })];
 }

@@ -138,13 +138,13 @@ internal sealed class Workload : IAsyncDisposable
         public async Task<RespValue?> TryAsync(params string[] command)
         {
             using var limit = new CancellationTokenSource(s_giveUpAfter);
-            var slot = KeySlot.Of(command[1]);
+            var slot = KeySlot.Compute(command[1]);
             while (!(GoesOn ? limit : all._stopping).IsCancellationRequested)
             {
                 var address = all._owners[slot] ?? all._service;
                 try
                 {
-                    return await SendAsync(address, RespCommand.Of(command));
+                    return await SendAsync(address, RespCommand.Create(command));
                 }
                 catch (Exception lost) when (lost is RedisConnectionException or RedisErrorException)
                 {
@@ -177,7 +177,7 @@ internal sealed class Workload : IAsyncDisposable
                 var target = redirect.Error.Split(' ')[2].Split(':')[0];
                 var connection = await OpenAsync(target);
                 if (redirect.Code == "ASK")
-                    await connection.ExecuteAsync(RespCommand.Of("ASKING"));
+                    await connection.ExecuteAsync(RespCommand.Create("ASKING"));
                 else
                     await LearnSlotsAsync(connection);
                 return await connection.ExecuteAsync(command);
@@ -186,7 +186,7 @@ internal sealed class Workload : IAsyncDisposable
 
         private async Task LearnSlotsAsync(RespConnection connection)
         {
-            foreach (var range in (await connection.ExecuteAsync(RespCommand.Of("CLUSTER", "SLOTS"))).Items)
+            foreach (var range in (await connection.ExecuteAsync(RespCommand.Create("CLUSTER", "SLOTS"))).Items)
             {
                 var (first, last) = ((int)range.Items[0].Integer, (int)range.Items[1].Integer);
                 Array.Fill(all._owners, range.Items[2].Items[0].Text, first, last - first + 1);

@@ -38,7 +38,7 @@ internal sealed class ManyKeys(CliProject project, string password)
             await server.ExecuteAsync(default, "FUNCTION", "LOAD", Library);
         foreach (var lines in Enumerable.Range(0, count).SelectMany(i => Lines(i, isProxy)).Chunk(isProxy ? 200 : 5000))
         {
-            var replies = await server.ExecuteManyAsync([.. lines.Select(line => RespCommand.Of(line.Split(' ')))]);
+            var replies = await server.ExecuteManyAsync([.. lines.Select(line => RespCommand.Create(line.Split(' ')))]);
             Assert.Empty(replies.Where(reply => reply.ErrorCode is not ("" or "MOVED")).Select(reply => reply.Text));
         }
     }

@@ -8,7 +8,7 @@ internal static class AccessFiles
     public static string PasswordOf(SystemUser user) => $"the-password-of-{user.Task}";
 
     /// <summary>The line of the default user.</summary>
-    public static string Default(string password) => UserLines.Of("default", "~* &* +@all", password);
+    public static string Default(string password) => UserLines.Format("default", "~* &* +@all", password);
 
     /// <param name="folder">The folder that a pod mounts.</param>
     /// <param name="users">The lines of the users of applications.</param>
@@ -26,7 +26,7 @@ internal static class AccessFiles
             from user in own
             let rules = areSentinels ? user.SentinelRules : user.Rules
             where rules is not null
-            select UserLines.Of(user.Name, rules, PasswordOf(user)));
+            select UserLines.Format(user.Name, rules, PasswordOf(user)));
         File.WriteAllText(Path.Combine(folder, PodCredentials.Users), users + lines);
         foreach (var name in new[] { "ports", "internal" })
             File.WriteAllText(Path.Combine(folder, name), "plain");

@@ -79,10 +79,10 @@ public sealed class AgentFaultTests : AgentTest
         await AskAsync("SET", "key", "1");
         Signals.KillGroup(Pod.Agent!);
 
-        var data = ServerData.Of(await DescribeWithoutAgentAsync());
+        var data = ServerData.From(await DescribeWithoutAgentAsync());
 
         Assert.True(data is ServerData.Redis { IsEmpty: false, IsSaved: true }, $"{data}");
-        Assert.IsType<ServerData.Silent>(ServerData.Of(await DescribeWithoutAgentAsync("another password")));
+        Assert.IsType<ServerData.Unreachable>(ServerData.From(await DescribeWithoutAgentAsync("another password")));
     }
 
     [Theory]
@@ -109,7 +109,7 @@ public sealed class AgentFaultTests : AgentTest
     {
         await StartAsync();
 
-        await Pod.SendAsync(Deadline, ServerNote.Restore.Write("a backup"));
+        await Pod.SendAsync(Deadline, ServerMarker.Restore.Write("a backup"));
 
         Assert.Equal("a backup", (await Pod.CallAsync(new AgentCall.Describe(), Deadline)).Server!.Restore);
     }

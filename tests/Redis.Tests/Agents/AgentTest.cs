@@ -34,7 +34,7 @@ public abstract class AgentTest : IAsyncLifetime
     /// <summary>Sends a command as the default user. Of a list, it returns the last item.</summary>
     protected async Task<string> AskAsync(params string[] command)
     {
-        var reply = (await Pod.SendAsync(Deadline, RespCommand.Of(command)))[0];
+        var reply = (await Pod.SendAsync(Deadline, RespCommand.Create(command)))[0];
         return (reply.Items is [.., var last] ? last : reply).Text;
     }
 

@@ -196,5 +196,5 @@ public sealed class FolderTests : AgentTest
         Assert.Single((await pod.CallAsync(new AgentCall.DescribeFolders(), Deadline)).Folders!);
 
     private async Task<string> GetAsync(LocalPod pod) =>
-        (await pod.SendAsync(Deadline, RespCommand.Of("GET", "key")))[0].Text;
+        (await pod.SendAsync(Deadline, RespCommand.Create("GET", "key")))[0].Text;
 }

@@ -9,14 +9,14 @@ public sealed class LoadingPodTests() : AgentTest("key-load-delay 20000\nloading
     [Fact]
     public async Task Server_ThatLoads_IsNotReady_AndGetsNewUsers()
     {
-        Pod.Mount(UserLines.Of("app", "~* +get", "old"));
+        Pod.Mount(UserLines.Format("app", "~* +get", "old"));
         await StartAsync(RedisPersistence.Rdb());
         await AskAsync("DEBUG", "POPULATE", "2000");
         await AskAsync("SAVE");
         await Pod.CreateAsync(RedisPersistence.Rdb(), Deadline);
         await Pod.UntilLoggedAsync("the server loads its data", Deadline);
 
-        var reply = await CallAsync(new AgentCall.Reload(Pod.Mount(UserLines.Of("app", "~* +get", "new"))));
+        var reply = await CallAsync(new AgentCall.Reload(Pod.Mount(UserLines.Format("app", "~* +get", "new"))));
 
         Assert.Equal(AgentReply.Done, reply);
         Assert.False(await Pod.IsReadyAsync(Deadline));

@@ -12,18 +12,18 @@ public sealed class ReloadTests() : AgentTest("maxclients 77\n")
     [Fact]
     public async Task Users_NewChangedAndRemoved_AreThoseOfTheRunningServer()
     {
-        Pod.Mount(UserLines.Of("app", "~* +get", "old") + UserLines.Of("gone", "+ping", "x"));
+        Pod.Mount(UserLines.Format("app", "~* +get", "old") + UserLines.Format("gone", "+ping", "x"));
         await StartAsync();
         Assert.Equal("PONG", await AskAsAsync("gone", "x", "PING"));
 
-        await ReloadAsync(Pod.Mount(UserLines.Of("app", "~a:* +set (+get ~b:*)", "new", "old")));
+        await ReloadAsync(Pod.Mount(UserLines.Format("app", "~a:* +set (+get ~b:*)", "new", "old")));
 
         Assert.Equal("OK", await AskAsAsync("app", "old", "SET", "a:1", "1"));
         Assert.StartsWith("NOPERM", await AskAsAsync("app", "new", "GET", "a:1"));
         Assert.StartsWith("NOAUTH", await AskAsAsync("gone", "x", "PING"));
 
         // Nobody calls the agent.
-        Pod.Mount(UserLines.Of("app", "~a:* +get", "new"));
+        Pod.Mount(UserLines.Format("app", "~a:* +get", "new"));
         await Pod.UntilAsync(async () => await AskAsAsync("app", "new", "GET", "a:1") == "1", Deadline);
         Assert.StartsWith("NOAUTH", await AskAsAsync("app", "old", "GET", "a:1"));
     }
@@ -73,7 +73,7 @@ public sealed class ReloadTests() : AgentTest("maxclients 77\n")
     [Fact]
     public async Task Drift_ChangesByHand_AreFound_AndSetBackIfThatIsSafe()
     {
-        var users = UserLines.Of("app", "~* +get", "x");
+        var users = UserLines.Format("app", "~* +get", "x");
         var revision = Pod.Mount(users);
         await StartAsync();
         Assert.Empty(await DriftAsync());

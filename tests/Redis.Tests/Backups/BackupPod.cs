@@ -20,7 +20,7 @@ internal sealed class BackupPod : IAsyncDisposable
         (_pod, _token) = (new(servers.Version == NewerServers.System ? null : servers.Version), token);
         Settings = new("shop/orders", servers.Topology, servers.Declared, "redis:8", Folder, new(Last: 100))
         {
-            Patience = TimeSpan.FromSeconds(30),
+            Timeout = TimeSpan.FromSeconds(30),
         };
         foreach (var (name, value) in BackupLayout.Runtime)
             Environment[name] = value;

@@ -88,7 +88,7 @@ public sealed class CutTests : IDisposable
                 await reader.LoadAsync(pod.PathOf(id, file.Name));
                 var slots = SlotSet.Parse(file.Slots!);
                 keys.AddRange((await reader.SendAsync(0, "KEYS *")).Items.Select(key => key.Text)
-                    .Where(key => slots.Contains(KeySlot.Of(key))));
+                    .Where(key => slots.Contains(KeySlot.Compute(key))));
             }
 
             Assert.Equal(cluster.Keys.Names.Order(), keys.Order());
@@ -108,11 +108,11 @@ public sealed class CutTests : IDisposable
         await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         var ring = RingFenceText.ReadLines("", ["   - a:1:1 shard-0", "   - b:1:1 shard-1"])!;
-        await servers.SendAsync(0, ServerNote.Fence.Write(RingFenceText.Of(new(1, false, ring, null))));
+        await servers.SendAsync(0, ServerMarker.Fence.Write(RingFenceText.Format(new(1, false, ring, null))));
 
-        await servers.SendAsync(1, ServerNote.Move.Write("a\ncopying\nb"));
+        await servers.SendAsync(1, ServerMarker.Move.Write("a\ncopying\nb"));
         await FailsAtOnceAsync(pod, "keys move to another ring");
-        await servers.SendAsync(1, ServerNote.Move.Delete);
+        await servers.SendAsync(1, ServerMarker.Move.Delete);
         pod.Settings = pod.Settings with { Servers = [servers.Declared[0]] };
         await FailsAtOnceAsync(pod, "no master answers for shard-1");
 
@@ -144,7 +144,7 @@ public sealed class CutTests : IDisposable
         var failovers = FailOverAsync();
         for (var shard = 0; !backups.IsCompleted;)
         {
-            var reply = await servers.SendAsync(masters[shard], [RespCommand.Of("INCR", s_counters[shard])]);
+            var reply = await servers.SendAsync(masters[shard], [RespCommand.Create("INCR", s_counters[shard])]);
             if (reply[0].ErrorCode == "MOVED")
                 masters[shard] = Enumerable.Range(0, 6).Single(i => reply[0].Text.EndsWith($":{servers[i].Port}"));
             shard = (shard + (reply[0].IsError ? 0 : 1)) % 3;
@@ -182,7 +182,7 @@ public sealed class CutTests : IDisposable
         await using var servers = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, replicas, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(replicas, "CONFIG SET repl-diskless-sync-delay 2");
-        pod.Settings = pod.Settings with { Patience = TimeSpan.FromSeconds(5) };
+        pod.Settings = pod.Settings with { Timeout = TimeSpan.FromSeconds(5) };
 
         await WhileWritingAsync(servers, 1, () => pod.FailsAsync(BackupLayout.RunCommand, "RI7001 "));
 
@@ -229,7 +229,7 @@ public sealed class CutTests : IDisposable
         Assert.Empty((await servers.InfoAsync(0)).Replicas);
 
         await servers.SendAsync(0, "CONFIG SET rdb-key-save-delay 0");
-        await servers.SendAsync(0, RespCommand.Of("CLIENT", "KILL", "TYPE", "replica"));
+        await servers.SendAsync(0, RespCommand.Create("CLIENT", "KILL", "TYPE", "replica"));
         await agent.WaitForExitAsync(Token);
         Assert.Contains("didn't arrive", pod.Log);
         await pod.PassesAsync(pod.Ids.Single());
@@ -238,7 +238,7 @@ public sealed class CutTests : IDisposable
     private static async Task FailsAtOnceAsync(BackupPod pod, string reason)
     {
         var patient = pod.Settings;
-        pod.Settings = patient with { Patience = TimeSpan.Zero };
+        pod.Settings = patient with { Timeout = TimeSpan.Zero };
         await pod.FailsAsync(BackupLayout.RunCommand, $"RI7001 shop/orders: .*: {reason}");
         Assert.Empty(Directory.GetFileSystemEntries(pod.Folder));
         pod.Settings = patient;

@@ -55,7 +55,7 @@ public sealed class RestoreTests : IDisposable
         {
             var ring = new KeyRing(RingFenceText.ReadLines("", pod.Settings.Restore!.Ring!.Split('\n'))!);
             var keys = (await desired.SendAsync(shard, "KEYS key:*")).Items;
-            Assert.All(keys, key => Assert.Equal($"shard-{shard}", ring.Of(key.Text).Name));
+            Assert.All(keys, key => Assert.Equal($"shard-{shard}", ring.ServerFor(key.Text).Name));
         }
     }
 
@@ -154,7 +154,7 @@ public sealed class RestoreTests : IDisposable
         await pod.SucceedsAsync(RestoreCommand);
         Assert.Equal(7, (await desired.SendAsync(0, "FCALL which 0")).Integer);
 
-        static RespCommand Library(int version) => RespCommand.Of(
+        static RespCommand Library(int version) => RespCommand.Create(
             "FUNCTION", "LOAD", $"#!lua name=mine\nredis.register_function('which', function() return {version} end)");
     }
 
@@ -168,8 +168,8 @@ public sealed class RestoreTests : IDisposable
         string[] keys = ["apple", "pear", "plum", "fig", "lime", "date"];
         for (var shard = 0; shard < 2; shard++)
         {
-            await old.SendAsync(shard, ServerNote.Fence.Write(RingFenceText.Of(new(1, false, ring, null))));
-            await old.SendAsync(shard, [.. keys.Select(key => RespCommand.Of("SET", key, $"shard-{shard}"))]);
+            await old.SendAsync(shard, ServerMarker.Fence.Write(RingFenceText.Format(new(1, false, ring, null))));
+            await old.SendAsync(shard, [.. keys.Select(key => RespCommand.Create("SET", key, $"shard-{shard}"))]);
         }
 
         await pod.BackUpAsync();
@@ -177,7 +177,7 @@ public sealed class RestoreTests : IDisposable
 
         Assert.Contains("; 6 more were left out: their shard", await pod.SucceedsAsync(RestoreCommand));
         foreach (var key in keys)
-            Assert.Equal(new KeyRing(ring).Of(key).Name, (await desired.SendAsync(0, $"GET {key}")).Text);
+            Assert.Equal(new KeyRing(ring).ServerFor(key).Name, (await desired.SendAsync(0, $"GET {key}")).Text);
         Assert.Empty((await desired.SendAsync(0, "FUNCTION LIST")).Items);
     }
 
@@ -217,7 +217,7 @@ public sealed class RestoreTests : IDisposable
         foreach (var (servers, master) in new[] { (old, 0), (desired, heir), (desired, 1), (desired, 2) })
         {
             var more = (await servers.SendAsync(master, "KEYS more:*")).Items;
-            await servers.SendAsync(master, [.. more.Select(key => RespCommand.Of("DEL", key.Text))]);
+            await servers.SendAsync(master, [.. more.Select(key => RespCommand.Create("DEL", key.Text))]);
         }
 
         Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired, heir, 1, 2));

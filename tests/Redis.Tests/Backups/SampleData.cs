@@ -18,10 +18,10 @@ internal static class SampleData
         RespCommand[] commands =
         [
             servers.Version == NewerServers.Redis6
-                ? RespCommand.Of("PING") : RespCommand.Of("FUNCTION", "LOAD", Library),
+                ? RespCommand.Create("PING") : RespCommand.Create("FUNCTION", "LOAD", Library),
             RespCommand.OfBinary(["SET"], [new byte[] { 0, 255, 13, 10, (byte)'{' }, new byte[] { 0, 200 }]),
-            RespCommand.Of("SET", "", ""),
-            .. Lines(expiresFields).Select(line => RespCommand.Of(line.Split(' '))),
+            RespCommand.Create("SET", "", ""),
+            .. Lines(expiresFields).Select(line => RespCommand.Create(line.Split(' '))),
         ];
         // Each master of a cluster takes its own keys.
         for (var shard = 0; shard < servers.Shards; shard++)
@@ -96,7 +96,7 @@ internal static class SampleData
             "set" => (await AskAsync("SMEMBERS")).Items.Select(Text).Order(),
             "zset" => (await AskAsync("ZRANGE", "0 -1 WITHSCORES")).Items.Chunk(2).Select(
                 pair => $"{Text(pair[0])} {(double.TryParse(pair[1].Text, out var score) ? score : pair[1].Text)}"),
-            "hash" => [.. (await AskAsync("HGETALL")).Items.Chunk(2).Select(pair => Text(RespValue.Of(pair))).Order(),
+            "hash" => [.. (await AskAsync("HGETALL")).Items.Chunk(2).Select(pair => Text(RespValue.Create(pair))).Order(),
                 (await AskAsync("HPEXPIRETIME", "FIELDS 1 f2")).Items is [{ Integer: > 0 } at] ? at.Text : ""],
             "stream" => Stream(await AskAsync("XINFO STREAM", "FULL COUNT 0")),
             _ => [Text(await AskAsync("VEMB", "one"))],

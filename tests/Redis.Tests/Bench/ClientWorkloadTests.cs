@@ -127,9 +127,9 @@ public sealed class ClientWorkloadTests : IAsyncLifetime
     private async Task<RespValue> SendAsync(string key, params string[] command)
     {
         var shard = Enumerable.Range(0, 3).Single(
-            shard => SlotSet.Of(SlotLayout.Even(3)[shard]).Contains(KeySlot.Of(key)));
+            shard => SlotSet.FromRanges(SlotLayout.Even(3)[shard]).Contains(KeySlot.Compute(key)));
         var replies = await _connections.SendAsync(
-            _servers.Members[shard], [RespCommand.Of(command)], default, _deadline.Token);
+            _servers.Members[shard], [RespCommand.Create(command)], default, _deadline.Token);
         return replies[0];
     }
 }

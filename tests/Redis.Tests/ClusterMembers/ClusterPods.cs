@@ -29,7 +29,7 @@ internal sealed class ClusterPods : IAsyncDisposable
     {
         (_persistence, _nodeTimeout) = (persistence, TimeSpan.FromSeconds(nodeTimeout));
         All = [.. Enumerable.Range(0, 6).Select(_ => new LocalPod(version) { Kind = ServerKind.Cluster })];
-        Desired = DesiredCluster.Of(
+        Desired = DesiredCluster.Create(
             "cache",
             [.. All.Select((pod, at) => new Member($"cache-{at / 2}-{at % 2}", at / 2, at % 2, pod.Address, 6379))],
             nodeTimeout * 1000);

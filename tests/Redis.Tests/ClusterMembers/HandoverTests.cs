@@ -59,7 +59,7 @@ public sealed class HandoverTests : IAsyncLifetime
             () => new Rebalancer(_pods.Connections, request, options).RunAsync(waits.Token));
 
         var observed = await _pods.Connections.ObserveAsync(_pods.Desired, _pods.Deadline);
-        var self = observed.Of(_pods.Desired.Members.First())!.Self;
+        var self = observed.ViewOf(_pods.Desired.Members.First())!.Self;
         Assert.Equal((5461, 0), (self.Slots.Count, self.OpenSlots.Length));
 
         // As after a failed liveness probe.

@@ -79,7 +79,7 @@ public sealed class ScaleTests : IAsyncLifetime
 
         foreach (var resource in (string[])[Drain, Topology])
         {
-            var open = RespCommand.Of("CLUSTER", "SETSLOT", "0", "IMPORTING", owners[0].Self.Id.Value);
+            var open = RespCommand.Create("CLUSTER", "SETSLOT", "0", "IMPORTING", owners[0].Self.Id.Value);
             await nodes.ExecuteAsync(owners[1].Member, [open], _deadline.Token);
 
             await StepAsync(resource, inputs, inputs, preview: false);
@@ -273,11 +273,11 @@ public sealed class ScaleTests : IAsyncLifetime
         await using var connections = _servers.Connect();
         var observed = await connections.ObserveAsync(_servers.Desired, _deadline.Token);
         var keys = Enumerable.Range(0, Keys).Select(number => $"key:{number}").ToLookup(key =>
-            observed.Live.Single(view => view.Self.Slots.Contains(KeySlot.Of(key))).Member);
+            observed.Live.Single(view => view.Self.Slots.Contains(KeySlot.Compute(key))).Member);
         foreach (var group in keys)
         {
             await connections.ExecuteAsync(
-                group.Key, [.. group.Select(key => RespCommand.Of("SET", key, "v"))], _deadline.Token);
+                group.Key, [.. group.Select(key => RespCommand.Create("SET", key, "v"))], _deadline.Token);
         }
     }
 
@@ -289,11 +289,11 @@ public sealed class ScaleTests : IAsyncLifetime
         await ManualFailover.RunAsync(connections, member, async () =>
         {
             var views = await connections.ObserveAsync(desired, _deadline.Token);
-            var isMaster = views.Of(member) is { Self: { IsMaster: true, Slots.IsEmpty: false } };
+            var isMaster = views.ViewOf(member) is { Self: { IsMaster: true, Slots.IsEmpty: false } };
             // The others' replicas follow it, and everybody knows.
             return isMaster && views.Live.Count(view => view.Self.Slots.Count > 0) == 1
                 && views.Live.Where(view => view.Records.Length > 1 && view.Member != member)
-                    .All(view => view.Self.Master == views.Of(member)!.Self.Id && view.IsMasterLinkUp);
+                    .All(view => view.Self.Master == views.ViewOf(member)!.Self.Id && view.IsMasterLinkUp);
         }, _deadline.Token);
     }
 

@@ -113,7 +113,7 @@ public sealed class ClusterCommandTests : IAsyncLifetime
         {
             var key = $"key:{i}";
             var owner = (await OwnersAsync()).Single(view => view.Self.Slots.Contains(
-                RedisInfra.Model.Cluster.Slots.KeySlot.Of(key))).Member;
+                RedisInfra.Model.Cluster.Slots.KeySlot.Compute(key))).Member;
             while ((await SendAsync(owner, "SET", key, key)).IsError)
                 await Task.Delay(50, _deadline.Token);
         }
@@ -134,5 +134,5 @@ public sealed class ClusterCommandTests : IAsyncLifetime
         await Task.WhenAll(_servers.Members.Where(which).Select(ViewAsync));
 
     private async Task<RespValue> SendAsync(Member member, params string[] words) =>
-        (await _connections.SendAsync(member, [RespCommand.Of(words)], default, _deadline.Token))[0];
+        (await _connections.SendAsync(member, [RespCommand.Create(words)], default, _deadline.Token))[0];
 }

@@ -8,7 +8,7 @@ namespace Redis.Tests.Connection;
 public sealed class RespConnectionTests : IAsyncLifetime
 {
     /// <summary>The server doesn't answer any more until it is killed.</summary>
-    private static readonly RespCommand s_forever = RespCommand.Of("DEBUG", "SLEEP", "600");
+    private static readonly RespCommand s_forever = RespCommand.Create("DEBUG", "SLEEP", "600");
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(120));
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-test-").FullName;
     private readonly int _port = FreePorts.Next();
@@ -37,7 +37,7 @@ public sealed class RespConnectionTests : IAsyncLifetime
     {
         await using var connection = await ConnectAsync();
         const int Count = 100_000;
-        var commands = Enumerable.Range(0, Count).Select(i => RespCommand.Of("ECHO", $"{i}")).ToList();
+        var commands = Enumerable.Range(0, Count).Select(i => RespCommand.Create("ECHO", $"{i}")).ToList();
 
         var replies = await connection.ExecuteManyAsync(commands, _deadline.Token);
 
@@ -52,7 +52,7 @@ public sealed class RespConnectionTests : IAsyncLifetime
         await using var connection = await ConnectAsync(command: TimeSpan.FromSeconds(100));
 
         var replies = await Task.WhenAll(Enumerable.Range(0, 2000).Select(async i =>
-            (i, reply: await connection.ExecuteAsync(RespCommand.Of("ECHO", $"{i}"), _deadline.Token))));
+            (i, reply: await connection.ExecuteAsync(RespCommand.Create("ECHO", $"{i}"), _deadline.Token))));
 
         Assert.All(replies, pair => Assert.Equal($"{pair.i}", pair.reply.Text));
     }
@@ -66,7 +66,7 @@ public sealed class RespConnectionTests : IAsyncLifetime
 
         await connection.ExecuteAsync(RespCommand.OfBinary(["SET", "big"], big), _deadline.Token);
         var replies = await connection.ExecuteManyAsync(
-            [RespCommand.Of("GET", "big"), RespCommand.Of("GET", "none"), RespCommand.Of("GET", "big")],
+            [RespCommand.Create("GET", "big"), RespCommand.Create("GET", "none"), RespCommand.Create("GET", "big")],
                 _deadline.Token);
 
         Assert.True(replies[0].Bytes.Span.SequenceEqual(big));
@@ -82,7 +82,7 @@ public sealed class RespConnectionTests : IAsyncLifetime
         var late = await Assert.ThrowsAsync<RedisConnectionException>(
             () => connection.ExecuteAsync(s_forever, _deadline.Token));
         var after = await Assert.ThrowsAsync<RedisConnectionException>(
-            () => connection.ExecuteAsync(RespCommand.Of("PING"), _deadline.Token));
+            () => connection.ExecuteAsync(RespCommand.Create("PING"), _deadline.Token));
 
         Assert.Equal(ConnectionFailure.TimedOut, late.Failure);
         Assert.Equal(ConnectionFailure.TimedOut, after.Failure);
@@ -105,7 +105,7 @@ public sealed class RespConnectionTests : IAsyncLifetime
         {
             try
             {
-                await connection.ExecuteAsync(RespCommand.Of(words), _deadline.Token).WaitAsync(_deadline.Token);
+                await connection.ExecuteAsync(RespCommand.Create(words), _deadline.Token).WaitAsync(_deadline.Token);
             }
             catch (RedisConnectionException)
             {
@@ -126,14 +126,14 @@ public sealed class RespConnectionTests : IAsyncLifetime
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
 
         await Assert.ThrowsAsync<RedisConnectionException>(
-            () => connection.ExecuteAsync(RespCommand.Of("PING"), _deadline.Token));
+            () => connection.ExecuteAsync(RespCommand.Create("PING"), _deadline.Token));
     }
 
     [Fact]
     public async Task ExecuteAsync_ServerIsKilled_WaitingCommandsFail()
     {
         await using var connection = await ConnectAsync();
-        var waiting = connection.ExecuteAsync(RespCommand.Of("BLPOP", "nothing", "30"), _deadline.Token);
+        var waiting = connection.ExecuteAsync(RespCommand.Create("BLPOP", "nothing", "30"), _deadline.Token);
 
         _server.Kill();
 
@@ -146,9 +146,9 @@ public sealed class RespConnectionTests : IAsyncLifetime
     {
         await using var reader = await ConnectAsync("reader", "reader-password");
 
-        Assert.True((await reader.ExecuteAsync(RespCommand.Of("GET", "x"), _deadline.Token)).IsNull);
+        Assert.True((await reader.ExecuteAsync(RespCommand.Create("GET", "x"), _deadline.Token)).IsNull);
         var denied = await Assert.ThrowsAsync<RedisErrorException>(
-            () => reader.ExecuteAsync(RespCommand.Of("SET", "x", "secret-value"), _deadline.Token));
+            () => reader.ExecuteAsync(RespCommand.Create("SET", "x", "secret-value"), _deadline.Token));
 
         Assert.Equal("NOPERM", denied.Code);
         Assert.DoesNotContain("secret-value", denied.ToString());

@@ -55,7 +55,7 @@ public sealed class ClusterDiscoveryTests : IAsyncLifetime
     {
         var found = await FindAsync(Address(0));
         var member = found.Members[2];
-        var id = found.Observed.Of(member)!.Self.Id.Value;
+        var id = found.Observed.ViewOf(member)!.Self.Id.Value;
 
         Assert.Equal(member, Assert.Single(found.Find(member.Name)));
         Assert.Equal(member, Assert.Single(found.Find(id)));
@@ -137,16 +137,16 @@ public sealed class ClusterDiscoveryTests : IAsyncLifetime
     public async Task FindAsync_NodeForgotten_SaysWhoDoesNotKnowIt()
     {
         var all = await FindAsync(Address(0));
-        var id = all.Observed.Of(all.Members[1])!.Self.Id.Value;
+        var id = all.Observed.ViewOf(all.Members[1])!.Self.Id.Value;
         // The other nodes would tell about it again; for a minute nobody listens.
         await _connections.ExecuteAsync(
-            all.Members[2] with { Name = "asked" }, [RespCommand.Of("CLUSTER", "FORGET", id)], _deadline.Token);
+            all.Members[2] with { Name = "asked" }, [RespCommand.Create("CLUSTER", "FORGET", id)], _deadline.Token);
 
         var found = await FindAsync(Address(0));
 
         var problem = Assert.Single(found.Problems);
         Assert.Equal("RI6042", problem.Code);
-        Assert.Equal($"{all.Members[2].Name} doesn't know {all.Members[1].Name}.", problem.What);
+        Assert.Equal($"{all.Members[2].Name} doesn't know {all.Members[1].Name}.", problem.Text);
     }
 
     [Fact]

@@ -34,13 +34,13 @@ public sealed class AdoptTests
         await using var connections = servers.Connect();
         await new ClusterFormer(connections, servers.Desired).FormAsync(deadline.Token);
         var replica = servers.Members.Single(member => member is { Shard: 1, Index: 1 });
-        await connections.ExecuteAsync(replica, [RespCommand.Of("CLUSTER", "FAILOVER", "TAKEOVER")], deadline.Token);
+        await connections.ExecuteAsync(replica, [RespCommand.Create("CLUSTER", "FAILOVER", "TAKEOVER")], deadline.Token);
 
         var outcome = await new ClusterFormer(connections, servers.Desired).FormAsync(deadline.Token);
 
         Assert.True(outcome.IsAdopted);
         Assert.Empty(outcome.Done);
-        Assert.True(outcome.Observed.Of(replica)!.Self.IsMaster);
+        Assert.True(outcome.Observed.ViewOf(replica)!.Self.IsMaster);
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class AdoptTests
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(120));
         await using var servers = await RedisServers.StartAsync(3, 1);
         await using var connections = servers.Connect();
-        var masters = DesiredCluster.Of("cache", servers.Members.Where(member => member.Index == 0), 15000);
+        var masters = DesiredCluster.Create("cache", servers.Members.Where(member => member.Index == 0), 15000);
         await new ClusterFormer(connections, masters).FormAsync(deadline.Token);
         var owner = servers.Members[0];
         await WriteAsync(connections, owner, deadline.Token);
@@ -68,7 +68,7 @@ public sealed class AdoptTests
         {
             try
             {
-                await connections.ExecuteAsync(member, [RespCommand.Of("SET", "b", "1")], cancellationToken);
+                await connections.ExecuteAsync(member, [RespCommand.Create("SET", "b", "1")], cancellationToken);
                 return;
             }
             catch (RedisErrorException exception) when (exception.Code == "CLUSTERDOWN")

@@ -38,7 +38,7 @@ public sealed class JoinTests : IAsyncLifetime
     {
         var outcome = await new ClusterFormer(_connections, Four).FormAsync(_deadline.Token);
 
-        var (master, replica) = (outcome.Observed.Of(Fourth[0])!, outcome.Observed.Of(Fourth[1])!);
+        var (master, replica) = (outcome.Observed.ViewOf(Fourth[0])!, outcome.Observed.ViewOf(Fourth[1])!);
         Assert.True(master.Self is { IsMaster: true, Slots.IsEmpty: true });
         Assert.Equal(master.Self.Id, replica.Self.Master);
         Assert.All(outcome.Observed.Live, view => Assert.Equal(8, view.Records.Length));
@@ -66,8 +66,8 @@ public sealed class JoinTests : IAsyncLifetime
 
             var outcome = await new ClusterFormer(_connections, Four).FormAsync(_deadline.Token);
 
-            Assert.True(outcome.Observed.Of(Fourth[0])!.Self.IsMaster, $"killed after step {kill}");
-            Assert.Equal(outcome.Observed.Of(Fourth[0])!.Self.Id, outcome.Observed.Of(Fourth[1])!.Self.Master);
+            Assert.True(outcome.Observed.ViewOf(Fourth[0])!.Self.IsMaster, $"killed after step {kill}");
+            Assert.Equal(outcome.Observed.ViewOf(Fourth[0])!.Self.Id, outcome.Observed.ViewOf(Fourth[1])!.Self.Master);
         }
     }
 
@@ -93,14 +93,14 @@ public sealed class JoinTests : IAsyncLifetime
         var outcome = await new ClusterFormer(_connections, Four).FormAsync(_deadline.Token);
 
         Assert.Contains(outcome.Done, step => step is FormationStep.Reset);
-        Assert.NotEqual(before, outcome.Observed.Of(Fourth[0])!.Self.Id);
+        Assert.NotEqual(before, outcome.Observed.ViewOf(Fourth[0])!.Self.Id);
         Assert.All(outcome.Observed.Live, view => Assert.Equal(8, view.Records.Length));
     }
 
     private DesiredCluster Three =>
-        DesiredCluster.Of("cache", _servers.Members.Where(member => member.Shard < 3), TimeoutMs);
+        DesiredCluster.Create("cache", _servers.Members.Where(member => member.Shard < 3), TimeoutMs);
 
-    private DesiredCluster Four => DesiredCluster.Of("cache", _servers.Members, TimeoutMs);
+    private DesiredCluster Four => DesiredCluster.Create("cache", _servers.Members, TimeoutMs);
 
     private Member[] Fourth => [.. _servers.Members.Where(member => member.Shard == 3)];
 
@@ -132,5 +132,5 @@ public sealed class JoinTests : IAsyncLifetime
             await _connections.ObserveAsync(member, _deadline.Token));
 
     private Task SendAsync(Member member, params string[] words) =>
-        _connections.ExecuteAsync(member, [RespCommand.Of(words)], _deadline.Token);
+        _connections.ExecuteAsync(member, [RespCommand.Create(words)], _deadline.Token);
 }

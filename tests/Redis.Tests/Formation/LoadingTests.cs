@@ -19,9 +19,9 @@ public sealed class LoadingTests
         await using var connections = servers.Connect();
         var member = servers.Members[1];
         await connections.ExecuteAsync(member,
-            [RespCommand.Of("CLUSTER", "ADDSLOTSRANGE", "0", "16383")], deadline.Token);
+            [RespCommand.Create("CLUSTER", "ADDSLOTSRANGE", "0", "16383")], deadline.Token);
         await FillAsync(connections, member, deadline.Token);
-        await connections.ExecuteAsync(member, [RespCommand.Of("SAVE")], deadline.Token);
+        await connections.ExecuteAsync(member, [RespCommand.Create("SAVE")], deadline.Token);
         servers.Of(member).Kill();
         File.Delete(Path.Combine(servers.Of(member).Folder, "nodes.conf"));
         servers.Of(member).Restart();
@@ -40,7 +40,7 @@ public sealed class LoadingTests
         await Task.WhenAny(loads.Task, forming);
         Assert.True(loads.Task.IsCompleted, "it didn't wait");
         await connections.ExecuteAsync(
-            member, [RespCommand.Of("CONFIG", "SET", "key-load-delay", "0")], deadline.Token);
+            member, [RespCommand.Create("CONFIG", "SET", "key-load-delay", "0")], deadline.Token);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => forming);
         var found = Assert.Single(refused.Diagnostics);
@@ -53,12 +53,12 @@ public sealed class LoadingTests
         ClusterConnections connections, RedisInfra.Model.Cluster.Topology.Member member,
         CancellationToken cancellationToken)
     {
-        var fill = RespCommand.Of("DEBUG", "POPULATE", "2000");
+        var fill = RespCommand.Create("DEBUG", "POPULATE", "2000");
         while (true)
         {
             try
             {
-                await connections.ExecuteAsync(member, [RespCommand.Of("SET", "first", "1")], cancellationToken);
+                await connections.ExecuteAsync(member, [RespCommand.Create("SET", "first", "1")], cancellationToken);
                 await connections.ExecuteAsync(member, [fill], cancellationToken);
                 return;
             }

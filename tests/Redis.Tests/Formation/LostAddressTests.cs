@@ -19,7 +19,7 @@ public sealed class LostAddressTests : IAsyncLifetime
     private RedisServers _servers = null!;
     private ClusterConnections _connections = null!;
 
-    private DesiredCluster Desired => DesiredCluster.Of(
+    private DesiredCluster Desired => DesiredCluster.Create(
         "cache", _servers.Members.Select(member => member with { Host = Moved }), TimeoutMs);
 
     public async Task InitializeAsync()

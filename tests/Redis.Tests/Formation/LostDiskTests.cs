@@ -34,7 +34,7 @@ public sealed class LostDiskTests : IAsyncLifetime
         _deadline.Dispose();
     }
 
-    private DesiredCluster Desired => DesiredCluster.Of("cache", _servers.Members, TimeoutMs);
+    private DesiredCluster Desired => DesiredCluster.Create("cache", _servers.Members, TimeoutMs);
 
     [Theory]
     [InlineData(0)]
@@ -48,8 +48,8 @@ public sealed class LostDiskTests : IAsyncLifetime
 
         var views = outcome.Observed;
         Assert.All(views.Live, view => Assert.Equal(6, view.Records.Length));
-        Assert.Equal(views.Of(_servers.Members.Single(member => member.Shard == 1 && member != lost))!.Self.Id,
-            views.Of(lost)!.Self.Master);
+        Assert.Equal(views.ViewOf(_servers.Members.Single(member => member.Shard == 1 && member != lost))!.Self.Id,
+            views.ViewOf(lost)!.Self.Master);
         Assert.Equal(Keys, views.Live.Where(view => view.Self.IsMaster).Sum(view => view.KeyCount));
     }
 }

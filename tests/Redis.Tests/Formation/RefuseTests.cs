@@ -49,7 +49,7 @@ public sealed class RefuseTests : IAsyncLifetime
         await using var connections = others.Connect();
         await new ClusterFormer(connections, others.Desired).FormAsync(_deadline.Token);
         var stolen = others.Members[0];
-        var desired = DesiredCluster.Of("cache", [_servers.Members[0], _servers.Members[1],
+        var desired = DesiredCluster.Create("cache", [_servers.Members[0], _servers.Members[1],
             _servers.Members[2] with { Host = stolen.Host, Port = stolen.Port }]);
         await using var mixed = _servers.Connect();
 
@@ -64,7 +64,7 @@ public sealed class RefuseTests : IAsyncLifetime
     public async Task FormAsync_TwoMembersOneServer_Refused()
     {
         var members = _servers.Members;
-        var desired = DesiredCluster.Of("cache",
+        var desired = DesiredCluster.Create("cache",
             [members[0], members[1], members[2] with { Host = "localhost", Port = members[0].Port }]);
         await using var connections = _servers.Connect();
 
@@ -83,7 +83,7 @@ public sealed class RefuseTests : IAsyncLifetime
             "--logfile", "log");
         await single.WaitUntilListeningAsync(_deadline.Token);
         var members = _servers.Members;
-        var desired = DesiredCluster.Of("cache", [members[0], members[1], members[2] with { Port = port }]);
+        var desired = DesiredCluster.Create("cache", [members[0], members[1], members[2] with { Port = port }]);
         await using var connections = _servers.Connect();
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
@@ -132,7 +132,7 @@ public sealed class RefuseTests : IAsyncLifetime
         var outcome = await new ClusterFormer(_connections, _servers.Desired).FormAsync(_deadline.Token);
 
         Assert.True(outcome.IsResumed);
-        Assert.Equal("0-5460", outcome.Observed.Of(_servers.Members[0])!.Self.Slots.Except(
+        Assert.Equal("0-5460", outcome.Observed.ViewOf(_servers.Members[0])!.Self.Slots.Except(
             RedisInfra.Model.Cluster.Slots.SlotSet.Empty).Union(
                 RedisInfra.Model.Cluster.Slots.SlotSet.Parse("100-199")).ToString());
         Assert.Contains(outcome.Differences, difference => difference.Code == "RI3031");
@@ -151,7 +151,7 @@ public sealed class RefuseTests : IAsyncLifetime
         _connections.ObserveAsync(_servers.Desired, _deadline.Token);
 
     private Task<RespValue[]> SendAsync(Member member, params string[][] commands) =>
-        _connections.ExecuteAsync(member, [.. commands.Select(words => RespCommand.Of(words))], _deadline.Token);
+        _connections.ExecuteAsync(member, [.. commands.Select(words => RespCommand.Create(words))], _deadline.Token);
 
     /// <summary>A new master refuses writes for its first two seconds.</summary>
     private async Task UntilAsync(Member member, params string[] words)

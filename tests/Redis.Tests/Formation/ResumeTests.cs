@@ -97,7 +97,7 @@ public sealed class ResumeTests(ITestOutputHelper output)
         await using var connections = servers.Connect();
         const string Library = "#!lua name=mylib\nredis.register_function('one', function() return 1 end)";
         await connections.ExecuteAsync(
-            servers.Members[0], [RespCommand.Of("FUNCTION", "LOAD", Library)], deadline.Token);
+            servers.Members[0], [RespCommand.Create("FUNCTION", "LOAD", Library)], deadline.Token);
 
         var outcome = await new ClusterFormer(connections, servers.Desired).FormAsync(deadline.Token);
 

@@ -42,7 +42,7 @@ internal sealed class AcknowledgedWriter(ClusterConnections nodes, IReadOnlyList
             var start = Stopwatch.GetTimestamp();
             while (read is null && Stopwatch.GetElapsedTime(start) < s_answerWithin)
             {
-                var replies = await AskAsync(Key(number), [RespCommand.Of("GET", Key(number))], cancellationToken);
+                var replies = await AskAsync(Key(number), [RespCommand.Create("GET", Key(number))], cancellationToken);
                 if (replies is [{ IsError: false } value])
                     read = value.IsNull ? "gone" : value.Text;
                 else
@@ -69,7 +69,7 @@ internal sealed class AcknowledgedWriter(ClusterConnections nodes, IReadOnlyList
             var number = _next++;
             RespCommand[] commands =
             [
-                RespCommand.Of("SET", Key(number), Text(number)), RespCommand.Of("WAIT", "1", "500"),
+                RespCommand.Create("SET", Key(number), Text(number)), RespCommand.Create("WAIT", "1", "500"),
             ];
             // The first answer may only say where to go.
             for (var hops = 0; hops < 3; hops++)
@@ -88,7 +88,7 @@ internal sealed class AcknowledgedWriter(ClusterConnections nodes, IReadOnlyList
     private async Task<RespValue[]> AskAsync(
         string key, RespCommand[] commands, CancellationToken cancellationToken)
     {
-        var slot = KeySlot.Of(key);
+        var slot = KeySlot.Compute(key);
         var owner = _owners[slot] ?? members[slot % members.Count];
         var options = new SendOptions(s_patience);
         try
@@ -103,7 +103,7 @@ internal sealed class AcknowledgedWriter(ClusterConnections nodes, IReadOnlyList
                 if (how == "MOVED")
                     _owners[slot] = other;
                 replies = await nodes.SendAsync(
-                    other, [RespCommand.Of("ASKING"), .. commands], options, cancellationToken);
+                    other, [RespCommand.Create("ASKING"), .. commands], options, cancellationToken);
                 return replies[1..];
             }
             return replies;

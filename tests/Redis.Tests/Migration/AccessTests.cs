@@ -47,9 +47,9 @@ public sealed class AccessTests
         await using var nodes = servers.Connect(
             new ClusterAccess { Tls = new TlsSettings { CaCertificate = servers.CaCertificate } });
         await new ClusterFormer(nodes, servers.Desired).FormAsync(deadline.Token);
-        var slots = SlotSet.Of(SlotLayout.Even(3)[0]);
-        var keys = Enumerable.Range(0, 1000).Select(i => $"k:{i}").Where(key => slots.Contains(KeySlot.Of(key)));
-        var sets = keys.Select(key => RespCommand.Of("SET", key, "value")).ToList();
+        var slots = SlotSet.FromRanges(SlotLayout.Even(3)[0]);
+        var keys = Enumerable.Range(0, 1000).Select(i => $"k:{i}").Where(key => slots.Contains(KeySlot.Compute(key)));
+        var sets = keys.Select(key => RespCommand.Create("SET", key, "value")).ToList();
         await nodes.ExecuteAsync(servers.Members[0], sets, deadline.Token);
 
         var outcome = await new Rebalancer(nodes, new(servers.Desired.WithWeights([1, 50, 50])))

@@ -267,7 +267,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await hanging!;
         Assert.Equal("500", (await cluster.SendAsync(cluster.Master(0), "CONFIG", "GET", Pause)).Items[1].Text);
         var jobs = new List<SlotTaskState>();
-        var dialect = SlotTaskDialect.Of(MigrationMethod.ValkeyMigrateSlots);
+        var dialect = SlotTaskDialect.For(MigrationMethod.ValkeyMigrateSlots);
         foreach (var member in cluster.Members)
             jobs.AddRange(dialect.Read(await cluster.SendAsync(member, "CLUSTER", "GETSLOTMIGRATIONS")));
         var isLate = jobs.GroupBy(job => job.Id).Any(ends => ends.Any(job => job.IsDone) && ends.Any(HasFailed));
@@ -277,7 +277,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
 
         Task HangAsync() => cluster.Nodes.SendAsync(
             cluster.Master(3),
-            [RespCommand.Of("DEBUG", "SLEEP", "2"), RespCommand.Of("DEBUG", "SLOTMIGRATION", "PREVENT-FAILOVER", "0")],
+            [RespCommand.Create("DEBUG", "SLEEP", "2"), RespCommand.Create("DEBUG", "SLOTMIGRATION", "PREVENT-FAILOVER", "0")],
             new() { Timeout = TimeSpan.FromSeconds(30) }, cluster.Token);
     }
 

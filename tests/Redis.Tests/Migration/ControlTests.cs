@@ -134,7 +134,7 @@ public sealed class ControlTests
     /// <summary>Moves the tag's slot, with PINGs that take 30 ms; the median of how many keys a MIGRATE has.</summary>
     private static async Task<int> KeysOfABatchAsync(MoveCluster cluster, string tag, TimeSpan? limit)
     {
-        var owner = await cluster.OwnerAsync(KeySlot.Of(tag));
+        var owner = await cluster.OwnerAsync(KeySlot.Compute(tag));
         var weights = Enumerable.Range(0, 4).Select(shard => shard == owner.Shard ? 0 : 1).ToList();
         var nodes = cluster.Watch();
         nodes.After = async (batch, replies) =>

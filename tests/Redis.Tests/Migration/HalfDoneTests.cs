@@ -135,7 +135,7 @@ public sealed class HalfDoneTests(EvenCluster even) : IClassFixture<EvenCluster>
     private async Task<(int Slot, string[] Keys)> TagAsync(Member member, int count)
     {
         var tag = await _cluster.UnusedTagAsync(member);
-        return (KeySlot.Of(tag), await _cluster.Keys.FillTagAsync(tag, count));
+        return (KeySlot.Compute(tag), await _cluster.Keys.FillTagAsync(tag, count));
     }
 
     private async Task HalfMovedAsync(int slot, string[] keys, Member from, Member to)

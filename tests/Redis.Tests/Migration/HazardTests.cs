@@ -94,10 +94,10 @@ public sealed class HazardTests
         Assert.Contains("RI3259 1 key:", stopped.Message);
         Assert.Contains($"afterwards: {deleted}", stopped.Message);
         Assert.Contains("IOERR", errors[0]);
-        var owner = await cluster.OwnerAsync(KeySlot.Of(tag));
+        var owner = await cluster.OwnerAsync(KeySlot.Compute(tag));
         Assert.Equal("the latest", (await cluster.SendAsync(owner, "GET", written!)).Text);
         Assert.Equal(20, (await cluster.SendAsync(
-            owner, "CLUSTER", "COUNTKEYSINSLOT", $"{KeySlot.Of(tag)}")).Integer);
+            owner, "CLUSTER", "COUNTKEYSINSLOT", $"{KeySlot.Compute(tag)}")).Integer);
         await cluster.AssertAtRestAsync();
     }
 
@@ -175,7 +175,7 @@ public sealed class HazardTests
     }
 
     private static string Tag(int slot) =>
-        Enumerable.Range(0, int.MaxValue).Select(i => $"{i}").First(name => KeySlot.Of(name) == slot);
+        Enumerable.Range(0, int.MaxValue).Select(i => $"{i}").First(name => KeySlot.Compute(name) == slot);
 
     /// <summary>Hazard 4: a slot is committed only when its source is empty, whatever was answered.</summary>
     [Fact]
@@ -186,7 +186,7 @@ public sealed class HazardTests
         var nodes = cluster.Watch();
         var forged = 0;
         nodes.Instead = sent => sent.Is("MIGRATE") && forged++ % 3 == 0
-            ? RespValue.Of(RespKind.SimpleString, "OK"u8.ToArray())
+            ? RespValue.Create(RespKind.SimpleString, "OK"u8.ToArray())
             : null;
 
         await cluster.MoveAsync(cluster.Some, nodes: nodes);
@@ -235,7 +235,7 @@ public sealed class HazardTests
         var tag = await cluster.UnusedTagAsync(cluster.Master(0));
         await cluster.Keys.FillTagAsync(tag, 50);
         var commands = Enumerable.Range(0, 3000)
-            .Select(i => RespCommand.Of("SET", $"{{{tag}}}:gone:{i}", "v", "PX", $"{100 + (i / 2)}")).ToList();
+            .Select(i => RespCommand.Create("SET", $"{{{tag}}}:gone:{i}", "v", "PX", $"{100 + (i / 2)}")).ToList();
         await cluster.Nodes.ExecuteAsync(cluster.Master(0), commands, cluster.Token);
         var output = new List<string>();
 
@@ -244,8 +244,8 @@ public sealed class HazardTests
 
         // The plan, and nothing of keys; a machine that stalls may cost a MIGRATE its time (IOERR).
         Assert.Single(output, line => !line.Contains("IOERR"));
-        var owner = await cluster.OwnerAsync(KeySlot.Of(tag));
-        while ((await cluster.SendAsync(owner, "CLUSTER", "COUNTKEYSINSLOT", $"{KeySlot.Of(tag)}")).Integer > 50)
+        var owner = await cluster.OwnerAsync(KeySlot.Compute(tag));
+        while ((await cluster.SendAsync(owner, "CLUSTER", "COUNTKEYSINSLOT", $"{KeySlot.Compute(tag)}")).Integer > 50)
             await Task.Delay(20, cluster.Token);
         await cluster.Keys.AssertAllAsync();
     }
@@ -282,7 +282,7 @@ public sealed class HazardTests
         await cluster.MoveAsync(cluster.In);
 
         var observed = await cluster.AssertAtRestAsync();
-        var (master, replica) = (observed.Of(cluster.Master(3))!, observed.Of(
+        var (master, replica) = (observed.ViewOf(cluster.Master(3))!, observed.ViewOf(
             cluster.Members.Single(member => member is { Shard: 3, Index: 1 }))!);
         Assert.True(master.Self is { IsMaster: true, Slots.IsEmpty: true });
         Assert.Equal(master.Self.Id, replica.Self.Master);

@@ -89,7 +89,7 @@ public sealed class MoveCluster : IAsyncDisposable
     }
 
     public DesiredCluster Desired(int shards) =>
-        DesiredCluster.Of("cache", Members.Where(member => member.Shard < shards));
+        DesiredCluster.Create("cache", Members.Where(member => member.Shard < shards));
 
     public Member Master(int shard) => Members.Single(member => member.Shard == shard && member.Index == 0);
 
@@ -101,7 +101,7 @@ public sealed class MoveCluster : IAsyncDisposable
     public async Task<NodeId> IdAsync(Member member) => (await ViewAsync(member)).Self.Id;
 
     public async Task<RespValue> SendAsync(Member member, params string[] words) =>
-        (await Nodes.ExecuteAsync(member, [RespCommand.Of(words)], Token))[0];
+        (await Nodes.ExecuteAsync(member, [RespCommand.Create(words)], Token))[0];
 
     /// <summary>Makes a member the master of its shard, if it isn't.</summary>
     public async Task PromoteAsync(Member member)
@@ -117,7 +117,7 @@ public sealed class MoveCluster : IAsyncDisposable
 
     /// <summary>At a node that imports the key's slot, or through it.</summary>
     public async Task<RespValue> AskingAsync(Member member, params string[] words) =>
-        (await Nodes.ExecuteAsync(member, [RespCommand.Of("ASKING"), RespCommand.Of(words)], Token))[1];
+        (await Nodes.ExecuteAsync(member, [RespCommand.Create("ASKING"), RespCommand.Create(words)], Token))[1];
 
     public Task<RebalanceOutcome> MoveAsync(
         RebalanceRequest request, MoveOptions? options = null, INodes? nodes = null) =>
@@ -133,7 +133,7 @@ public sealed class MoveCluster : IAsyncDisposable
         string tag;
         do
             tag = $"tag{_tags++}";
-        while (!slots.Contains(KeySlot.Of(tag)));
+        while (!slots.Contains(KeySlot.Compute(tag)));
         return tag;
     }
 
@@ -153,7 +153,7 @@ public sealed class MoveCluster : IAsyncDisposable
     /// <summary>A key at a member that neither owns nor imports its slot.</summary>
     public async Task LeaveBehindAsync(Member member, string key, string value)
     {
-        var slot = KeySlot.Of(key);
+        var slot = KeySlot.Compute(key);
         await OpenAsync(slot, null, member);
         await AskingAsync(member, "SET", key, value);
         await SendAsync(member, "CLUSTER", "SETSLOT", $"{slot}", "STABLE");

@@ -31,7 +31,7 @@ public sealed class MoveKeys(INodes nodes, Func<Task<ObservedCluster>> observe, 
     private async Task FillAsync(IReadOnlyList<string> names)
     {
         await AskAsync(names.Select((name, i) => (name, Write(name, i))).SelectMany(
-            pair => pair.Item2.Select(words => (pair.name, RespCommand.Of(words)))));
+            pair => pair.Item2.Select(words => (pair.name, RespCommand.Create(words)))));
         foreach (var (name, read) in await ReadAsync(names))
             _known[name] = read;
     }
@@ -49,9 +49,9 @@ public sealed class MoveKeys(INodes nodes, Func<Task<ObservedCluster>> observe, 
         var masters = (await observe()).Live.Where(view => view.Self.IsMaster).ToList();
         foreach (var view in masters)
         {
-            var mine = _known.Keys.Count(name => view.Self.Slots.Contains(KeySlot.Of(name)));
+            var mine = _known.Keys.Count(name => view.Self.Slots.Contains(KeySlot.Compute(name)));
             var replies = await nodes.ExecuteAsync(
-                view.Member, [RespCommand.Of("SCAN", "0", "MATCH", "t:*", "COUNT", "1000000")], cancellationToken);
+                view.Member, [RespCommand.Create("SCAN", "0", "MATCH", "t:*", "COUNT", "1000000")], cancellationToken);
             Assert.Equal(mine, replies[0].Items[1].Items.Count);
         }
     }
@@ -80,7 +80,7 @@ public sealed class MoveKeys(INodes nodes, Func<Task<ObservedCluster>> observe, 
         var all = names.ToList();
         var replies = await AskAsync(all.SelectMany(name => new[]
         {
-            (name, RespCommand.Of("DEBUG", "DIGEST-VALUE", name)), (name, RespCommand.Of("PEXPIRETIME", name)),
+            (name, RespCommand.Create("DEBUG", "DIGEST-VALUE", name)), (name, RespCommand.Create("PEXPIRETIME", name)),
         }));
         return all.Select((name, i) => (name, replies[2 * i].Items[0].Text, replies[(2 * i) + 1].Integer))
             .ToDictionary(read => read.name, read => (read.Text, read.Integer));
@@ -95,7 +95,7 @@ public sealed class MoveKeys(INodes nodes, Func<Task<ObservedCluster>> observe, 
             foreach (var slot in view.Self.Slots)
                 owners[slot] = view.Member;
         }
-        var asked = commands.Select((pair, i) => (At: i, Owner: owners[KeySlot.Of(pair.Key)], pair.Command)).ToList();
+        var asked = commands.Select((pair, i) => (At: i, Owner: owners[KeySlot.Compute(pair.Key)], pair.Command)).ToList();
         var replies = new RespValue[asked.Count];
         foreach (var group in asked.GroupBy(one => one.Owner))
         {

@@ -69,7 +69,7 @@ public sealed class RefusalTests : IAsyncLifetime
     public async Task RunAsync_SomebodyElseMovesSlots_IsRefused()
     {
         var tag = await _cluster.UnusedTagAsync(_cluster.Master(0));
-        await _cluster.OpenAsync(KeySlot.Of(tag), _cluster.Master(0), _cluster.Master(1));
+        await _cluster.OpenAsync(KeySlot.Compute(tag), _cluster.Master(0), _cluster.Master(1));
         using var end = CancellationTokenSource.CreateLinkedTokenSource(_cluster.Token);
         await using var theirs = _cluster.Servers.Connect();
         var other = MoveOnAsync(theirs, _cluster.Master(0), $"{{{tag}}}", end.Token);
@@ -113,7 +113,7 @@ public sealed class RefusalTests : IAsyncLifetime
 
         await using var nodes = _cluster.Servers.Connect();
 
-        await RefusedAsync("RI3003", new(DesiredCluster.Of("cache", members)), nodes: nodes);
+        await RefusedAsync("RI3003", new(DesiredCluster.Create("cache", members)), nodes: nodes);
 
         alone.Kill();
         Directory.Delete(folder, recursive: true);
@@ -122,14 +122,14 @@ public sealed class RefusalTests : IAsyncLifetime
     private async Task RefusedAsync(
         string code, RebalanceRequest request, MoveOptions? options = null, INodes? nodes = null)
     {
-        var before = ClusterFingerprint.Of(await _cluster.ObserveAsync());
+        var before = ClusterFingerprint.Compute(await _cluster.ObserveAsync());
         var watch = new WatchedNodes(nodes ?? _cluster.Nodes);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
             () => _cluster.MoveAsync(request, options, watch));
 
         Assert.Contains(refused.Diagnostics, diagnostic => diagnostic.Code == code);
-        Assert.Equal(before, ClusterFingerprint.Of(await _cluster.ObserveAsync()));
+        Assert.Equal(before, ClusterFingerprint.Compute(await _cluster.ObserveAsync()));
         OnlyRead(watch);
     }
 
@@ -143,7 +143,7 @@ public sealed class RefusalTests : IAsyncLifetime
     {
         while (!cancellationToken.IsCancellationRequested)
         {
-            await nodes.SendAsync(at, [RespCommand.Of("MIGRATE", "127.0.0.1", "1", "", "0", "10", "KEYS", key)],
+            await nodes.SendAsync(at, [RespCommand.Create("MIGRATE", "127.0.0.1", "1", "", "0", "10", "KEYS", key)],
                 default, CancellationToken.None);
             await Task.Delay(50, CancellationToken.None);
         }

@@ -33,7 +33,7 @@ public sealed class RestartTests
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => cluster.MoveAsync(cluster.Out));
 
-        Assert.StartsWith($"RI3218 slots {KeySlot.Of(key)}:", refused.Message);
+        Assert.StartsWith($"RI3218 slots {KeySlot.Compute(key)}:", refused.Message);
         await cluster.AskingAsync(cluster.Master(0), "DEL", key);
         await cluster.MoveAsync(cluster.Out);
         Assert.Equal(0, (await cluster.SendAsync(cluster.Master(3), "EXISTS", key)).Integer);

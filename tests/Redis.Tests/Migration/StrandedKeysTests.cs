@@ -41,7 +41,7 @@ public sealed class StrandedKeysTests : IAsyncLifetime
         var found = Assert.Single(refused.Diagnostics);
         Assert.Equal("RI3256", found.Code);
         Assert.Contains(Holder.Name, found.Where);
-        Assert.Contains($"1 key of slots {KeySlot.Of(key)} that the slots' owners lack: {key}", found.What);
+        Assert.Contains($"1 key of slots {KeySlot.Compute(key)} that the slots' owners lack: {key}", found.Text);
         var plan = await new Rebalancer(_cluster.Nodes, Even).PlanAsync(_cluster.Token);
         Assert.Equal($"{found}", $"{Assert.Single(Assert.IsType<RebalanceResult.Refused>(plan).Diagnostics)}");
         var failed = await Assert.ThrowsAsync<VerificationFailedException>(
@@ -49,9 +49,9 @@ public sealed class StrandedKeysTests : IAsyncLifetime
         Assert.Contains("RI3256", failed.Message);
 
         var id = (await _cluster.IdAsync(Owner)).Value;
-        await _cluster.SendAsync(Holder, "CLUSTER", "SETSLOT", $"{KeySlot.Of(key)}", "IMPORTING", id);
+        await _cluster.SendAsync(Holder, "CLUSTER", "SETSLOT", $"{KeySlot.Compute(key)}", "IMPORTING", id);
         await _cluster.SendAsync(Holder, "MIGRATE", "127.0.0.1", $"{Owner.Port}", key, "0", "5000");
-        await _cluster.SendAsync(Holder, "CLUSTER", "SETSLOT", $"{KeySlot.Of(key)}", "STABLE");
+        await _cluster.SendAsync(Holder, "CLUSTER", "SETSLOT", $"{KeySlot.Compute(key)}", "STABLE");
 
         await _cluster.MoveAsync(Even);
         Assert.Equal("acknowledged", (await _cluster.SendAsync(Owner, "GET", key)).Text);

@@ -66,7 +66,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
                 return;
             refused = await Assert.ThrowsAsync<DiagnosticException>(
                 () => _cluster.MoveAsync(_cluster.In, s_impatient, others));
-            var leaving = RemovalRequest.Of(
+            var leaving = RemovalRequest.Create(
                 "cache", _cluster.Members, new HashSet<string> { _cluster.Master(2).Name });
             drained = await Assert.ThrowsAsync<DiagnosticException>(
                 () => new ClusterDrainer(others, leaving, new DrainOptions { Moves = s_impatient })
@@ -78,9 +78,9 @@ public sealed class TwoRunsTests : IAsyncLifetime
         foreach (var found in new[] { refused!, drained! }.Select(it => Assert.Single(it.Diagnostics)))
         {
             Assert.Equal("RI3255", found.Code);
-            Assert.Contains("client 127.0.0.1:", found.What);
-            Assert.Contains("idle for", found.What);
-            Assert.Contains("CLIENT KILL ID", found.Fix);
+            Assert.Contains("client 127.0.0.1:", found.Text);
+            Assert.Contains("idle for", found.Text);
+            Assert.Contains("CLIENT KILL ID", found.Remedy);
         }
         Assert.DoesNotContain(others.Sent, sent => sent.Is("CLUSTER", "SETSLOT") || sent.Is("CONFIG", "SET"));
         await _cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
@@ -95,7 +95,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
             () => _cluster.MoveAsync(_cluster.Out, s_impatient));
-        var fix = Assert.Single(refused.Diagnostics).Fix;
+        var fix = Assert.Single(refused.Diagnostics).Remedy;
         var id = fix.Split("CLIENT KILL ID ")[1].Split(' ')[0];
         await _cluster.SendAsync(_cluster.Master(1), "CLIENT", "KILL", "ID", id);
 
@@ -131,7 +131,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
             {
                 await _others.NameAsync(member, "redisinfra-move:other", _cluster.Token);
                 await _others.ExecuteAsync(member,
-                    [RespCommand.Of("CLIENT", "KILL", "SKIPME", "yes", "TYPE", "normal")], _cluster.Token);
+                    [RespCommand.Create("CLIENT", "KILL", "SKIPME", "yes", "TYPE", "normal")], _cluster.Token);
             }
             calls = await CallsAsync();
         };
@@ -173,7 +173,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
         foreach (var member in _cluster.Members)
         {
             var replies = await _others.ExecuteAsync(
-                member, [RespCommand.Of("INFO", "commandstats")], _cluster.Token);
+                member, [RespCommand.Create("INFO", "commandstats")], _cluster.Token);
             var info = InfoText.Parse(replies[0].Text);
             calls.AddRange(new[] { "cmdstat_migrate", "cmdstat_cluster|setslot", "cmdstat_config|set" }
                 .Select(name => $"{member.Name} {name} {info.Text(name).Split(',')[0]}"));

@@ -53,7 +53,7 @@ public sealed class ModuleTests : IAsyncLifetime
 
     private async Task<RespValue> SendAsync(string command)
     {
-        var reply = Assert.Single(await _server.SendAsync(_deadline.Token, RespCommand.Of(command.Split(' '))));
+        var reply = Assert.Single(await _server.SendAsync(_deadline.Token, RespCommand.Create(command.Split(' '))));
         Assert.False(reply.IsError, reply.Text);
         return reply;
     }

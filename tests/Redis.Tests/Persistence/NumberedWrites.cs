@@ -21,7 +21,7 @@ internal sealed class NumberedWrites(IServer server)
         for (var written = 0; written < count; written++)
         {
             var reply = await server.SendAsync(
-                cancellationToken, RespCommand.Of("SET", Key(Count), Text(Count)));
+                cancellationToken, RespCommand.Create("SET", Key(Count), Text(Count)));
             Assert.Equal("OK", reply[0].Text);
             _acknowledged.Add(_clock.Elapsed);
         }
@@ -51,7 +51,7 @@ internal sealed class NumberedWrites(IServer server)
             var replies = await server.SendAsync(
                 cancellationToken,
                 [.. Enumerable.Range(first, Math.Min(Batch, Count - first))
-                    .Select(number => RespCommand.Of("GET", Key(number)))]);
+                    .Select(number => RespCommand.Create("GET", Key(number)))]);
             foreach (var reply in replies)
             {
                 if (reply.IsNull)

@@ -56,7 +56,7 @@ public sealed class RestoreTests : IDisposable
     public async Task AppendOnly_Killed_LosesAtMostWhatIsStated(string name, int seconds)
     {
         var persistence = s_all[name];
-        var stated = DataLoss.Of(new RedisStorage.Claims(), persistence).WhenKilled!.Value;
+        var stated = DataLoss.From(new RedisStorage.Claims(), persistence).WhenKilled!.Value;
         await using var server = new LocalPod();
         await server.StartAsync(persistence, _deadline.Token);
         var writes = new NumberedWrites(server);
@@ -137,7 +137,7 @@ public sealed class RestoreTests : IDisposable
         await server.StartAsync(RedisPersistence.None, _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(100, _deadline.Token);
-        await server.SendAsync(_deadline.Token, RespCommand.Of("SAVE"));
+        await server.SendAsync(_deadline.Token, RespCommand.Create("SAVE"));
 
         await server.StopAsync(_deadline.Token);
         await server.StartAsync(s_all["aof"], _deadline.Token);
@@ -170,17 +170,17 @@ public sealed class RestoreTests : IDisposable
     {
         await using var other = new LocalPod();
         await other.StartAsync(s_all["rdb"], _deadline.Token);
-        await other.SendAsync(_deadline.Token, RespCommand.Of("SET", "who", "the snapshot"));
+        await other.SendAsync(_deadline.Token, RespCommand.Create("SET", "who", "the snapshot"));
         await other.StopAsync(_deadline.Token);
         await using var server = new LocalPod();
         await server.StartAsync(s_all["both"], _deadline.Token);
-        await server.SendAsync(_deadline.Token, RespCommand.Of("SET", "who", "the append-only file"));
+        await server.SendAsync(_deadline.Token, RespCommand.Create("SET", "who", "the append-only file"));
         await server.KillAsync(_deadline.Token);
         File.Copy(Path.Combine(other.Store, "dump.rdb"), Path.Combine(server.Store, "dump.rdb"), overwrite: true);
 
         await server.StartAsync(s_all["both"], _deadline.Token);
 
-        var reply = await server.SendAsync(_deadline.Token, RespCommand.Of("GET", "who"));
+        var reply = await server.SendAsync(_deadline.Token, RespCommand.Create("GET", "who"));
         Assert.Equal("the append-only file", reply[0].Text);
     }
 
@@ -223,7 +223,7 @@ public sealed class RestoreTests : IDisposable
         await using var server = new LocalPod { Kind = ServerKind.Cluster };
         ClusterPods.Join(server, [new(0, server.Address)]);
         await StartAsync(before);
-        await server.SendAsync(_deadline.Token, RespCommand.Of("CLUSTER", "ADDSLOTSRANGE", "0", "16383"));
+        await server.SendAsync(_deadline.Token, RespCommand.Create("CLUSTER", "ADDSLOTSRANGE", "0", "16383"));
         await UntilAsync(server, ["CLUSTER", "INFO"], "cluster_state:ok");
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(200, _deadline.Token);
@@ -270,7 +270,7 @@ public sealed class RestoreTests : IDisposable
     {
         while (true)
         {
-            var info = await server.SendAsync(_deadline.Token, RespCommand.Of(command));
+            var info = await server.SendAsync(_deadline.Token, RespCommand.Create(command));
             if (info[0].Text.Contains(text, StringComparison.Ordinal))
                 return;
             await Task.Delay(50, _deadline.Token);

@@ -104,7 +104,7 @@ public sealed partial class ProxyTests
     public async Task Follow_OnlyWhenMostSentinelsAnswer_NotesTheMaster()
     {
         await using var set = await SentinelServers.StartAsync(Token);
-        var user = UserLines.Of(
+        var user = UserLines.Format(
             SystemUser.Proxy.Name, SystemUser.Proxy.SentinelRules!, AccessFiles.PasswordOf(SystemUser.Proxy))
             .Trim().Split(' ')[1..];
         foreach (var sentinel in set.Sentinels)

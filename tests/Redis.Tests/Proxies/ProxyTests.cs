@@ -204,7 +204,7 @@ public sealed partial class ProxyTests : IAsyncLifetime
                     Connect = _ => new(new TcpClient("127.0.0.1", _servers[shard].Port).GetStream()),
                 },
                 Token);
-            await server.ExecuteAsync(ServerNote.Fence.Write(RingFenceText.Of(fence)), Token);
+            await server.ExecuteAsync(ServerMarker.Fence.Write(RingFenceText.Format(fence)), Token);
         }
     }
 
@@ -241,7 +241,7 @@ public sealed partial class ProxyTests : IAsyncLifetime
                 _pod.PathOf($"/shard-{shard}"), port,
                 [
                     "--port", $"{port}", "--save", "", "--requirepass", Password, "--loglevel", "warning",
-                    .. $"--{UserLines.Of(SystemUser.Proxy.Name, SystemUser.Proxy.Rules!, proxy)}".Trim().Split(' '),
+                    .. $"--{UserLines.Format(SystemUser.Proxy.Name, SystemUser.Proxy.Rules!, proxy)}".Trim().Split(' '),
                 ]));
         }
 
@@ -251,7 +251,7 @@ public sealed partial class ProxyTests : IAsyncLifetime
 
     /// <summary>nutcracker.yml, with the servers here in the place of the pods.</summary>
     private string Config(TwemproxyPoolArgs args) => Shard().Replace(
-        NutcrackerConfig.Render(TwemproxyLayout.Of(TwemproxySpec.From("cache", args)), "shards"),
+        NutcrackerConfig.Render(TwemproxyLayout.From(TwemproxySpec.From("cache", args)), "shards"),
         match => $"127.0.0.1:{_servers[(match.Groups[1].Value[0] - '0') % _servers.Count].Port}");
 
     [GeneratedRegex(@"cache-\w+-(\d)\.shards\.:6379")]

@@ -95,14 +95,14 @@ public sealed class ChangeOfShardTests : IAsyncLifetime
     }
 
     private static DesiredCluster Cluster(IEnumerable<Member> members) =>
-        DesiredCluster.Of("cache", members, TimeoutMs);
+        DesiredCluster.Create("cache", members, TimeoutMs);
 
-    private IEnumerable<Member> After() => ShardPlaces.Keep(
-            [.. _before.Select(member => new ShardPlace(member.Name, member.Shard, member.Index))],
-            [.. Enumerable.Range(0, 6).Select(pod => new ShardPlace($"cache-{pod}", pod / 2, pod % 2))])
+    private IEnumerable<Member> After() => ShardPositions.Keep(
+            [.. _before.Select(member => new ShardPosition(member.Name, member.Shard, member.Index))],
+            [.. Enumerable.Range(0, 6).Select(pod => new ShardPosition($"cache-{pod}", pod / 2, pod % 2))])
         .Select(place => Named(place.Name) with { Shard = place.Shard, Index = place.Index });
 
-    private RemovalRequest Request() => RemovalRequest.Of("cache", _before,
+    private RemovalRequest Request() => RemovalRequest.Create("cache", _before,
         _before.Skip(6).Select(member => member.Name).ToHashSet(),
         After().Where(member => member.Shard != Named(member.Name).Shard)
             .ToDictionary(member => member.Name, member => member.Shard));
@@ -127,23 +127,23 @@ public sealed class ChangeOfShardTests : IAsyncLifetime
     private Task PromoteAsync(int pod) => ManualFailover.RunAsync(_connections, _before[pod], async () =>
     {
         var observed = await _connections.ObserveAsync(Cluster(_before), _deadline.Token);
-        return observed.Of(_before[pod]) is { Self.Slots.IsEmpty: false } && !ClusterHealth.Check(observed).Any();
+        return observed.ViewOf(_before[pod]) is { Self.Slots.IsEmpty: false } && !ClusterHealth.Check(observed).Any();
     }, _deadline.Token);
 
     private async Task FillAsync()
     {
         var observed = await _connections.ObserveAsync(Cluster(_before), _deadline.Token);
         var keys = Enumerable.Range(0, Keys).Select(number => $"key:{number}").ToLookup(key =>
-            observed.Live.Single(view => view.Self.Slots.Contains(KeySlot.Of(key))).Member.Name);
+            observed.Live.Single(view => view.Self.Slots.Contains(KeySlot.Compute(key))).Member.Name);
         foreach (var group in keys)
         {
             await _connections.ExecuteAsync(Named(group.Key),
-                [.. group.Select(key => RespCommand.Of("SET", key, $"value of {key}"))], _deadline.Token);
+                [.. group.Select(key => RespCommand.Create("SET", key, $"value of {key}"))], _deadline.Token);
         }
     }
 
     private Member Named(string name) => _before.Single(member => member.Name == name);
 
     private Task SendAsync(Member member, params string[] words) =>
-        _connections.ExecuteAsync(member, [RespCommand.Of(words)], _deadline.Token);
+        _connections.ExecuteAsync(member, [RespCommand.Create(words)], _deadline.Token);
 }

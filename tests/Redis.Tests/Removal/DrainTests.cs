@@ -69,9 +69,9 @@ public sealed class DrainTests : IAsyncLifetime
 
         Assert.IsType<RebalanceResult.Balanced>(plan.Moves);
         Assert.Empty(outcome.Moves);
-        Assert.Single(outcome.Done.OfType<RemovalStep.HandOver>());
+        Assert.Single(outcome.Done.OfType<RemovalStep.Switchover>());
         await AssertLeftAsync(outcome, request);
-        Assert.Equal(4096, outcome.Observed.Of(Named("cache-0-1"))!.Self.Slots.Count);
+        Assert.Equal(4096, outcome.Observed.ViewOf(Named("cache-0-1"))!.Self.Slots.Count);
     }
 
     [Fact]
@@ -128,14 +128,14 @@ public sealed class DrainTests : IAsyncLifetime
     public async Task RunAsync_FewerThanThreeMastersWouldStay_RefusesAndTouchesNothing()
     {
         var request = Leave("cache-3-0", "cache-3-1", "cache-2-0", "cache-2-1");
-        var before = ClusterFingerprint.Of(await _connections.ObserveAsync(Desired, _deadline.Token));
+        var before = ClusterFingerprint.Compute(await _connections.ObserveAsync(Desired, _deadline.Token));
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
             () => new ClusterDrainer(_connections, request).RunAsync(_deadline.Token));
 
-        Assert.Contains(refused.Diagnostics, found => found.Code == "RI3201" && found.What.Contains("stay"));
+        Assert.Contains(refused.Diagnostics, found => found.Code == "RI3201" && found.Text.Contains("stay"));
         Assert.Equal(before,
-            ClusterFingerprint.Of(await _connections.ObserveAsync(Desired, _deadline.Token)));
+            ClusterFingerprint.Compute(await _connections.ObserveAsync(Desired, _deadline.Token)));
     }
 
     [Fact]
@@ -191,7 +191,7 @@ public sealed class DrainTests : IAsyncLifetime
         Assert.InRange(masters.Max(slots => slots.Count) - masters.Min(slots => slots.Count), 0, 1);
         foreach (var member in request.Leaving)
         {
-            var view = outcome.Observed.Of(member)!;
+            var view = outcome.Observed.ViewOf(member)!;
             Assert.True(view is { KeyCount: 0, Records.Length: 1, Self: { IsMaster: true, Slots.IsEmpty: true } });
         }
         long keys = 0;
@@ -233,18 +233,18 @@ public sealed class DrainTests : IAsyncLifetime
     {
         var observed = await _connections.ObserveAsync(Desired, _deadline.Token);
         var keys = Enumerable.Range(0, Keys).Select(number => $"key:{number}").ToLookup(key =>
-            observed.Live.Single(view => view.Self.Slots.Contains(KeySlot.Of(key))).Member.Name);
+            observed.Live.Single(view => view.Self.Slots.Contains(KeySlot.Compute(key))).Member.Name);
         foreach (var group in keys)
         {
             await _connections.ExecuteAsync(Named(group.Key),
-                [.. group.Select(key => RespCommand.Of("SET", key, $"value of {key}"))], _deadline.Token);
+                [.. group.Select(key => RespCommand.Create("SET", key, $"value of {key}"))], _deadline.Token);
         }
     }
 
-    private DesiredCluster Desired => DesiredCluster.Of("cache", _servers.Members, TimeoutMs);
+    private DesiredCluster Desired => DesiredCluster.Create("cache", _servers.Members, TimeoutMs);
 
     private RemovalRequest Leave(params string[] names) =>
-        RemovalRequest.Of("cache", _servers.Members, names.ToHashSet(StringComparer.Ordinal));
+        RemovalRequest.Create("cache", _servers.Members, names.ToHashSet(StringComparer.Ordinal));
 
     private Member Named(string name) => _servers.Members.Single(member => member.Name == name);
 
@@ -252,5 +252,5 @@ public sealed class DrainTests : IAsyncLifetime
         Assert.IsType<NodeView.Live>(await _connections.ObserveAsync(member, _deadline.Token));
 
     private Task SendAsync(Member member, params string[] words) =>
-        _connections.ExecuteAsync(member, [RespCommand.Of(words)], _deadline.Token);
+        _connections.ExecuteAsync(member, [RespCommand.Create(words)], _deadline.Token);
 }

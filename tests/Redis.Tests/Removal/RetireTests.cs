@@ -23,11 +23,11 @@ public sealed class RetireTests
         await using var servers = await RedisServers.StartVersionAsync(
             version, 4, 1, "--cluster-allow-replica-migration", "no", "--repl-diskless-sync-delay", "0");
         await using var nodes = servers.Connect();
-        var desired = DesiredCluster.Of("cache", servers.Members, TimeoutMs);
+        var desired = DesiredCluster.Create("cache", servers.Members, TimeoutMs);
         await new ClusterFormer(nodes, desired).FormAsync(deadline.Token);
         await AskAsync(servers.Members[0], "-c", "SET", "b", "kept");
         HashSet<string> names = ["cache-0-1", "cache-3-0", "cache-3-1"];
-        var request = RemovalRequest.Of("cache", servers.Members, names) with { Retiring = [.. names] };
+        var request = RemovalRequest.Create("cache", servers.Members, names) with { Retiring = [.. names] };
 
         await new ClusterDrainer(nodes, request).RunAsync(deadline.Token);
 

@@ -36,7 +36,7 @@ public sealed class RepairTests
         var source = cluster.Master(0);
         var tag = await cluster.UnusedTagAsync(source);
         var names = await cluster.Keys.FillTagAsync(tag, 40);
-        var slot = KeySlot.Of(tag);
+        var slot = KeySlot.Compute(tag);
         await cluster.OpenAsync(slot, source, cluster.Master(3));
         await cluster.SendAsync(source, ["MIGRATE", "127.0.0.1", $"{cluster.Master(3).Port}", "", "0", "5000", "KEYS",
             .. names.Take(10)]);

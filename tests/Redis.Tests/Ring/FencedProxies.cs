@@ -37,8 +37,8 @@ public sealed class FencedProxies(PlainServers servers, RingPool first) : IRingP
         var found = new List<RingFence?>();
         for (var i = 0; i < servers.Servers.Count; i++)
         {
-            var reply = await servers.SendAsync(i, ServerNote.Fence.Read, cancellationToken);
-            found.Add(RingFenceText.Read(first.Name, ServerNote.TextOf(reply)));
+            var reply = await servers.SendAsync(i, ServerMarker.Fence.Read, cancellationToken);
+            found.Add(RingFenceText.Read(first.Name, ServerMarker.TextOf(reply)));
         }
 
         return found.OfType<RingFence>().MaxBy(fence => fence.Generation);

@@ -30,10 +30,10 @@ public sealed class Nutcracker : IDisposable
         {
             text.AppendLine(CultureInfo.InvariantCulture, $"{pool.Name}:");
             text.AppendLine(CultureInfo.InvariantCulture, $"  listen: {pool.Listen}");
-            text.AppendLine(CultureInfo.InvariantCulture, $"  hash: {RingNames.Of(pool.Hash)}");
+            text.AppendLine(CultureInfo.InvariantCulture, $"  hash: {RingNames.NameOf(pool.Hash)}");
             if (pool.HashTag.Length > 0)
                 text.AppendLine(CultureInfo.InvariantCulture, $"  hash_tag: \"{pool.HashTag}\"");
-            text.AppendLine(CultureInfo.InvariantCulture, $"  distribution: {RingNames.Of(pool.Distribution)}");
+            text.AppendLine(CultureInfo.InvariantCulture, $"  distribution: {RingNames.NameOf(pool.Distribution)}");
             text.AppendLine(CultureInfo.InvariantCulture, $"  timeout: {pool.TimeoutMs}");
             if (pool.HasPassword)
                 text.AppendLine(CultureInfo.InvariantCulture, $"  redis_auth: \"{Password}\"");

@@ -59,7 +59,7 @@ public sealed class PlainServers : IAsyncDisposable
     public ClusterConnections Connect(IMemberConnector? reach = null) => new(reach ?? new DirectConnector(), Access);
 
     /// <summary>A change as the mover sees it, whose servers may be at other ports than the proxy knows.</summary>
-    public RingChange Change(RingPool from, RingPool to) => RingChange.Of(Reached(from), Reached(to));
+    public RingChange Change(RingPool from, RingPool to) => RingChange.Between(Reached(from), Reached(to));
 
     /// <summary>A server as a ring has it, with a name or the one that it gets without.</summary>
     public RingServer At(int index, int weight = 1, string? name = null)
@@ -88,7 +88,7 @@ public sealed class PlainServers : IAsyncDisposable
     public Member Member(int index) => new($"plain-{index}", index, 0, "127.0.0.1", Reached(_servers[index].Port));
 
     public async Task<RespValue> SendAsync(int index, CancellationToken cancellationToken, params string[] words) =>
-        (await Nodes.ExecuteAsync(Member(index), [RespCommand.Of(words)], cancellationToken))[0];
+        (await Nodes.ExecuteAsync(Member(index), [RespCommand.Create(words)], cancellationToken))[0];
 
     public async Task<RespValue> SendAsync(int index, RespCommand command, CancellationToken cancellationToken) =>
         (await Nodes.ExecuteAsync(Member(index), [command], cancellationToken))[0];

@@ -72,7 +72,7 @@ public sealed class RingMatrixTests : RingScene
     {
         await BeginAsync(new PlainServerOptions());
         await Proxies.PrepareAsync(Six, Token);
-        var change = RingChange.Of(Four, Six);
+        var change = RingChange.Between(Four, Six);
         var emptied = change.Members.Select((member, i) => (member, i)).First(one => one.member.Name == "cache-0").i;
         bool WasThere(string key) => change.OldOwner(Encoding.UTF8.GetBytes(key)) == emptied;
         var again = Cold.First(key => WasThere(key) && Moves(change, key));
@@ -103,14 +103,14 @@ public sealed class RingMatrixTests : RingScene
         await BeginAsync(new PlainServerOptions());
         await Proxies.PrepareAsync(Six, Token);
         string[] moving = [.. Cold.Where(key => key.StartsWith("cold", StringComparison.Ordinal)
-            && Moves(RingChange.Of(Four, Six), key))];
+            && Moves(RingChange.Between(Four, Six), key))];
         await using var nodes = Servers.Connect();
         // More than are carried over in a moment change just before writers are to wait, which they may for no time.
         var altered = new AlteredNodes(nodes, IsBeforePause, async () =>
         {
             await using var client = await Nutcracker.ConnectAsync(Four, Token);
-            await client.ExecuteManyAsync([.. moving.Select(key => RespCommand.Of("PERSIST", key)),
-                .. moving.Select(key => RespCommand.Of("EXPIRE", key, "4000"))], Token);
+            await client.ExecuteManyAsync([.. moving.Select(key => RespCommand.Create("PERSIST", key)),
+                .. moving.Select(key => RespCommand.Create("EXPIRE", key, "4000"))], Token);
         });
         var options = Following with { MaxPause = TimeSpan.Zero, SettleTimeout = TimeSpan.Zero };
 
@@ -133,7 +133,7 @@ public sealed class RingMatrixTests : RingScene
         await BeginAsync(new PlainServerOptions());
         await Proxies.PrepareAsync(Six, Token);
         var key = Enumerable.Range(0, 100).Select(i => $"past:{i}")
-            .First(key => new KeyRing(Six).Of(key).Name != "cache-0");
+            .First(key => new KeyRing(Six).ServerFor(key).Name != "cache-0");
         await using var nodes = Servers.Connect();
         // After everything that had moved was deleted, it looks at all servers once more.
         var altered = new AlteredNodes(nodes,

@@ -123,7 +123,7 @@ public sealed class RingMoveTests : RingScene
     public async Task RunAsync_ANoteOfLongAgo_DeletesNothing(string phase)
     {
         var fingerprint = Mover(Servers.Nodes, new DirectConnector(), Six, Four).Fingerprint;
-        var note = ServerNote.Move.Write($"{fingerprint}\n{phase}\nlong ago");
+        var note = ServerMarker.Move.Write($"{fingerprint}\n{phase}\nlong ago");
         await MoveAsync(Six);
         await Servers.SendAsync(5, note, Token);
 
@@ -134,7 +134,7 @@ public sealed class RingMoveTests : RingScene
 
         // With a key where neither ring puts it, or both could, it isn't guessed.
         var key = Enumerable.Range(0, 100).Select(i => $"stranger:{i}")
-            .First(key => new KeyRing(Six).Of(key).Name != "cache-0");
+            .First(key => new KeyRing(Six).ServerFor(key).Name != "cache-0");
         await Servers.SendAsync(0, Token, "SET", key, "x");
         await Servers.SendAsync(5, note, Token);
         foreach (var isUndo in new[] { true, false })
@@ -147,7 +147,7 @@ public sealed class RingMoveTests : RingScene
             Assert.Equal("RI3447", Assert.Single(refused.Diagnostics).Code);
         }
         await Servers.SendAsync(0, Token, "DEL", key);
-        await Servers.SendAsync(5, ServerNote.Move.Delete, Token);
+        await Servers.SendAsync(5, ServerMarker.Move.Delete, Token);
         await AssertAllAsync();
     }
 
@@ -246,10 +246,10 @@ public sealed class RingMoveTests : RingScene
     public async Task RunAsync_AShardHasLostItsNote_ContinuesWhenTheNoteIsCopiedToIt()
     {
         await StopBeforeTheSwitchAsync();
-        await Servers.SendAsync(5, ServerNote.Move.Delete, Token);
+        await Servers.SendAsync(5, ServerMarker.Move.Delete, Token);
         await AssertRefusedAsync("RI3447");
 
-        var library = (await Servers.SendAsync(0, ServerNote.Move.Read, Token)).Items[0];
+        var library = (await Servers.SendAsync(0, ServerMarker.Move.Read, Token)).Items[0];
         await Servers.SendAsync(5, Token, "FUNCTION", "LOAD", "REPLACE", library.Items[^1].Text);
 
         await MoveAsync(Six);
@@ -281,7 +281,7 @@ public sealed class RingMoveTests : RingScene
     public async Task RunAsync_MisplacedKeys_RefusesUntilTheyAreGone()
     {
         var key = Enumerable.Range(0, 100).Select(i => $"stranger:{i}")
-            .First(key => new KeyRing(Four).Of(key).Name != "cache-0");
+            .First(key => new KeyRing(Four).ServerFor(key).Name != "cache-0");
         await Servers.SendAsync(0, Token, "SET", key, "x");
         await Servers.SendAsync(1, Token, "SELECT", "3");
         await Servers.SendAsync(1, Token, "SET", "x", "y");
@@ -302,9 +302,9 @@ public sealed class RingMoveTests : RingScene
     [Fact]
     public async Task RunAsync_AnotherMoveOrRun_Refuses()
     {
-        await Servers.SendAsync(2, ServerNote.Move.Write("another\ncopying\nrun"), Token);
+        await Servers.SendAsync(2, ServerMarker.Move.Write("another\ncopying\nrun"), Token);
         await AssertRefusedAsync("RI3444");
-        await Servers.SendAsync(2, ServerNote.Move.Delete, Token);
+        await Servers.SendAsync(2, ServerMarker.Move.Delete, Token);
         await using var other = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         await other.NameAsync(Servers.Member(3), "redisinfra-ring:other", Token);
         await AssertRefusedAsync("RI3255");
@@ -315,7 +315,7 @@ public sealed class RingMoveTests : RingScene
     public async Task UndoAsync_Switched_Refuses()
     {
         var mover = Mover(Servers.Nodes, new DirectConnector(), Six);
-        await Servers.SendAsync(2, ServerNote.Move.Write($"{mover.Fingerprint}\nswitched\nrun"), Token);
+        await Servers.SendAsync(2, ServerMarker.Move.Write($"{mover.Fingerprint}\nswitched\nrun"), Token);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => mover.UndoAsync(Token));
 

@@ -60,7 +60,7 @@ public abstract class RingScene : IAsyncLifetime
                 2 => ["RPUSH", $"cold:{i}", "a", $"{i}"],
                 _ => ["HSET", $"cold:{i}", "f", $"{i}"],
             };
-            await client.ExecuteAsync(RespCommand.Of(words), Token);
+            await client.ExecuteAsync(RespCommand.Create(words), Token);
         }
         for (var i = 0; i < 8; i++)
             await client.ExecuteAsync(Token, "SET", $"big:{i}", new string((char)('a' + i), BigBytes));
@@ -69,7 +69,7 @@ public abstract class RingScene : IAsyncLifetime
     protected async Task MoveAsync(RingPool next)
     {
         await Proxies.PrepareAsync(next, Token);
-        var change = RingChange.Of(Proxies.Current, next);
+        var change = RingChange.Between(Proxies.Current, next);
         var outcome = await RunAsync(next, new RingMoveOptions());
         Proxies.Settle();
         Assert.Equal(RingMoveResult.Moved, outcome.Result);
@@ -161,6 +161,6 @@ public abstract class RingScene : IAsyncLifetime
         var reports = await new RingVerifier(nodes, change).RunAsync(Token);
         Assert.All(reports, report => Assert.Equal((report.Member.Name, 0L), (report.Member.Name, report.Wrong)));
         for (var i = 0; i < 6; i++)
-            Assert.Empty((await Servers.SendAsync(i, ServerNote.Move.Read, Token)).Items);
+            Assert.Empty((await Servers.SendAsync(i, ServerMarker.Move.Read, Token)).Items);
     }
 }

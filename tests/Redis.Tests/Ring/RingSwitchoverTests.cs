@@ -132,7 +132,7 @@ public sealed class RingSwitchoverTests : RingServingScene
         Assert.Empty(await RunAsync(Small, new DirectConnector(), assumed: Large));
         await Servers.SendAsync(5, Token, "FLUSHALL");
         var joining = await AssertRefusedAsync("RI3444", () => RunAsync(Large, new DirectConnector(), assumed: Small));
-        Assert.StartsWith(Large.Servers[5].Name, joining.What);
+        Assert.StartsWith(Large.Servers[5].Name, joining.Text);
         await Servers.SendAsync(5, Token, "FUNCTION", "FLUSH");
 
         Assert.Single(await RunAsync(Large, new DirectConnector(), assumed: Small));
@@ -147,13 +147,13 @@ public sealed class RingSwitchoverTests : RingServingScene
 
         await WriteFenceAsync(1, Large);
         var disputed = await AssertRefusedAsync("RI3444", () => RunAsync(Large, new DirectConnector(), assumed: Small));
-        Assert.Contains("same ring", disputed.What);
+        Assert.Contains("same ring", disputed.Text);
 
         for (var server = 0; server < Large.Servers.Length; server++)
             await WriteFenceAsync(server, Large);
         var skipped = await AssertRefusedAsync(
             "RI3444", () => RunAsync(Large, new DirectConnector(), Small, expected: shown));
-        Assert.Contains("preview", skipped.What);
+        Assert.Contains("preview", skipped.Text);
     }
 
     private static async Task<Diagnostic> AssertRefusedAsync(string code, Func<Task> run)
@@ -168,7 +168,7 @@ public sealed class RingSwitchoverTests : RingServingScene
     private async Task WriteFenceAsync(int server, RingPool ring)
     {
         var fence = new RingFence(long.MaxValue / 2, IsClosed: false, ring, Other: null);
-        await Servers.SendAsync(server, ServerNote.Fence.Write(RingFenceText.Of(fence)), Token);
+        await Servers.SendAsync(server, ServerMarker.Fence.Write(RingFenceText.Format(fence)), Token);
     }
 
     private async Task WriteSomeKeysAsync()

@@ -42,8 +42,8 @@ public sealed class RingVerifyTests : IAsyncLifetime
     public async Task Run_AKeyOnAWrongServer_IsFoundAndSoIsOneThatIsTwice()
     {
         var ring = new KeyRing(_old);
-        var lost = Enumerable.Range(0, 100).Select(i => $"lost:{i}").First(key => ring.Of(key).Name == "cache-0");
-        var twice = Enumerable.Range(0, Keys).Select(i => $"user:{i}").First(key => ring.Of(key).Name == "cache-0");
+        var lost = Enumerable.Range(0, 100).Select(i => $"lost:{i}").First(key => ring.ServerFor(key).Name == "cache-0");
+        var twice = Enumerable.Range(0, Keys).Select(i => $"user:{i}").First(key => ring.ServerFor(key).Name == "cache-0");
         await _servers.SendAsync(1, _deadline.Token, "SET", lost, "x");
         await _servers.SendAsync(1, _deadline.Token, "SET", twice, "stale");
 
@@ -68,7 +68,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
     [Fact]
     public async Task Read_AServerThatJoins_CountsExactlyTheKeysThatTheNewRingHasElsewhere()
     {
-        var change = RingChange.Of(_old, _desired);
+        var change = RingChange.Between(_old, _desired);
         var (old, desired) = (new KeyRing(_old), new KeyRing(_desired));
         var keys = Enumerable.Range(0, Keys).Select(i => $"user:{i}").ToList();
 
@@ -76,10 +76,10 @@ public sealed class RingVerifyTests : IAsyncLifetime
         var reports = await VerifyAsync(_old, _desired);
 
         Assert.Equal(Keys, load.TotalKeys);
-        Assert.All(load.Strays, strays => Assert.Equal(0, strays));
+        Assert.All(load.MisplacedKeys, strays => Assert.Equal(0, strays));
         for (var from = 0; from < 2; from++)
         {
-            var moving = keys.Count(key => old.Of(key).Name == $"cache-{from}" && desired.Of(key).Name == "cache-2");
+            var moving = keys.Count(key => old.ServerFor(key).Name == $"cache-{from}" && desired.ServerFor(key).Name == "cache-2");
             Assert.Equal(moving, load.Moves.GetValueOrDefault((from, 2)));
             Assert.Equal(moving, reports[from].Wrong);
         }
@@ -104,6 +104,6 @@ public sealed class RingVerifyTests : IAsyncLifetime
     }
 
     private async Task<IReadOnlyList<RingServerReport>> VerifyAsync(RingPool from, RingPool to) =>
-        [.. (await new RingVerifier(_servers.Nodes, RingChange.Of(from, to)).RunAsync(_deadline.Token))
+        [.. (await new RingVerifier(_servers.Nodes, RingChange.Between(from, to)).RunAsync(_deadline.Token))
             .OrderBy(report => report.Member.Name, StringComparer.Ordinal)];
 }

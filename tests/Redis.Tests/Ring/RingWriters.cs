@@ -56,7 +56,7 @@ public sealed class RingWriters(Func<RingPool> current)
             3 => ["HGET", key, "f"],
             _ => ["GET", key],
         };
-        var reply = await client.ExecuteAsync(RespCommand.Of(words), cancellationToken);
+        var reply = await client.ExecuteAsync(RespCommand.Create(words), cancellationToken);
         var text = Kind(key) == 2 ? string.Join(',', reply.Items.Select(item => item.Text)) : reply.Text;
         return text.Length == 0 ? None : text;
     }
@@ -83,7 +83,7 @@ public sealed class RingWriters(Func<RingPool> current)
                 {
                     _client ??= await Nutcracker.ConnectAsync(current(), CancellationToken.None);
                     Possible[key] = [.. before, .. after];
-                    await _client.ExecuteAsync(RespCommand.Of(words), CancellationToken.None);
+                    await _client.ExecuteAsync(RespCommand.Create(words), CancellationToken.None);
                     Possible[key] = after;
                     Acknowledged++;
                     if (_random.Next(4) > 0)

@@ -63,10 +63,10 @@ public sealed class ShardMastersTests : IAsyncLifetime
     private Member Member(int i) => new($"cache-{i}", 0, i, "127.0.0.1", _set.Servers[i].Port);
 
     private async Task<string> SendAsync(ClusterConnections nodes, params string[] words) =>
-        (await nodes.ExecuteAsync(s_shard, [RespCommand.Of(words)], Token))[0].Text;
+        (await nodes.ExecuteAsync(s_shard, [RespCommand.Create(words)], Token))[0].Text;
 
     private async Task<string> RunIdAsync(ClusterConnections nodes, Member member) =>
-        (await nodes.ExecuteAsync(member, [RespCommand.Of("INFO", "server")], Token))[0].Text
+        (await nodes.ExecuteAsync(member, [RespCommand.Create("INFO", "server")], Token))[0].Text
             .Split('\n').Single(line => line.StartsWith("run_id:", StringComparison.Ordinal));
 
     private Task<string> RedisCli(params string[] words) =>

@@ -33,7 +33,7 @@ public sealed class ScaleInTests : SetTest
             await Set.KillAsync(pod);
         var verified = await RunAsync(after, seen => SentinelSetPlanner.Plan(seen, after, []));
 
-        Assert.Contains(drained.Done, step => step is SentinelSetStep.HandOver);
+        Assert.Contains(drained.Done, step => step is SentinelSetStep.Switchover);
         Assert.Equal([1000L, 1000L], verified.Seen.Servers.Select(server => server.Keys));
         Assert.Equal([2, 2, 2], verified.Seen.Sentinels.Select(sentinel => sentinel.Sentinels.Length));
         Assert.Equal([1, 1, 1], verified.Seen.Sentinels.Select(sentinel => sentinel.Replicas.Length));

@@ -16,9 +16,9 @@ public sealed class SentinelUserTests : SetTest
     private static readonly (string Name, string Password) s_watch = ("watch.er_1", "a-password-of-the-watcher");
 
     public SentinelUserTests() => Mount(
-        UserLines.Of(s_app.Name, Rules, s_app.Password),
-        UserLines.Of(s_app.Name, "+ping +subscribe +sentinel|get-master-addr-by-name", s_app.Password)
-        + UserLines.Of(s_watch.Name, "+@all -@dangerous +sentinel|masters", s_watch.Password));
+        UserLines.Format(s_app.Name, Rules, s_app.Password),
+        UserLines.Format(s_app.Name, "+ping +subscribe +sentinel|get-master-addr-by-name", s_app.Password)
+        + UserLines.Format(s_watch.Name, "+@all -@dangerous +sentinel|masters", s_watch.Password));
 
     [Fact]
     public async Task Users_OnMastersReplicasAndSentinels_MayWhatTheirRulesSay_AndStayAfterRestarts()
@@ -40,8 +40,8 @@ public sealed class SentinelUserTests : SetTest
         const string Ask = "+sentinel|get-master-addr-by-name";
         var desired = (s_app.Name, Password: "a-new-password-of-the-app");
         var (old, lines) =
-            (UserLines.Of("app", "~*", s_app.Password), UserLines.Of("app", "~* +get", desired.Password));
-        var (oldAsk, ask) = (UserLines.Of("app", Ask, s_app.Password), UserLines.Of("app", Ask, desired.Password));
+            (UserLines.Format("app", "~*", s_app.Password), UserLines.Format("app", "~* +get", desired.Password));
+        var (oldAsk, ask) = (UserLines.Format("app", Ask, s_app.Password), UserLines.Format("app", Ask, desired.Password));
         await Set.FormAsync();
 
         await TakeUsersAsync(AclLines.Both(old, lines), AclLines.Both(oldAsk, ask));

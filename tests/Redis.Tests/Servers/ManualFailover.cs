@@ -25,7 +25,7 @@ internal static class ManualFailover
             {
                 // An error may only say that it is the master by now.
                 await nodes.SendAsync(
-                    replica, [RespCommand.Of("CLUSTER", "FAILOVER")], default, cancellationToken);
+                    replica, [RespCommand.Create("CLUSTER", "FAILOVER")], default, cancellationToken);
             }
             catch (RedisConnectionException)
             {

@@ -15,7 +15,7 @@ internal sealed class PodLikeServers : IMemberConnector, IAsyncDisposable
     private PodLikeServers(RedisServers servers, ClusterAccess access)
     {
         _servers = servers;
-        Desired = DesiredCluster.Of("cache", servers.Members.Select(
+        Desired = DesiredCluster.Create("cache", servers.Members.Select(
             member => member with { Host = $"{member.Name}.cache.invalid", Port = 6379 }), nodeTimeoutMs: 15000);
         Connections = new ClusterConnections(this, access);
     }
@@ -51,9 +51,9 @@ internal sealed class PodLikeServers : IMemberConnector, IAsyncDisposable
         var setting = Connections.Access.Tls is null ? "cluster-announce-port" : "cluster-announce-tls-port";
         return Task.WhenAll(Desired.Members.Zip(ports, (member, port) => Connections.ExecuteAsync(member,
             [
-                RespCommand.Of("CONFIG", "SET", "cluster-announce-hostname", member.Host),
-                RespCommand.Of("CONFIG", "SET", setting, $"{port}"),
-                RespCommand.Of("CONFIG", "SET", "cluster-node-timeout", "1000"), // the others hear of it twice as often
+                RespCommand.Create("CONFIG", "SET", "cluster-announce-hostname", member.Host),
+                RespCommand.Create("CONFIG", "SET", setting, $"{port}"),
+                RespCommand.Create("CONFIG", "SET", "cluster-node-timeout", "1000"), // the others hear of it twice as often
             ], cancellationToken)));
     }
 

@@ -18,7 +18,7 @@ public sealed class RedisServers : IAsyncDisposable
     public IReadOnlyList<RedisServer> Servers { get; }
 
     /// <summary>The servers as shards; shard s has members s, s + shards, …</summary>
-    public DesiredCluster Desired => field ??= DesiredCluster.Of("cache", Started, nodeTimeoutMs: 15000);
+    public DesiredCluster Desired => field ??= DesiredCluster.Create("cache", Started, nodeTimeoutMs: 15000);
 
     /// <summary>In the order of <see cref="Servers"/>. They may be too few for a cluster.</summary>
     public IReadOnlyList<Member> Started { get; }
@@ -119,11 +119,11 @@ public sealed class RedisServers : IAsyncDisposable
         {
             await Task.WhenAll(Members.Select(member => connections.ExecuteAsync(member,
                 [
-                    RespCommand.Of("CLUSTER", "RESET", "HARD"),
-                    RespCommand.Of("FLUSHALL"),
-                    RespCommand.Of("CLUSTER", "RESET", "HARD"),
-                    RespCommand.Of("CONFIG", "SET", "cluster-node-timeout", "15000"),
-                    RespCommand.Of("CONFIG", "SET", "repl-diskless-sync-delay", "5"),
+                    RespCommand.Create("CLUSTER", "RESET", "HARD"),
+                    RespCommand.Create("FLUSHALL"),
+                    RespCommand.Create("CLUSTER", "RESET", "HARD"),
+                    RespCommand.Create("CONFIG", "SET", "cluster-node-timeout", "15000"),
+                    RespCommand.Create("CONFIG", "SET", "repl-diskless-sync-delay", "5"),
                 ], cancellationToken)));
         }
     }

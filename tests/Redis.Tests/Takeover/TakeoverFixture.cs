@@ -36,8 +36,8 @@ public abstract class TakeoverFixture : IDisposable
     private protected async Task<RespValue> ReconnectedAsync(
         BackedUpServers servers, string command, int server = 0)
     {
-        var place = new ServerPlace("127.0.0.1", servers[server].Port);
+        var place = new ServerLocation("127.0.0.1", servers[server].Port);
         await using var connection = await new ServerAccess().ConnectAsync(place, Token);
-        return (await connection.ExecuteManyAsync([RespCommand.Of(command.Split(' '))], Token))[0];
+        return (await connection.ExecuteManyAsync([RespCommand.Create(command.Split(' '))], Token))[0];
     }
 }

@@ -81,7 +81,7 @@ public sealed class TakeoverTests : TakeoverFixture
             [
                 .. ("XACK stream:small work 1-1;XGROUP CREATE stream:small late 0;XGROUP CREATE newer g $ MKSTREAM;"
                     + "FUNCTION DELETE shop;MOVE key:1 3;DEL key:2;RENAME set:small set:other;PERSIST key:3")
-                    .Split(';').Select(line => RespCommand.Of(line.Split(' '))),
+                    .Split(';').Select(line => RespCommand.Create(line.Split(' '))),
             ]),
             reply => reply.IsError));
         await using var client = Client(scene, old, desired);

@@ -33,7 +33,7 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
         }
 
         var plan = await scene.Run.PlanAsync(TimeSpan.Zero, Token);
-        Assert.Contains(reason, Assert.Single(plan!.Refusals).What);
+        Assert.Contains(reason, Assert.Single(plan!.Refusals).Text);
         Assert.Contains(reason, await scene.RefusalAsync());
 
         Assert.Equal(1, (await ReconnectedAsync(desired, "EXISTS precious")).Integer);
@@ -101,7 +101,7 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
         await using var desired = await StartAsync(Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendAsync(0, "SET a 1");
-        await desired.SendAsync(0, [RespCommand.Of("FUNCTION", "LOAD", Library), ServerNote.Move.Write("note")]);
+        await desired.SendAsync(0, [RespCommand.Create("FUNCTION", "LOAD", Library), ServerMarker.Move.Write("note")]);
 
         Assert.Contains("RI8011", await scene.RefusalAsync());
         await desired.SendAsync(0, "FUNCTION DELETE mine");

@@ -20,7 +20,7 @@ public sealed class DocumentedUserTests : IDisposable
         var port = FreePorts.Next();
         await File.WriteAllTextAsync(
             Path.Combine(_folder, "redis.conf"),
-            $"port {port}\nlogfile log\nuser default off\n{UserLines.Of("app", rules, "secret")}", deadline.Token);
+            $"port {port}\nlogfile log\nuser default off\n{UserLines.Format("app", rules, "secret")}", deadline.Token);
         using var server = RedisServer.Start(_folder, port, "redis.conf");
         await server.WaitUntilListeningAsync(deadline.Token);
 

@@ -78,7 +78,7 @@ public sealed class ExporterUserTests : IDisposable
     private Task WriteAsync() => File.WriteAllTextAsync(
         Path.Combine(_folder, "node.conf"),
         $"port {_port}\nbind 127.0.0.1\nsave \"\"\n"
-        + UserLines.Of(SystemUser.Exporter.Name, SystemUser.Exporter.Rules!, Password),
+        + UserLines.Format(SystemUser.Exporter.Name, SystemUser.Exporter.Rules!, Password),
         _deadline.Token);
 
     private Task<string> CliAsync(params string[] arguments) =>

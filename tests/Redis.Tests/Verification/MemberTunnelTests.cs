@@ -117,7 +117,7 @@ public sealed class MemberTunnelTests : IDisposable
             while (true)
             {
                 var clients = await pods.Connections.ExecuteAsync(
-                    member, [RespCommand.Of("CLIENT", "LIST")], _deadline.Token);
+                    member, [RespCommand.Create("CLIENT", "LIST")], _deadline.Token);
                 if (!clients[0].Text.Contains("redisinfra-verify"))
                     break;
                 await Task.Delay(20, _deadline.Token);

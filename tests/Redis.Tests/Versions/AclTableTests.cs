@@ -131,6 +131,6 @@ public sealed class AclTableTests : IAsyncLifetime
     {
         var connection = await _connections.GetAsync(
             new Member($"{server.Port}", 0, 0, "127.0.0.1", server.Port), _deadline.Token);
-        return (await connection.ExecuteManyAsync([RespCommand.Of(command)], _deadline.Token))[0];
+        return (await connection.ExecuteManyAsync([RespCommand.Create(command)], _deadline.Token))[0];
     }));
 }

@@ -22,7 +22,7 @@ public sealed class FunctionsCopyTests
         await using var old = await RedisServers.StartAsync(3, 0);
         await using var newer = await RedisServers.StartVersionAsync(version, 3, 0);
         await using var connections = old.Connect();
-        var desired = DesiredCluster.Of("cache", [newer.Members[0], old.Members[1], old.Members[2]]);
+        var desired = DesiredCluster.Create("cache", [newer.Members[0], old.Members[1], old.Members[2]]);
         await LoadAsync(connections, newer.Members[0], deadline.Token, One, Two);
 
         var outcome = await new ClusterFormer(connections, desired).FormAsync(deadline.Token);
@@ -31,7 +31,7 @@ public sealed class FunctionsCopyTests
         foreach (var member in desired.Members)
         {
             var answers = await connections.ExecuteAsync(member,
-                [RespCommand.Of("FCALL", "one", "0"), RespCommand.Of("FCALL", "two", "0")], deadline.Token);
+                [RespCommand.Create("FCALL", "one", "0"), RespCommand.Create("FCALL", "two", "0")], deadline.Token);
             Assert.Equal([1, 2], answers.Select(answer => answer.Integer));
         }
     }
@@ -59,5 +59,5 @@ public sealed class FunctionsCopyTests
     private static Task<RespValue[]> LoadAsync(
         ClusterConnections connections, Member member, CancellationToken cancellationToken,
             params string[] libraries) => connections.ExecuteAsync(
-            member, [.. libraries.Select(code => RespCommand.Of("FUNCTION", "LOAD", code))], cancellationToken);
+            member, [.. libraries.Select(code => RespCommand.Create("FUNCTION", "LOAD", code))], cancellationToken);
 }

@@ -59,7 +59,7 @@ public sealed class DurabilityWaitTests
         var server = new KeyServer("cache-0", (commands, _) =>
         {
             var info = time.HasLeapt ? later ?? first : first;
-            var noSnapshots = RespValue.Of([RespValue.Bulk("save"), RespValue.Bulk("")]);
+            var noSnapshots = RespValue.Create([RespValue.Bulk("save"), RespValue.Bulk("")]);
             return Task.FromResult<RespValue[]>([commands[0].Name == "INFO" ? RespValue.Bulk(info) : noSnapshots]);
         });
         return new DurabilityWait(server, declared, time, why => new IOException(why)) { Report = _reported.Add }

@@ -36,12 +36,12 @@ public sealed class AtomicTaskTests
             {
                 if (isBegun && asked == 0)
                     abort.Cancel();
-                return isBegun ? RespValue.Of([State(asked > refusals ? "success" : "failover-granted")])
-                    : RespValue.Of([]);
+                return isBegun ? RespValue.Create([State(asked > refusals ? "success" : "failover-granted")])
+                    : RespValue.Create([]);
             }
             if (command == "EVAL")
                 asked++;
-            return RespValue.Of(0);
+            return RespValue.Create(0);
         });
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
@@ -74,7 +74,7 @@ public sealed class AtomicTaskTests
         var context = new MoveContext(nodes, new MoveOptions { SettlePoll = TimeSpan.FromMilliseconds(1) },
             new MoveTally(nodes.Time), abort, abort);
         await new AtomicTask(context, new ClusterMasters(context, observed), window,
-            SlotTaskDialect.Of(MigrationMethod.ValkeyMigrateSlots)).RunAsync();
+            SlotTaskDialect.For(MigrationMethod.ValkeyMigrateSlots)).RunAsync();
     }
 
     private static RespValue State(string state) =>

@@ -15,7 +15,7 @@ public sealed class HandoffsTests
     private static readonly Member s_destination = new("b", 1, 0, "127.0.0.1", 7001);
 
     private readonly Handoffs _handoffs;
-    private RespValue _migrationsOfSource = RespValue.Of([]);
+    private RespValue _migrationsOfSource = RespValue.Create([]);
 
     public HandoffsTests()
     {
@@ -48,9 +48,9 @@ public sealed class HandoffsTests
     [Fact]
     public async Task CheckAsync_SourceHasConfirmedALongMigrationBeforeItsRestart_ReportsNothing()
     {
-        _migrationsOfSource = RespValue.Of([Replies.Texts("name", "job", "state", "success")]);
+        _migrationsOfSource = RespValue.Create([Replies.Texts("name", "job", "state", "success")]);
         await _handoffs.FinishedAsync(Start(secondsAgo: 600));
-        _migrationsOfSource = RespValue.Of([]);
+        _migrationsOfSource = RespValue.Create([]);
 
         Assert.Empty(await _handoffs.CheckAsync(Observation(isSourceReachable: true)));
     }
@@ -68,6 +68,6 @@ public sealed class HandoffsTests
 
     private Handoffs.Handoff Start(int secondsAgo) => _handoffs.Started(
         new(s_source, IdOf(s_source), s_destination, IdOf(s_destination), [1], 100),
-        SlotTaskDialect.Of(MigrationMethod.ValkeyMigrateSlots), "job",
+        SlotTaskDialect.For(MigrationMethod.ValkeyMigrateSlots), "job",
         TimeProvider.System.GetTimestamp() - (secondsAgo * TimeProvider.System.TimestampFrequency));
 }

@@ -35,5 +35,5 @@ public sealed class KeyListingTests
     }
 
     private static RespValue Keys(int count) =>
-        RespValue.Of([.. Enumerable.Range(0, count).Select(i => RespValue.Bulk($"key:{i}"))]);
+        RespValue.Create([.. Enumerable.Range(0, count).Select(i => RespValue.Bulk($"key:{i}"))]);
 }

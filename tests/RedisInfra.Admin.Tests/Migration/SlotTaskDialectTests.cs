@@ -14,7 +14,7 @@ public sealed class SlotTaskDialectTests
     [Fact]
     public void Cancel_Redis_AsksTheDestinationForThisTaskAlone()
     {
-        var dialect = SlotTaskDialect.Of(MigrationMethod.RedisImport);
+        var dialect = SlotTaskDialect.For(MigrationMethod.RedisImport);
 
         Assert.Equal("b", dialect.Asked(Window()).Name);
         Assert.Equal(["CLUSTER", "MIGRATION", "CANCEL", "ID", Id], Words(dialect.Cancel(Id)));
@@ -24,7 +24,7 @@ public sealed class SlotTaskDialectTests
     [Fact]
     public void Cancel_Valkey_LooksFirstInTheSameStep()
     {
-        var dialect = SlotTaskDialect.Of(MigrationMethod.ValkeyMigrateSlots);
+        var dialect = SlotTaskDialect.For(MigrationMethod.ValkeyMigrateSlots);
 
         var words = Words(dialect.Cancel(Id));
 

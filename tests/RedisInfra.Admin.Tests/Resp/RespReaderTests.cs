@@ -85,7 +85,7 @@ public sealed class RespReaderTests
     [Fact]
     public void RespCommand_NameShowsNoArgument() =>
         Assert.Equal(("AUTH", "CONFIG SET"),
-            (RespCommand.Of("AUTH", "secret").ToString(), RespCommand.Of("config", "set", "requirepass", "x").Name));
+            (RespCommand.Create("AUTH", "secret").ToString(), RespCommand.Create("config", "set", "requirepass", "x").Name));
 
     private sealed class Chunks(string text, int chunkBytes) : MemoryStream(Encoding.ASCII.GetBytes(text))
     {

@@ -12,7 +12,7 @@ public sealed class AddressMapTests
     [Fact]
     public void Of_MemberWithAName_IsFoundByAllItsAddresses()
     {
-        var map = AddressMap.Of(new(
+        var map = AddressMap.Create(new(
             [View("a", $"{s_a} 10.0.0.1:6379@16379,a.announced myself,master - 0 0 1 connected")]));
 
         Assert.Equal("a", map[new("a.declared", 6379)].Name);
@@ -24,7 +24,7 @@ public sealed class AddressMapTests
     [Fact]
     public void Of_AMemberHasAnothersOldAddress_IsFoundThereInItsPlace()
     {
-        var map = AddressMap.Of(new(
+        var map = AddressMap.Create(new(
         [
             View("b", $"{s_b} 10.0.0.3:6379@16379 myself,master - 0 0 2 connected",
                 $"{s_a} 10.0.0.1:6379@16379 master,fail? - 0 0 1 disconnected"),

@@ -111,7 +111,7 @@ internal sealed class SimulatedSentinel : SimulatedPod
         ["SENTINEL", "MYID"] => RespValue.Bulk(Host),
         ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", _] => Replies.Texts(Term.Master, $"{PodLayout.ServerPort}"),
         ["SENTINEL", "MASTER", _] => DescribeMaster(),
-        ["SENTINEL", "SENTINELS", _] => RespValue.Of([.. _knownSentinels.Select(Describe)]),
+        ["SENTINEL", "SENTINELS", _] => RespValue.Create([.. _knownSentinels.Select(Describe)]),
         ["SENTINEL", "RESET", _] => Ok(Reset),
         ["PUBLISH", "__sentinel__:hello", var hello] => Ok(() => ReceiveHello(hello.Split(','))),
         _ => null,

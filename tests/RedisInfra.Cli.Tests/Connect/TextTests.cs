@@ -25,8 +25,8 @@ public class TextTests
     [Fact]
     public void Reply_Nested_IsNumberedForPeopleAndBareForPrograms()
     {
-        var reply = RespValue.Of(
-            [RespValue.Of(7), RespValue.Of([RespValue.Bulk("é\"\e"), RespValue.Null]), RespValue.Of([])]);
+        var reply = RespValue.Create(
+            [RespValue.Create(7), RespValue.Create([RespValue.Bulk("é\"\e"), RespValue.Null]), RespValue.Create([])]);
 
         Assert.Equal(
             """
@@ -42,7 +42,7 @@ public class TextTests
     [Fact]
     public void Reply_Binary_IsEscapedForPeopleOnly()
     {
-        var reply = RespValue.Of(RespKind.Bulk, [0xff, 0, (byte)'a']);
+        var reply = RespValue.Create(RespKind.Bulk, [0xff, 0, (byte)'a']);
 
         Assert.Equal("\"\\xff\\x00a\"\n", Encoding.UTF8.GetString(ReplyText.Readable(reply)));
         Assert.Equal([0xff, 0, (byte)'a', (byte)'\n'], ReplyText.Raw(reply));

@@ -83,7 +83,7 @@ public sealed class PreviewReviewTests
     {
         var (review, command) = (new PreviewReview(), new Command("preview"));
         review.AddTo(command);
-        return review.Of(command.Parse(options), _document);
+        return review.Review(command.Parse(options), _document);
     }
 
     private static JsonNode Recorded()

@@ -30,7 +30,7 @@ internal static class MarkedKeys
         // A takeover needs a running source, so its own tests look for its passwords.
         foreach (var argument in Keys.ArgumentsOf(args).Where(argument => argument.Name != "TakeOver"))
         {
-            var (key, type) = (Keys.Of(argument), argument.PropertyType);
+            var (key, type) = (Keys.NameOf(argument), argument.PropertyType);
             var item = type.IsGenericType ? type.GetGenericArguments()[0] : type;
             if (argument.Name.EndsWith("Password", StringComparison.Ordinal))
                 keys[key] = valueOf($"{path}.{key}");
@@ -40,7 +40,7 @@ internal static class MarkedKeys
 
         if (keys.Count == 0)
             return null;
-        foreach (var key in Keys.ArgumentsOf(args).Where(Keys.IsNeeded).Select(Keys.Of).Where(s_needed.ContainsKey))
+        foreach (var key in Keys.ArgumentsOf(args).Where(Keys.IsNeeded).Select(Keys.NameOf).Where(s_needed.ContainsKey))
             keys[key] = s_needed[key];
         return keys;
     }

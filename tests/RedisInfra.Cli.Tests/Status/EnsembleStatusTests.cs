@@ -11,7 +11,7 @@ public class EnsembleStatusTests
     [Fact]
     public void Of_AllServe_IsOk()
     {
-        var status = EnsembleStatusReader.Of(s_record, Votes(3), Answers("follower", "leader", "follower"));
+        var status = EnsembleStatusReader.BuildStatus(s_record, Votes(3), Answers("follower", "leader", "follower"));
 
         Assert.True(status.Ok, string.Join('\n', status.Findings));
         Assert.Equal((3, "100000007"), (status.Votes, status.Version));
@@ -30,7 +30,7 @@ public class EnsembleStatusTests
         answers[1] = answers[1].Replace("0x200000004", leader);
         answers[2] = answers[2].Replace("0x200000004", follower);
 
-        Assert.Equal(lag, EnsembleStatusReader.Of(s_record, Votes(3), answers).Servers[1].LagChanges);
+        Assert.Equal(lag, EnsembleStatusReader.BuildStatus(s_record, Votes(3), answers).Servers[1].LagChanges);
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public class EnsembleStatusTests
         answers[3] = "This ZooKeeper instance is not currently serving requests\n";
         answers[4] = "";
         var now = Votes(1).With(new ZookeeperServer(3, "zk-2.n")).With(new ZookeeperServer(4, "zk-3.n"));
-        var status = EnsembleStatusReader.Of(s_record, now, answers);
+        var status = EnsembleStatusReader.BuildStatus(s_record, now, answers);
         var output = new StringWriter();
 
         StatusView.Show(Terminal.Plain(output), new StackStatus([], [], [], [], [status]));
@@ -58,7 +58,7 @@ public class EnsembleStatusTests
     [Fact]
     public void Of_NobodyAnswers_IsNotOk()
     {
-        var status = EnsembleStatusReader.Of(
+        var status = EnsembleStatusReader.BuildStatus(
             s_record, null, new Dictionary<int, string> { [1] = "", [2] = "", [3] = "" });
 
         Assert.False(status.Ok);

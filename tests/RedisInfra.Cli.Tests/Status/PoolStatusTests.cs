@@ -23,7 +23,7 @@ public class PoolStatusTests
     {
         var fence = new RingFence(4, false, s_ring, null);
 
-        var pool = PoolStatusReader.Of(s_record, 2, 2, [Says(fence), Says(fence)]);
+        var pool = PoolStatusReader.BuildStatus(s_record, 2, 2, [Says(fence), Says(fence)]);
 
         Assert.True(pool.Ok);
         Assert.Equal(4, pool.Generation);
@@ -36,7 +36,7 @@ public class PoolStatusTests
     [Fact]
     public void Of_ClosedAndOneBehind_SaysBoth()
     {
-        var pool = PoolStatusReader.Of(
+        var pool = PoolStatusReader.BuildStatus(
             s_record, 0, 2,
             [Says(new RingFence(5, true, s_ring, s_ring)), Says(new RingFence(4, false, s_ring, null))]);
 
@@ -57,7 +57,7 @@ public class PoolStatusTests
     {
         var other = new RingFence(4, false, s_ring with { Distribution = RingDistribution.Ketama }, null);
 
-        var pool = PoolStatusReader.Of(s_record, 2, 2, [Says(other), Says(other)]);
+        var pool = PoolStatusReader.BuildStatus(s_record, 2, 2, [Says(other), Says(other)]);
 
         Assert.Equal(["shop/main serves another ring than the state has. Run up again"], pool.Findings.AsEnumerable());
     }
@@ -67,7 +67,7 @@ public class PoolStatusTests
     {
         var silent = new ServerAnswers(null, new(false, ""), "", "can't be reached");
 
-        var pool = PoolStatusReader.Of(s_record, 2, 2, [Says(new RingFence(4, false, s_ring, null)), silent]);
+        var pool = PoolStatusReader.BuildStatus(s_record, 2, 2, [Says(new RingFence(4, false, s_ring, null)), silent]);
 
         Assert.False(pool.Ok);
         Assert.Equal(new ShardStatus("shop-main-1", 1, 50, null, null, "", "can't be reached"), pool.Shards[1]);
@@ -80,15 +80,15 @@ public class PoolStatusTests
     [InlineData("aof_enabled:0", "", true, "none")]
     [InlineData("loading:1\nloading_loaded_perc:40.5", "900 1", false, "loading, 40.5 %")]
     public void Persistence_AsInfoSays(string info, string save, bool ok, string text) =>
-        Assert.Equal(new PersistenceState(ok, text), PersistenceState.Of(InfoText.Parse(info), save));
+        Assert.Equal(new PersistenceState(ok, text), PersistenceState.From(InfoText.Parse(info), save));
 
     [Fact]
     public void Show_ServersAndPools_AreTables()
     {
         var output = new StringWriter();
-        var server = ServerStatusReader.Of(
-            new ServerRecord("cache", new PodPlace("shop", null, null), "a=1"), 1, Says(null));
-        var pool = PoolStatusReader.Of(s_record, 2, 2, [Says(null), Says(null)]);
+        var server = ServerStatusReader.BuildStatus(
+            new ServerRecord("cache", new PodLocation("shop", null, null), "a=1"), 1, Says(null));
+        var pool = PoolStatusReader.BuildStatus(s_record, 2, 2, [Says(null), Says(null)]);
 
         StatusView.Show(Terminal.Plain(output), new StackStatus([], [server], [pool], [], []));
 
@@ -114,5 +114,5 @@ public class PoolStatusTests
 
     private static ServerAnswers Says(RingFence? fence) => new(
         InfoText.Parse("used_memory:2048\ndb0:keys=7,expires=0"), new PersistenceState(true, "append-only ok"),
-        fence is null ? "" : RingFenceText.Of(fence), "");
+        fence is null ? "" : RingFenceText.Format(fence), "");
 }

@@ -11,7 +11,7 @@ public class StackRecordsTests
     [Fact]
     public void Of_ServerWithItsChildren_SaysHowToReachIt()
     {
-        var records = StackRecords.Of(
+        var records = StackRecords.From(
         [
             new(Component, ServerRecord.ComponentType, "", []),
             Child("redisinfra:index:Credentials", "access", """
@@ -31,7 +31,7 @@ public class StackRecordsTests
 
         var server = Assert.Single(records.Servers);
         Assert.Equal(("cache", "a=1,b=2", "sesame"), (server.Name, server.Selector, server.Password));
-        Assert.Equal(new PodPlace("shop", "lab", "/kube"), server.Pods);
+        Assert.Equal(new PodLocation("shop", "lab", "/kube"), server.Pods);
         Assert.Equal("cache.shop.svc:6379", server.Endpoint);
         Assert.DoesNotContain("sesame", server.ToString());
         Assert.False(records.UseCurrentContext);
@@ -39,12 +39,12 @@ public class StackRecordsTests
 
     [Fact]
     public void Of_ServerThatIsHalfMade_IsLeftOut() =>
-        Assert.Empty(StackRecords.Of([new(Component, ServerRecord.ComponentType, "", [])]).Servers);
+        Assert.Empty(StackRecords.From([new(Component, ServerRecord.ComponentType, "", [])]).Servers);
 
     [Fact]
     public void Of_TopologyOfAPool_HasItsRingWithCompleteHosts()
     {
-        var records = StackRecords.Of(
+        var records = StackRecords.From(
         [
             new("urn:t", StackRecords.TopologyType, "", Json("""
                 {
@@ -72,7 +72,7 @@ public class StackRecordsTests
     [Fact]
     public void Of_TopologyOfASet_IsOnlyASet()
     {
-        var records = StackRecords.Of(
+        var records = StackRecords.From(
         [
             new("urn:s", StackRecords.TopologyType, "", Json("""
                 {
@@ -87,7 +87,7 @@ public class StackRecordsTests
 
         var set = Assert.Single(records.Sentinels);
         Assert.Equal("cache-0.n.data.svc:6379", Assert.Single(set.Spec.Members).Endpoint);
-        Assert.Equal(new PodPlace("data", "lab", null), set.Pods);
+        Assert.Equal(new PodLocation("data", "lab", null), set.Pods);
         Assert.Empty(records.Clusters);
         Assert.False(records.UseCurrentContext);
     }

@@ -31,7 +31,7 @@ public sealed class UncheckedTests
             """));
         var kubeconfig = Path.GetTempFileName();
         await File.WriteAllTextAsync(kubeconfig, api.Kubeconfig);
-        var records = StackRecords.Of([]) with { Groups = [new(new PodPlace("default", null, kubeconfig), "a=b")] };
+        var records = StackRecords.From([]) with { Groups = [new(new PodLocation("default", null, kubeconfig), "a=b")] };
         var output = new StringWriter();
 
         var exit = await RepairCommands.RepairAsync(Terminal.Plain(output), records, null, yes: true, default);
@@ -49,7 +49,7 @@ public sealed class UncheckedTests
     [InlineData("ZookeeperEnsemble")]
     public async Task Status_DeploymentWhoseFirstUpFailed_IsntOk(string type)
     {
-        var records = StackRecords.Of([new($"urn:{type}::cache", $"redisinfra:index:{type}", "", [])]);
+        var records = StackRecords.From([new($"urn:{type}::cache", $"redisinfra:index:{type}", "", [])]);
         var output = new StringWriter();
 
         var status = await StackStatus.ReadAsync(records, default);
@@ -76,7 +76,7 @@ public sealed class UncheckedTests
     [Fact]
     public async Task Status_RingThatCantBeRead_IsntAMissingRing()
     {
-        var loading = RespValue.Of(RespKind.Error, Encoding.UTF8.GetBytes("LOADING the data"));
+        var loading = RespValue.Create(RespKind.Error, Encoding.UTF8.GetBytes("LOADING the data"));
         var nodes = new Mock<INodes>();
         nodes.Setup(one => one.SendAsync(s_member, It.IsAny<IReadOnlyList<RespCommand>>(), default, default))
             .ReturnsAsync([RespValue.Bulk("loading:1"), RespValue.Null, loading]);

@@ -52,7 +52,7 @@ public sealed class BackupRulesTests
             "kube_cronjob_created", "kube_cronjob_status_last_successful_time", "kube_job_status_start_time",
             "kube_job_failed",
         ];
-        var watched = BackupAlerts.Of("cache", ["cache-backup"], ArgsTests.Usual());
+        var watched = BackupAlerts.Create("cache", ["cache-backup"], ArgsTests.Usual());
 
         Assert.All(watched.Alerts("prod"), rule => PromQl.Check(rule.Expression, told));
         Assert.All(watched.Panels("prod"), panel => PromQl.Check(panel.Queries.Single().Expression, told));

@@ -14,7 +14,7 @@ public sealed class RedisAlertsTests
 
     [Fact]
     public void Of_Everything_UsesFiguresThatAnExporterTells() =>
-        Assert.All(RedisAlerts.Of("cache", "prod", s_all), rule => PromQl.Check(rule.Expression, s_told));
+        Assert.All(RedisAlerts.Create("cache", "prod", s_all), rule => PromQl.Check(rule.Expression, s_told));
 
     [Fact]
     public void Dashboard_Everything_UsesFiguresThatAnExporterTells()
@@ -35,9 +35,9 @@ public sealed class RedisAlertsTests
             "RedisDown", "RedisNotScraped", "RedisMembersMissing", "RedisMemoryNearlyFull", "RedisRefusesWrites",
             "RedisRejectedConnections",
         ],
-        RedisAlerts.Of("cache", "prod", new Monitored(1, false, false, false)).Select(rule => rule.Name));
+        RedisAlerts.Create("cache", "prod", new Monitored(1, false, false, false)).Select(rule => rule.Name));
 
     [Fact]
     public Task PrometheusRule_Everything_IsReadByPrometheus() =>
-        PromQl.ReadByPrometheusAsync(RedisAlerts.Of("cache", "prod", s_all));
+        PromQl.ReadByPrometheusAsync(RedisAlerts.Create("cache", "prod", s_all));
 }

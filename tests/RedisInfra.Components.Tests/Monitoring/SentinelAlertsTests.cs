@@ -13,14 +13,14 @@ public sealed class SentinelAlertsTests
 
     [Fact]
     public void Of_Sentinels_UsesFiguresThatAnExporterTells() => Assert.All(
-        SentinelAlerts.Of("cache", "prod", Series, 2), rule => PromQl.Check(rule.Expression, s_told));
+        SentinelAlerts.Create("cache", "prod", Series, 2), rule => PromQl.Check(rule.Expression, s_told));
 
     [Fact]
     public void Panels_Sentinels_UseFiguresThatAnExporterTells() => Assert.All(
-        SentinelPanels.Of(Series).SelectMany(panel => panel.Queries),
+        SentinelPanels.Create(Series).SelectMany(panel => panel.Queries),
         query => PromQl.Check(query.Expression, s_told));
 
     [Fact]
     public Task PrometheusRule_Sentinels_IsReadByPrometheus() =>
-        PromQl.ReadByPrometheusAsync(SentinelAlerts.Of("cache", "prod", Series, 2));
+        PromQl.ReadByPrometheusAsync(SentinelAlerts.Create("cache", "prod", Series, 2));
 }

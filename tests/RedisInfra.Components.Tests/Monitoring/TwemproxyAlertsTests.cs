@@ -13,23 +13,23 @@ public sealed class TwemproxyAlertsTests
 
     [Fact]
     public void Of_Proxies_UsesFiguresThatTheExporterTells() => Assert.All(
-        TwemproxyAlerts.Of("cache", "prod", Series, 2, ejects: true), rule => PromQl.Check(rule.Expression, s_told));
+        TwemproxyAlerts.Create("cache", "prod", Series, 2, ejects: true), rule => PromQl.Check(rule.Expression, s_told));
 
     [Fact]
     public void Panels_Proxies_UseFiguresThatTheExporterTells() => Assert.All(
-        TwemproxyPanels.Of(Series).SelectMany(panel => panel.Queries),
+        TwemproxyPanels.Create(Series).SelectMany(panel => panel.Queries),
         query => PromQl.Check(query.Expression, s_told));
 
     [Fact]
     public void Of_NoEjection_HasNoAlertOnIt()
     {
         static IEnumerable<string> Names(bool ejects) =>
-            TwemproxyAlerts.Of("cache", "prod", Series, 2, ejects).Select(rule => rule.Name);
+            TwemproxyAlerts.Create("cache", "prod", Series, 2, ejects).Select(rule => rule.Name);
 
         Assert.Equal(["TwemproxyShardLeftOut"], Names(true).Except(Names(false)));
     }
 
     [Fact]
     public Task PrometheusRule_Proxies_IsReadByPrometheus() =>
-        PromQl.ReadByPrometheusAsync(TwemproxyAlerts.Of("cache", "prod", Series, 2, ejects: true));
+        PromQl.ReadByPrometheusAsync(TwemproxyAlerts.Create("cache", "prod", Series, 2, ejects: true));
 }

@@ -16,25 +16,25 @@ public sealed class ZookeeperAlertsTests
 
     [Fact]
     public void Of_Ensemble_UsesFiguresThatZooKeeperTells() => Assert.All(
-        ZookeeperAlerts.Of("zk", "prod", Series, 3), rule => PromQl.Check(rule.Expression, s_told));
+        ZookeeperAlerts.Create("zk", "prod", Series, 3), rule => PromQl.Check(rule.Expression, s_told));
 
     [Fact]
     public void Panels_Ensemble_UseFiguresThatZooKeeperTells() => Assert.All(
-        ZookeeperPanels.Of(Series).SelectMany(panel => panel.Queries),
+        ZookeeperPanels.Create(Series).SelectMany(panel => panel.Queries),
         query => PromQl.Check(query.Expression, s_told));
 
     [Fact]
     public void Of_OneServer_HasNoAlertOnFollowers()
     {
-        var names = ZookeeperAlerts.Of("zk", "prod", Series, 1).Select(rule => rule.Name).ToList();
+        var names = ZookeeperAlerts.Create("zk", "prod", Series, 1).Select(rule => rule.Name).ToList();
 
         Assert.DoesNotContain("ZookeeperFollowersMissing", names);
         Assert.Contains("ZookeeperNoLeader", names);
         Assert.Contains(
-            "ZookeeperFollowersMissing", ZookeeperAlerts.Of("zk", "prod", Series, 3).Select(rule => rule.Name));
+            "ZookeeperFollowersMissing", ZookeeperAlerts.Create("zk", "prod", Series, 3).Select(rule => rule.Name));
     }
 
     [Fact]
     public Task PrometheusRule_Ensemble_IsReadByPrometheus() =>
-        PromQl.ReadByPrometheusAsync(ZookeeperAlerts.Of("zk", "prod", Series, 3));
+        PromQl.ReadByPrometheusAsync(ZookeeperAlerts.Create("zk", "prod", Series, 3));
 }

@@ -24,18 +24,18 @@ public sealed class DataLossTests
         (string Name, RedisStorage Value)[] places =
             [("claims", s_claims), ("nfs", s_nfs), ("ephemeral", new RedisStorage.Ephemeral())];
         Snapshots.CheckText("data-loss", string.Join('\n', all.SelectMany(persistence => places.Select(
-            place => $"{persistence.Name} on {place.Name}: {DataLoss.Of(place.Value, persistence.Value).Text}"))));
+            place => $"{persistence.Name} on {place.Name}: {DataLoss.From(place.Value, persistence.Value).Text}"))));
     }
 
     [Fact]
     public void Of_Rules_BoundsTimeByTheSoonestOfOneChange()
     {
-        var loss = DataLoss.Of(s_claims, RedisPersistence.Rdb(
+        var loss = DataLoss.From(s_claims, RedisPersistence.Rdb(
             new RedisSnapshotRule(TimeSpan.FromHours(1), 1), new RedisSnapshotRule(TimeSpan.FromMinutes(5), 1),
             new RedisSnapshotRule(TimeSpan.FromMinutes(1), 10)));
 
         Assert.Equal(TimeSpan.FromMinutes(5), loss.WhenKilled);
-        Assert.Null(DataLoss.Of(
+        Assert.Null(DataLoss.From(
             s_claims, RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(1), 2))).WhenKilled);
     }
 
@@ -45,7 +45,7 @@ public sealed class DataLossTests
         foreach (var sync in new[] { AofSync.EverySecond, AofSync.Always, AofSync.BySystem })
         {
             Assert.Equal(
-                DataLoss.Of(s_claims, RedisPersistence.Aof(sync)), DataLoss.Of(s_claims, RedisPersistence.Both(sync)));
+                DataLoss.From(s_claims, RedisPersistence.Aof(sync)), DataLoss.From(s_claims, RedisPersistence.Both(sync)));
         }
     }
 }

@@ -39,7 +39,7 @@ public sealed class SecurityWarningsTests
         [
             SecurityWarnings.OfCluster(new RedisClusterArgs { Image = Old }, new("cluster")),
             SecurityWarnings.OfSentinelSet(new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
-            SecurityWarnings.Of(new RedisStandaloneArgs { Image = Old }, new("standalone")),
+            SecurityWarnings.Check(new RedisStandaloneArgs { Image = Old }, new("standalone")),
             TwemproxyValidation.Warn("cache", new() { Image = Old, Proxy = new() { Image = Old } }),
             SecurityWarnings.OfEnsemble(new() { Image = "zookeeper:3.9.3" }, new("zookeeper")),
         ];
@@ -52,7 +52,7 @@ public sealed class SecurityWarningsTests
     [Theory]
     [InlineData("primaryauth")]
     [InlineData("primaryuser")]
-    public void Find_NameOfValkey_IsRefusedToo(string name) => Assert.NotNull(ManagedDirectives.Of().Find(name));
+    public void Find_NameOfValkey_IsRefusedToo(string name) => Assert.NotNull(ManagedDirectives.Create().Find(name));
 
     private static async Task<List<string>> CodesAsync(RedisClusterArgs args)
     {

@@ -45,8 +45,8 @@ public sealed class ManifestTests
         Assert.Equal(Variants.UserPassword, DataOf(run, "cache-users")["app"]);
         Assert.Equal(Variants.UserPassword, DataOf(run, "cache-sentinel-users")["app"]);
         Assert.Equal(
-            UserLines.Of("app", "~app:* &app.* +@all -@dangerous", Variants.UserPassword)
-            + UserLines.Of("web", "~web:* +@read +@write", RecordingMocks.GeneratedPassword),
+            UserLines.Format("app", "~app:* &app.* +@all -@dangerous", Variants.UserPassword)
+            + UserLines.Format("web", "~web:* +@read +@write", RecordingMocks.GeneratedPassword),
             string.Concat(UsersOf(run).Split('\n').Where(line => line.Contains(" app ") || line.Contains(" web "))
                 .Select(line => line + "\n")));
         Assert.DoesNotContain(

@@ -21,7 +21,7 @@ public sealed class PasswordRulesTests
         (Violations Errors, Violations Warnings)[] all =
         [
             (RedisSentinelValidation.Check("a", set), SecurityWarnings.OfSentinelSet(set, new("a"))),
-            (RedisStandaloneValidation.Check("a", server), SecurityWarnings.Of(server, new("a"))),
+            (RedisStandaloneValidation.Check("a", server), SecurityWarnings.Check(server, new("a"))),
             (TwemproxyValidation.Check("a", pool), TwemproxyValidation.Warn("a", pool)),
         ];
 
@@ -29,7 +29,7 @@ public sealed class PasswordRulesTests
         {
             var refusal = (await errors.AllAsync()).SingleOrDefault();
             Assert.Equal(error, refusal?.Code);
-            Assert.Contains("AllowWeakPasswords", refusal?.Fix ?? "AllowWeakPasswords");
+            Assert.Contains("AllowWeakPasswords", refusal?.Remedy ?? "AllowWeakPasswords");
             Assert.Equal(warning, (await warnings.AllAsync()).SingleOrDefault(one => one.Code[..5] == "RI239")?.Code);
         }
     }

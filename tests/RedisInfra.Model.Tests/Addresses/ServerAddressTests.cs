@@ -41,5 +41,5 @@ public class ServerAddressTests
     [InlineData("", null)]
     [InlineData("redis://:password@old:6379", null)]
     public void ServerPlace_OfATakeover_HasADefaultPort(string text, string? expected) =>
-        Assert.Equal(expected, ServerPlace.Parse(text)?.ToString());
+        Assert.Equal(expected, ServerLocation.Parse(text)?.ToString());
 }

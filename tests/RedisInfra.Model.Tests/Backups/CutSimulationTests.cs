@@ -43,8 +43,8 @@ public class CutSimulationTests
             BackupSettings settings =
                 new("", BackupTopology.Twemproxy, [.. first.Select(reading => reading.Server)], "", "", new(1));
             return (
-                CutPlanner.Check(settings, first, second) is [],
-                files.Select((file, i) => CutPlanner.IsOfCut(second[i], file.Head, after[i])).All(isOfCut => isOfCut),
+                ConsistentSnapshotPlanner.Check(settings, first, second) is [],
+                files.Select((file, i) => ConsistentSnapshotPlanner.IsOfCut(second[i], file.Head, after[i])).All(isOfCut => isOfCut),
                 _moments.Contains(string.Join(' ', files.Select(file => file.Writes))));
         }
 

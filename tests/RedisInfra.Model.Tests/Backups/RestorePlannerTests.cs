@@ -25,8 +25,8 @@ public sealed class RestorePlannerTests
         foreach (var (newest, why) in cases)
         {
             var refusal = Assert.Throws<DiagnosticException>(() => Planner().Choose([s_old, newest])).Diagnostics[0];
-            Assert.Contains(why, refusal.What);
-            Assert.Contains(s_old.Id, refusal.Fix);
+            Assert.Contains(why, refusal.Text);
+            Assert.Contains(s_old.Id, refusal.Remedy);
             Assert.Same(s_old, Planner(s_old.Id).Choose([s_old, newest]));
         }
     }
@@ -77,7 +77,7 @@ public sealed class RestorePlannerTests
         var master = new ServerReading(
             new("a", "a", 1), $"maxmemory:1000\nused_memory_startup:100\nused_memory:400\n{keys}");
 
-        Assert.Equal(fix, RestorePlanner.CheckRoom(master, needed)?.Fix[..(fix?.Length ?? 0)]);
+        Assert.Equal(fix, RestorePlanner.CheckRoom(master, needed)?.Remedy[..(fix?.Length ?? 0)]);
     }
 
     private static RestorePlanner Planner(string backup = RestoreRequest.Latest) => new(

@@ -16,10 +16,10 @@ public sealed class DataRulesTests
         Limit = 256 * Mi,
         MaxMemory = 160 * Mi,
         Persists = true,
-        Version = ServerVersion.Of("7.4"),
+        Version = ServerVersion.Parse("7.4"),
     };
 
-    private static readonly Holdings s_holds = new()
+    private static readonly DataSummary s_holds = new()
     {
         Version = s_same.Version,
         Keys = 1000,
@@ -55,8 +55,8 @@ public sealed class DataRulesTests
 
         Assert.Single(DataRules.MustRewrite(s_same with { Databases = 4 }, servers));
         Assert.Single(DataRules.MustRewrite(s_same with { Modules = [] }, servers));
-        Assert.Single(DataRules.MustRewrite(s_same with { Version = ServerVersion.Of("7.2") }, servers));
-        Assert.Empty(DataRules.MustRewrite(s_same with { Version = ServerVersion.Of("8.8") }, servers));
+        Assert.Single(DataRules.MustRewrite(s_same with { Version = ServerVersion.Parse("7.2") }, servers));
+        Assert.Empty(DataRules.MustRewrite(s_same with { Version = ServerVersion.Parse("8.8") }, servers));
     }
 
     [Theory]
@@ -67,7 +67,7 @@ public sealed class DataRulesTests
     {
         var server = Server(s_holds with { HasSnapshot = hasSnapshot, PeakBytes = 120 * Mi }, isSaved: isSaved);
 
-        var risks = DataRules.Of("q", s_same with { Persists = false, MaxMemory = 50 * Mi }, [server]);
+        var risks = DataRules.FindRisks("q", s_same with { Persists = false, MaxMemory = 50 * Mi }, [server]);
 
         Assert.Equal(codes, string.Join(' ', risks.Select(risk => risk.Finding.Code)));
     }
@@ -80,7 +80,7 @@ public sealed class DataRulesTests
     public void MustRewrite_OnlySnapshots_NamesASlowServerWithoutReplicas(int seconds, bool hasReplicas, bool must)
     {
         var info = $"role:master\r\ndb0:keys=1\r\nrdb_last_bgsave_status:ok\r\nrdb_last_bgsave_time_sec:{seconds}";
-        var server = With(ServerData.Of(AgentReply.Done with { Server = new(info, "", SavesSnapshots: true, 16) }));
+        var server = With(ServerData.From(AgentReply.Done with { Server = new(info, "", SavesSnapshots: true, 16) }));
         server = server with { Pod = server.Pod with { GracePeriod = TimeSpan.FromSeconds(120) } };
 
         Assert.Equal(must, DataRules.MustRewrite(s_same with { HasReplicas = hasReplicas }, [server]).Any());
@@ -89,7 +89,7 @@ public sealed class DataRulesTests
     [Fact]
     public void Of_PersistenceIsSwitchedOn_SavesTheKeysFirst()
     {
-        var unsaved = With(new ServerData.Redis("", 0) { Holdings = s_holds }) with { Durability = Durability.None };
+        var unsaved = With(new ServerData.Redis("", 0) { Summary = s_holds }) with { Durability = Durability.None };
 
         Is(null, s_same, unsaved);
         Assert.Equal(["q-0"], DataRules.MustRewrite(s_same, [unsaved]));
@@ -117,7 +117,7 @@ public sealed class DataRulesTests
     [InlineData(4096, "1.5 GiB")]
     public void MemoryBudget_SizesOfTheDocumentation_LeaveRoomForACopyAndForTheLargestKey(long limit, string data)
     {
-        var budget = MemoryBudget.Of(limit * Mi);
+        var budget = MemoryBudget.Create(limit * Mi);
 
         Assert.Equal(data, Amounts.Bytes(budget.Data));
         Assert.True((2 * budget.Data) + budget.Clients + budget.Replication + MemoryBudget.Reserve < limit * Mi);
@@ -154,8 +154,8 @@ public sealed class DataRulesTests
     [InlineData("valkey 9.1.0", "8.8", false)]
     [InlineData("valkey 9.0.0", "valkey 8.1", false)]
     public void Of_OtherVersion_MustReadTheFiles(string runs, string declared, bool canRead) => Is(
-        canRead ? null : "Outage RI4807", s_same with { Version = ServerVersion.Of(declared) },
-        Server(s_holds with { Version = ServerVersion.Of(runs) }));
+        canRead ? null : "Outage RI4807", s_same with { Version = ServerVersion.Parse(declared) },
+        Server(s_holds with { Version = ServerVersion.Parse(runs) }));
 
     [Theory]
     [InlineData("7.2", "valkey 8.1", "Redis 7.2 becomes Valkey 8.1, with its keys")]
@@ -165,13 +165,13 @@ public sealed class DataRulesTests
     [InlineData("7.4", "valkey 9.1", null)]
     public void Conversion_OtherVersion_SaysWhetherThereIsAWayBack(string runs, string declared, string? text) =>
         Assert.Equal(text, DataRules.Conversion(
-            s_same with { Version = ServerVersion.Of(declared) },
-            [Server(s_holds with { Version = ServerVersion.Of(runs) })]));
+            s_same with { Version = ServerVersion.Parse(declared) },
+            [Server(s_holds with { Version = ServerVersion.Parse(runs) })]));
 
     [Fact]
     public void Of_UpgradeThatOnlyReachedAReplica_CanBeTakenBack() => Is(
         null, s_same with { HasReplicas = true },
-        Server(), Server(s_holds with { Version = ServerVersion.Of("8.8") }, isMaster: false));
+        Server(), Server(s_holds with { Version = ServerVersion.Parse("8.8") }, isMaster: false));
 
     [Theory]
     [InlineData("docker.io/library/redis:8.8.2", "Redis 8.8")]
@@ -211,7 +211,7 @@ public sealed class DataRulesTests
     [Fact]
     public void Of_SilentServer_IsUnknown_AndOnlyRefusedIfKeysCouldBeLost()
     {
-        var silent = With(new ServerData.Silent("no answer"));
+        var silent = With(new ServerData.Unreachable("no answer"));
 
         Assert.Equal([("q-0", "no answer")], DataRules.Unasked([silent]));
         Is(null, s_same with { MaxMemory = Mi }, silent);
@@ -222,11 +222,11 @@ public sealed class DataRulesTests
     [Fact]
     public void Refusal_Code_AllowsOnlyThisRiskOfThisChange()
     {
-        var loss = Assert.Single(DataRules.Of("q", s_same with { Persists = false }, [Server()]));
-        var doubt = Assert.Single(DataRules.Of("q", s_same with { Modules = [] }, [Server()]));
+        var loss = Assert.Single(DataRules.FindRisks("q", s_same with { Persists = false }, [Server()]));
+        var doubt = Assert.Single(DataRules.FindRisks("q", s_same with { Modules = [] }, [Server()]));
         var change = Consent.Next("", ["b"]);
         var again = Consent.Next(Consent.Next(change, ["a"]), ["b"]);
-        var code = new Consent("", change).Refusal(loss)!.Fix.Split(' ').Single(word => word.StartsWith("change-"));
+        var code = new Consent("", change).Refusal(loss)!.Remedy.Split(' ').Single(word => word.StartsWith("change-"));
 
         Assert.Null(new Consent($"change-00000000, {code}", change).Refusal(loss));
         Assert.NotNull(new Consent(code, again).Refusal(loss));
@@ -240,7 +240,7 @@ public sealed class DataRulesTests
     [Fact]
     public void Holdings_Info_HasWhatTheRulesNeed()
     {
-        var holds = Holdings.Of(new(
+        var holds = DataSummary.From(new(
             "redis_version:7.2.4\r\nvalkey_version:9.1.0\r\nused_memory:1000\r\nmem_aof_buffer:100\r\n"
             + "mem_clients_normal:50\r\nmaxmemory:5000\r\nmodule:name=lua,ver=1\r\nmodule:name=bf,ver=2\r\n"
             + "db0:keys=3,expires=1\r\ndb12:keys=4,expires=2\r\n", "", false, 16));
@@ -259,23 +259,23 @@ public sealed class DataRulesTests
     [InlineData(101, "volatile-lru", 5, null)]
     [InlineData(101, "allkeys-lru", 0, null)]
     public void FullMemory_Master_IsReportedUnlessItCanEvict(int used, string policy, int expiring, string? code) =>
-        Assert.Equal(code, FullMemory.Of("q-0", InfoText.Parse(
+        Assert.Equal(code, FullMemory.Check("q-0", InfoText.Parse(
             $"role:master\nused_memory:{used}\nmaxmemory:100\nmaxmemory_policy:{policy}\n"
             + $"db0:keys=9,expires={expiring}"))?.Code);
 
     private static void Is(string? risk, DeclaredServers declared, params RunningServer[] servers)
     {
-        var found = DataRules.Of("q", declared, servers).Select(one => $"{one.Kind} {one.Finding}");
+        var found = DataRules.FindRisks("q", declared, servers).Select(one => $"{one.Kind} {one.Finding}");
         if (risk is null)
             Assert.Empty(found);
         else
             Assert.StartsWith(risk, Assert.Single(found));
     }
 
-    private static RunningServer Server(Holdings? holds = null, bool isMaster = true, bool isSaved = true) =>
+    private static RunningServer Server(DataSummary? holds = null, bool isMaster = true, bool isSaved = true) =>
         With(new ServerData.Redis("", 0)
         {
-            Holdings = holds ?? s_holds,
+            Summary = holds ?? s_holds,
             IsMaster = isMaster,
             IsSaved = isSaved,
             WritesAof = true,

@@ -17,7 +17,7 @@ public sealed class FolderPlannerTests
         Limit = 128 * Mebibyte,
         MaxMemory = 33 * Mebibyte,
         Policy = "allkeys-lru",
-        Version = ServerVersion.Of("8.8"),
+        Version = ServerVersion.Parse("8.8"),
     };
 
     public static TheoryData<FolderOwner> Strangers =>
@@ -29,8 +29,8 @@ public sealed class FolderPlannerTests
     public static TheoryData<DeclaredServers> TooSmall =>
     [
         s_declared with { MaxMemory = 9 * Mebibyte }, s_declared with { Limit = 32 * Mebibyte },
-        s_declared with { Databases = 3 }, s_declared with { Version = ServerVersion.Of("7.4") },
-        s_declared with { Version = ServerVersion.Of("valkey 9.1") },
+        s_declared with { Databases = 3 }, s_declared with { Version = ServerVersion.Parse("7.4") },
+        s_declared with { Version = ServerVersion.Parse("valkey 9.1") },
     ];
 
     [Fact]
@@ -66,7 +66,7 @@ public sealed class FolderPlannerTests
         var allowed = FolderPlanner.Plan("orders", survey, declared, CodeIn(refused, "discard"));
 
         Assert.Equal("RI4836", Assert.Single(refused.Refusals).Code);
-        Assert.DoesNotContain("orders-2", refused.Refusals[0].What);
+        Assert.DoesNotContain("orders-2", refused.Refusals[0].Text);
         Assert.Empty(allowed.Refusals);
         Assert.Equal(EffectKind.DataLoss, Assert.Single(allowed.Effects).Kind);
         Assert.Empty(FolderPlanner.Plan("orders", survey, declared with { HasReplicas = true }, "").Refusals);
@@ -116,7 +116,7 @@ public sealed class FolderPlannerTests
         var refusal = Assert.Single(Plan([folder with { IsInUse = true }], code).Refusals);
 
         Assert.Equal("RI4834", refusal.Code);
-        Assert.DoesNotContain("allowDataLoss", refusal.Fix);
+        Assert.DoesNotContain("allowDataLoss", refusal.Remedy);
     }
 
     [Theory]
@@ -221,5 +221,5 @@ public sealed class FolderPlannerTests
         FolderPlanner.Plan("orders", new(s_owner, folders, New) { Current = current }, declared ?? s_declared, allowed);
 
     private static string CodeIn(FolderPlan plan, string word) =>
-        Regex.Match(plan.Refusals[0].Fix, $"{word}-[0-9a-f]{{8}}").Value;
+        Regex.Match(plan.Refusals[0].Remedy, $"{word}-[0-9a-f]{{8}}").Value;
 }

@@ -15,9 +15,9 @@ public sealed class PodDeletionTests
         ["master"] = s_master,
         ["saved master"] = s_master with { IsSaved = true },
         ["master that saves slowly"] = s_master with { IsSaved = true, LastSaveDuration = TimeSpan.FromSeconds(20) },
-        ["large master"] = s_master with { IsSaved = true, Holdings = new() { Bytes = 2L << 30 } },
+        ["large master"] = s_master with { IsSaved = true, Summary = new() { Bytes = 2L << 30 } },
         ["large master with an AOF"] =
-            s_master with { IsSaved = true, WritesAof = true, Holdings = new() { Bytes = 2L << 30 } },
+            s_master with { IsSaved = true, WritesAof = true, Summary = new() { Bytes = 2L << 30 } },
         ["empty master"] = s_master with { ReplicationId = "b", Offset = 500, IsEmpty = true },
         ["unrelated master"] = s_master with { ReplicationId = "b", Offset = 500 },
         ["promoted replica"] = s_master with { ReplicationId = "b", FormerReplicationId = "a" },
@@ -28,7 +28,7 @@ public sealed class PodDeletionTests
         ["unlinked replica that lags"] = s_replica with { Offset = 90 },
         ["loading"] = s_replica with { IsLoading = true, IsEmpty = true },
         ["stopped"] = new Stopped(),
-        ["silent"] = new Silent("BUSY"),
+        ["silent"] = new Unreachable("BUSY"),
         ["zookeeper"] = new ServerData.Zookeeper(),
     };
 
@@ -124,7 +124,7 @@ public sealed class PodDeletionTests
     }
 
     private static Redis Reported(string fields, bool saves = false, string nodes = "") =>
-        Assert.IsType<Redis>(Of(AgentReply.Done with { Server = new($"role:master\r\n{fields}", nodes, saves, 16) }));
+        Assert.IsType<Redis>(From(AgentReply.Done with { Server = new($"role:master\r\n{fields}", nodes, saves, 16) }));
 
     private static bool IsAllowed(PodData pod, params string[] others) =>
         PodDeletion.IsAllowed(Durability.Replicas, pod, [.. others.Select(name => s_servers[name])]);

@@ -120,7 +120,7 @@ public class SentinelDrainPlannerTests
     }
 
     private static IEnumerable<string> Steps(SentinelSetPlan plan) =>
-        Assert.IsType<SentinelSetPlan.Steps>(plan).All.Select(step => SentinelSetStepText.Of(step, name => name));
+        Assert.IsType<SentinelSetPlan.Steps>(plan).All.Select(step => SentinelSetStepText.Format(step, name => name));
 
     private static IEnumerable<string> Refusals(SentinelSetPlan plan) =>
         Assert.IsType<SentinelSetPlan.Refused>(plan).Reasons.Select(one => one.Code);

@@ -17,8 +17,8 @@ public class SentinelRulesTests
     public void Check_AllAgree_FindsNothing()
     {
         Assert.Empty(SentinelHealth.Check(Set()));
-        Assert.Empty(HandoverRules.Refusals(Set()));
-        Assert.Equal(["b:1", "a:1"], HandoverRules.Candidates(Set()).Select(one => one.Endpoint));
+        Assert.Empty(SwitchoverRules.Refusals(Set()));
+        Assert.Equal(["b:1", "a:1"], SwitchoverRules.Candidates(Set()).Select(one => one.Endpoint));
     }
 
     [Fact]
@@ -30,7 +30,7 @@ public class SentinelRulesTests
 
         Assert.Contains("RI3504", Codes(SentinelHealth.Check(two)));
         Assert.Contains("RI3503", Codes(SentinelHealth.Check(split)));
-        Assert.Contains("RI3503", Codes(HandoverRules.Refusals(split)));
+        Assert.Contains("RI3503", Codes(SwitchoverRules.Refusals(split)));
     }
 
     [Fact]
@@ -40,9 +40,9 @@ public class SentinelRulesTests
         var unseen = Set() with { Servers = [s_servers[0], new("a:1") { Problem = "no" }, s_servers[2]] };
         var alone = Set() with { Servers = [s_servers[0], s_servers[1] with { Priority = 0 }] };
 
-        Assert.Contains("RI3521", Codes(HandoverRules.Refusals(unlinked)));
-        Assert.Contains("RI3521", Codes(HandoverRules.Refusals(unseen)));
-        Assert.Contains("RI3305", Codes(HandoverRules.Refusals(alone)));
+        Assert.Contains("RI3521", Codes(SwitchoverRules.Refusals(unlinked)));
+        Assert.Contains("RI3521", Codes(SwitchoverRules.Refusals(unseen)));
+        Assert.Contains("RI3305", Codes(SwitchoverRules.Refusals(alone)));
     }
 
     [Fact]

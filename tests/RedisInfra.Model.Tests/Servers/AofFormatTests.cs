@@ -19,8 +19,8 @@ public sealed class AofFormatTests
     {
         (string, long)? cut = rest == "" ? null : ("2", Bytes(good).Length);
 
-        Assert.Equal(isDamaged ? cut : null, Check(Set, good + rest).Cut);
-        Assert.Equal(cut, Check(Set, good + rest, loadsTruncated: false).Cut);
+        Assert.Equal(isDamaged ? cut : null, Check(Set, good + rest).Truncation);
+        Assert.Equal(cut, Check(Set, good + rest, loadsTruncated: false).Truncation);
     }
 
     [Fact]

@@ -28,5 +28,5 @@ public sealed class ServerContentsTests
     [InlineData("number_of_libraries:1", Contents.Functions)]
     [InlineData("number_of_libraries:1\ndb0:keys=1", Contents.Keys)]
     public void MemberReport_OfASentinelSet_OnlyRanksWhatTheServerHasLoaded(string info, Contents expected) =>
-        Assert.Equal(expected, MemberReport.Of("host", InfoText.Parse(info)).Contents);
+        Assert.Equal(expected, MemberReport.From("host", InfoText.Parse(info)).Contents);
 }

@@ -34,7 +34,7 @@ public sealed class ServerPlannerTests
         foreach (var seconds in new[] { 0, 149, 150, 299, 300 })
         {
             rotation = CertificateRotation.Next(rotation, renewed, DateTimeOffset.UnixEpoch.AddSeconds(seconds));
-            used.Add($"{rotation!.Used.Certificate} {rotation.Used.Authority.Replace("\n", "")}");
+            used.Add($"{rotation!.Used.Certificate} {rotation.Used.CaCertificate.Replace("\n", "")}");
         }
 
         Assert.Equal(["1 BA", "1 BA", "2 BA", "2 BA", "2 B"], used);

@@ -31,7 +31,7 @@ public class ServiceTests
         spec["selector"]!.AsObject().Remove("app");
         service["spec"] = spec;
 
-        Assert.Equal(["sentinel", "write"], ServicePort.Of(service).Select(port => port.Target));
+        Assert.Equal(["sentinel", "write"], ServicePort.Read(service).Select(port => port.Target));
         Assert.True(Plan(service, isTls: null).IsDone);
     }
 
@@ -67,7 +67,7 @@ public class ServiceTests
         var probed = Pod("old-1", "old", "10.0.0.3");
         probed["spec"]!["containers"]![0]!["livenessProbe"] = new JsonObject { ["tcpSocket"] = new JsonObject() };
         var directory = s_directory with { Pods = [.. s_directory.Pods, probed] };
-        ServerPlace[] places = [new("old-0", 6379, IsPod: true), new("old-1", 6379, IsPod: true), new("old-0", 6379)];
+        ServerLocation[] places = [new("old-0", 6379, IsPod: true), new("old-1", 6379, IsPod: true), new("old-0", 6379)];
 
         Assert.Equal([true, false, false], places.Select(directory.MayClose));
     }
@@ -97,7 +97,7 @@ public class ServiceTests
 
         var found = rules.Check(knowsPassword: false, isTls: false);
 
-        Assert.Contains("it leads to other-0", Assert.Single(found.Refusals).What);
+        Assert.Contains("it leads to other-0", Assert.Single(found.Refusals).Text);
         Assert.Contains("another password", Assert.Single(found.Changes));
         Assert.Collection(
             found.Notes, note => Assert.Contains("the Service old isn't in aliases", note),

@@ -42,7 +42,7 @@ public class TakeoverPlannerTests
             plan.Refusals.Select(refusal => refusal.Code));
         Assert.Matches(
             "DUMP.*maxmemory.*database 3.*hash fields.*ReJSON-RL",
-            string.Concat(plan.Refusals.Select(refusal => refusal.What)));
+            string.Concat(plan.Refusals.Select(refusal => refusal.Text)));
     }
 
     [Fact]
@@ -51,7 +51,7 @@ public class TakeoverPlannerTests
 
     [Fact]
     public void Plan_AConnectedUserThatIsNotDeclared_IsRefused() =>
-        Assert.Contains("as app", Assert.Single(Plan(s_request, new() { ActiveUsers = ["app"] }).Refusals).What);
+        Assert.Contains("as app", Assert.Single(Plan(s_request, new() { ActiveUsers = ["app"] }).Refusals).Text);
 
     [Fact]
     public void Plan_ALargeBusyKey_IsRefused_ButOnlyAWarningInARehearsal()
@@ -60,7 +60,7 @@ public class TakeoverPlannerTests
 
         var rehearsal = Plan(s_request with { Rehearse = true }, survey);
 
-        Assert.Contains("queue (200.0 MiB)", Assert.Single(Plan(s_request, survey).Refusals).Why);
+        Assert.Contains("queue (200.0 MiB)", Assert.Single(Plan(s_request, survey).Refusals).Cause);
         Assert.Empty(rehearsal.Refusals);
         Assert.Contains("RI8008", Assert.Single(rehearsal.Warnings));
         Assert.Empty(Plan(s_request with { MaxPause = TimeSpan.FromSeconds(15) }, survey).Refusals);

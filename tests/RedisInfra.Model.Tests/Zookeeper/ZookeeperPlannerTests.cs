@@ -46,7 +46,7 @@ public sealed class ZookeeperPlannerTests
             [2] = Configuration(version, size),
         });
 
-        Assert.Equal(what is null ? null : $"The {what}.", split?.What);
+        Assert.Equal(what is null ? null : $"The {what}.", split?.Text);
     }
 
     [Fact]
@@ -110,8 +110,8 @@ public sealed class ZookeeperPlannerTests
         var renamed = ZookeeperPlanner.Plan(Where, Ensemble(1), Serving(1, 1), [new ZookeeperServer(1, "other.host")]);
         var found = Assert.Single(Assert.IsType<ZookeeperPlan.Refused>(renamed).Findings);
         Assert.Equal("RI3603", found.Code);
-        Assert.Contains("zk-0.zk-servers", found.What);
-        Assert.Contains("other.host", found.What);
+        Assert.Contains("zk-0.zk-servers", found.Text);
+        Assert.Contains("other.host", found.Text);
     }
 
     [Fact]

@@ -26,7 +26,7 @@ public sealed class PodRulesTests
         var risk = PodRules.Quota("q", Declared(memory), s_running, [quota]);
 
         Assert.Equal(why is null, risk is null);
-        Assert.Contains(why ?? "", risk?.Finding.What ?? "");
+        Assert.Contains(why ?? "", risk?.Finding.Text ?? "");
     }
 
     [Theory]
@@ -64,7 +64,7 @@ public sealed class PodRulesTests
 
         Assert.True(PodRules.NeedsOtherNode(Declared(memory, more), s_running[0]));
         Assert.Equal(why is null, risk is null);
-        Assert.Contains(why ?? "", risk?.Finding.What ?? "");
+        Assert.Contains(why ?? "", risk?.Finding.Text ?? "");
     }
 
     [Fact]

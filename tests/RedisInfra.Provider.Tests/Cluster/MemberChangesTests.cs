@@ -15,7 +15,7 @@ public sealed class MemberChangesTests
     [InlineData("001122012", "001122333", "6 7 8", "")] // a shard comes where replicas stood: they come back
     public void Of_FromOneToAnother_LeaveOrChange(string before, string after, string leaving, string changing)
     {
-        var changes = MemberChanges.Of(Members(before), Members(after));
+        var changes = MemberChanges.Between(Members(before), Members(after));
 
         Assert.Equal(leaving, string.Join(' ', changes.Leaving.Select(int.Parse).Order()));
         Assert.Equal(changing, string.Join(' ', changes.Changing.Select(pair => $"{pair.Key}>{pair.Value}").Order()));

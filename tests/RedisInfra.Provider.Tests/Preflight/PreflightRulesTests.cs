@@ -28,9 +28,9 @@ public sealed class PreflightRulesTests
         };
         var facts = s_active with
         {
-            Rights = Of(new MissingRight("create", "configmaps", false), new MissingRight("patch", "configmaps", false),
-                new MissingRight("create", "secrets", false), new MissingRight("patch", "secrets", false),
-                new MissingRight("list", "pods", false), new MissingRight("create", "persistentvolumes", true)),
+            Rights = Of(new MissingPermission("create", "configmaps", false), new MissingPermission("patch", "configmaps", false),
+                new MissingPermission("create", "secrets", false), new MissingPermission("patch", "secrets", false),
+                new MissingPermission("list", "pods", false), new MissingPermission("create", "persistentvolumes", true)),
             Nodes = Of(Node("a"), Node("b"), Node("c") with { IsSchedulable = false }),
             StorageClasses = Of(new VolumeClass("lab", Expands: false, true)),
             NodePorts = Of(new NodePortFact(30079, "web", "shop")),
@@ -54,7 +54,7 @@ public sealed class PreflightRulesTests
         var facts = s_active with
         {
             Namespace = new("", null),
-            Rights = Of(new MissingRight("create", "configmaps", false)),
+            Rights = Of(new MissingPermission("create", "configmaps", false)),
         };
 
         Assert.Matches("^RI4601 .* Namespace \"prod\" .* createNamespace: true", Assert.Single(Found(new(), facts)));
@@ -104,11 +104,11 @@ public sealed class PreflightRulesTests
         var facts = s_active with
         {
             Namespace = new(phase, null),
-            Rights = Of(new MissingRight("create", "namespaces", IsClusterWide: true)),
+            Rights = Of(new MissingPermission("create", "namespaces", IsClusterWide: true)),
         };
 
         Assert.Equal(codes, Codes(new() { CreatesNamespace = true }, facts));
-        Assert.Equal("", Codes(new() { CreatesNamespace = true }, facts with { Rights = Of<MissingRight>() }));
+        Assert.Equal("", Codes(new() { CreatesNamespace = true }, facts with { Rights = Of<MissingPermission>() }));
     }
 
     [Theory]

@@ -8,7 +8,7 @@ public sealed class ServerDriftTests
     [Fact]
     public void Of_SameChangeInTwoPods_IsOneWarning_AndWork()
     {
-        var drift = ServerDrift.Of(
+        var drift = ServerDrift.From(
             [Answer("a", new ManualChange(true, "app")), Answer("b", new ManualChange(true, "app")), Answer("c")]);
 
         Assert.True(drift.HasWork);
@@ -18,7 +18,7 @@ public sealed class ServerDriftTests
     [Fact]
     public void Of_UnsafeChange_IsOnlyAWarning()
     {
-        var drift = ServerDrift.Of([Answer("a", new ManualChange(false, "maxmemory", "1000"))]);
+        var drift = ServerDrift.From([Answer("a", new ManualChange(false, "maxmemory", "1000"))]);
 
         Assert.False(drift.HasWork);
         Assert.Equal("RI4645", Assert.Single(drift.Warnings).Code);

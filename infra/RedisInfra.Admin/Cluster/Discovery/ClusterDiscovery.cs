@@ -14,8 +14,8 @@ namespace RedisInfra.Admin.Cluster.Discovery;
 public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> seeds)
 {
     private readonly Dictionary<NodeId, NodeView.Live> _live = [];
-    private readonly Dictionary<NodeId, NodeView.Silent> _silent = [];
-    private readonly List<NodeView.Silent> _silentSeeds = [];
+    private readonly Dictionary<NodeId, NodeView.Unreachable> _silent = [];
+    private readonly List<NodeView.Unreachable> _silentSeeds = [];
 
     /// <summary>Nodes that are down for good and should be ignored; none by default.</summary>
     public IReadOnlyList<ServerAddress> Without { get; init; } = [];
@@ -33,7 +33,7 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
         }
         var known = KnownNode.Gather(_live.Values);
         var gone = known.Where(node => IsGone(node, known)).ToList();
-        var layout = MemberLayout.Of([.. known.Except(gone)], _live);
+        var layout = MemberLayout.Create([.. known.Except(gone)], _live);
         var views = layout.Members.Select(entry => View(entry.Id, entry.Member)).ToList();
         foreach (var seed in _silentSeeds)
         {
@@ -44,7 +44,7 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
         }
         var observed = new ObservedCluster([.. views]);
         return new DiscoveredCluster($"{seeds[0]}", [.. views.Select(view => view.Member)], observed,
-            [.. gone.Select(node => node.Record)], DiscoveryProblems.Of($"{seeds[0]}", observed));
+            [.. gone.Select(node => node.Record)], DiscoveryProblems.Find($"{seeds[0]}", observed));
     }
 
     private async Task AskSeedsAsync(CancellationToken cancellationToken)
@@ -54,11 +54,11 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
         // Two names for the same node count once.
         foreach (var view in observed.Live)
             _live.TryAdd(view.Self.Id, view);
-        _silentSeeds.AddRange(observed.Silent);
+        _silentSeeds.AddRange(observed.Unreachable);
         if (_live.Count > 0)
             return;
         throw new DiagnosticException(
-            [.. observed.Silent.Select(view => DiscoveryProblems.Silence($"{seeds[0]}", view))]);
+            [.. observed.Unreachable.Select(view => DiscoveryProblems.Silence($"{seeds[0]}", view))]);
     }
 
     private async Task AskOthersAsync(CancellationToken cancellationToken)
@@ -77,18 +77,18 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
             if (view is NodeView.Live live && live.Self.Id == id)
                 _live.TryAdd(id, live);
             else
-                _silent.Add(id, view as NodeView.Silent ?? Replaced(view.Member));
+                _silent.Add(id, view as NodeView.Unreachable ?? Replaced(view.Member));
         }
     }
 
     /// <summary>Another node answers at the address, so the expected one is missing.</summary>
-    private static NodeView.Silent Replaced(Member member) =>
-        new(member, SilentReason.Unreachable, "another node answers at its address");
+    private static NodeView.Unreachable Replaced(Member member) =>
+        new(member, UnreachableReason.Unreachable, "another node answers at its address");
 
     private NodeView View(NodeId id, Member member) =>
         _live.TryGetValue(id, out var live) ? live with { Member = member }
             : _silent.TryGetValue(id, out var silent) ? silent with { Member = member }
-            : new NodeView.Silent(member, SilentReason.Unreachable, "no node knows its address");
+            : new NodeView.Unreachable(member, UnreachableReason.Unreachable, "no node knows its address");
 
     /// <summary>
     /// Whether a node is gone: it doesn't answer, owns nothing, has no replicas, isn't part of an open slot, and either

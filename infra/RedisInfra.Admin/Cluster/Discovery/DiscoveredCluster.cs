@@ -26,6 +26,6 @@ public sealed record DiscoveredCluster(
     /// <summary>Finds members by "host:port" or by the first 4 or more digits of a node's id.</summary>
     public ImmutableArray<Member> Find(string text) =>
         [.. Members.Where(member => member.Name == text || member.Address.ToString() == text
-            || (text.Length >= MinIdDigits && Observed.Of(member) is { } view
+            || (text.Length >= MinIdDigits && Observed.ViewOf(member) is { } view
                 && view.Self.Id.Value.StartsWith(text, StringComparison.Ordinal)))];
 }

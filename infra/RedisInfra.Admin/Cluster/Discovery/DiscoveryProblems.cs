@@ -8,9 +8,9 @@ namespace RedisInfra.Admin.Cluster.Discovery;
 /// <summary>Checks whether all views belong to one cluster.</summary>
 internal static class DiscoveryProblems
 {
-    public static ImmutableArray<Diagnostic> Of(string cluster, ObservedCluster observed)
+    public static ImmutableArray<Diagnostic> Find(string cluster, ObservedCluster observed)
     {
-        var found = observed.Silent.Select(view => Silence(cluster, view)).ToList();
+        var found = observed.Unreachable.Select(view => Silence(cluster, view)).ToList();
         var live = observed.Live.ToList();
         if (live.Count == 0)
             return [.. found];
@@ -26,24 +26,24 @@ internal static class DiscoveryProblems
     }
 
     /// <summary>The finding for a node that doesn't answer usefully.</summary>
-    public static Diagnostic Silence(string cluster, NodeView.Silent view)
+    public static Diagnostic Silence(string cluster, NodeView.Unreachable view)
     {
         var where = $"{Where(cluster)}, node {view.Member.Name}";
         return view.Reason switch
         {
-            SilentReason.AccessDenied => ServerErrors.AccessDenied.At(
+            UnreachableReason.AccessDenied => ServerErrors.AccessDenied.At(
                 where,
                 $"The server answers: {view.Detail.TrimEnd('.')}.",
                 remedy: "Set the password in REDISINFRA_PASSWORD, and the user with --user."),
-            SilentReason.NotClustered => ClusterErrors.NotClustered.At(
+            UnreachableReason.NotClustered => ClusterErrors.NotClustered.At(
                 where, remedy: "Name members of a Redis Cluster."),
-            SilentReason.TlsFailed => ServerErrors.TlsFailed.At(
+            UnreachableReason.TlsFailed => ServerErrors.TlsFailed.At(
                 where,
                 $"TLS failed: {view.Detail.TrimEnd('.')}.",
                 remedy: "Give the CA that signed the certificate with --ca, or use --skip-name-check if only the name "
                     + "differs."),
             _ => CommandLineErrors.MemberUnreachable.At(
-                where, $"The member {ClusterHealth.Words(view.Reason)} ({view.Detail})."),
+                where, $"The member {ClusterHealth.Describe(view.Reason)} ({view.Detail})."),
         };
     }
 

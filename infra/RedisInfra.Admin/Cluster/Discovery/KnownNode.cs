@@ -17,10 +17,10 @@ internal sealed record KnownNode(NodeId Id, NodeRecord Record, ServerAddress Add
     public static IReadOnlyList<KnownNode> Gather(IEnumerable<NodeView.Live> views) =>
     [
         .. views.SelectMany(view => view.Records).Where(record => !record.IsHandshake)
-            .GroupBy(record => record.Id).OrderBy(group => group.Key).Select(Of),
+            .GroupBy(record => record.Id).OrderBy(group => group.Key).Select(From),
     ];
 
-    private static KnownNode Of(IGrouping<NodeId, NodeRecord> group)
+    private static KnownNode From(IGrouping<NodeId, NodeRecord> group)
     {
         var own = group.FirstOrDefault(record => record.IsMyself)
             ?? group.OrderByDescending(record => record.ConfigEpoch).ThenBy(record => record.IsFailing).First();

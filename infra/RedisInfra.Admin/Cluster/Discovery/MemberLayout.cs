@@ -11,7 +11,7 @@ internal sealed record MemberLayout(IReadOnlyList<(NodeId Id, Member Member)> Me
 {
     /// <param name="known">The nodes.</param>
     /// <param name="live">The nodes that answered, as the members that were asked.</param>
-    public static MemberLayout Of(
+    public static MemberLayout Create(
         IReadOnlyList<KnownNode> known, IReadOnlyDictionary<NodeId, NodeView.Live> live)
     {
         var named = known.Select(node => (Node: node, Member: Name(node, live)))

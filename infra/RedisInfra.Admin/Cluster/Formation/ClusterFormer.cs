@@ -35,7 +35,7 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
         while (true)
         {
             var observed = await nodes.ObserveAsync(desired, cancellationToken);
-            if (formingSince is null && !observed.Silent.Any())
+            if (formingSince is null && !observed.Unreachable.Any())
                 formingSince = nodes.Time.GetTimestamp();
             switch (FormationPlan.Plan(observed, desired))
             {

@@ -63,20 +63,20 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     }
 
     private async Task SendAsync(Member member, CancellationToken cancellationToken, params string[] words) =>
-        await nodes.ExecuteAsync(member, [RespCommand.Of(words)], cancellationToken);
+        await nodes.ExecuteAsync(member, [RespCommand.Create(words)], cancellationToken);
 
     private async Task TakeOverAsync(FormationStep.TakeOver take, CancellationToken cancellationToken)
     {
         var heir = await nodes.FurthestAsync(take.Heirs, cancellationToken);
         await SendAsync(heir, cancellationToken, "CLUSTER", "FAILOVER", "FORCE");
-        await SettleAsync(observed => observed.Of(heir) is { Self.Slots.IsEmpty: false } ? null
+        await SettleAsync(observed => observed.ViewOf(heir) is { Self.Slots.IsEmpty: false } ? null
             : $"{heir.Name} doesn't take over slots {take.Slots}", cancellationToken);
     }
 
     private async Task AddSlotsAsync(
         ObservedCluster observed, FormationStep.AddSlots add, CancellationToken cancellationToken)
     {
-        var hasRanges = observed.Of(add.Member) is { } view && !view.Version.StartsWith('6')
+        var hasRanges = observed.ViewOf(add.Member) is { } view && !view.Version.StartsWith('6')
             && !view.Version.StartsWith('5');
         string[] words = hasRanges
             ? ["CLUSTER", "ADDSLOTSRANGE",
@@ -89,7 +89,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     {
         var addresses = await Task.WhenAll(meet.Others
             .Select(other => _addresses.GetOrAdd(other.Name, _ => AddressAsync(observed, other, cancellationToken))));
-        var commands = addresses.Select(address => RespCommand.Of(["CLUSTER", "MEET", .. address])).ToList();
+        var commands = addresses.Select(address => RespCommand.Create(["CLUSTER", "MEET", .. address])).ToList();
         await nodes.ExecuteAsync(meet.Member, commands, cancellationToken);
     }
 
@@ -99,12 +99,12 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     private async Task<string[]> AddressAsync(
         ObservedCluster observed, Member member, CancellationToken cancellationToken)
     {
-        var self = observed.Of(member)?.Self ?? throw new InvalidOperationException("bug in RedisInfra: no view");
+        var self = observed.ViewOf(member)?.Self ?? throw new InvalidOperationException("bug in RedisInfra: no view");
         var ip = member.GossipIp;
         if (ip is null)
         {
             var announced = await nodes.ExecuteAsync(member,
-                [RespCommand.Of("CONFIG", "GET", "cluster-announce-ip")], cancellationToken);
+                [RespCommand.Create("CONFIG", "GET", "cluster-announce-ip")], cancellationToken);
             ip = announced[0].Items.Count > 1 ? announced[0].Items[1].Text : "";
         }
         if (ip.Length == 0)
@@ -132,7 +132,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     }
 
     private static NodeId IdOf(ObservedCluster observed, Member member) =>
-        observed.Of(member)?.Self.Id ?? throw new InvalidOperationException("bug in RedisInfra: no view");
+        observed.ViewOf(member)?.Self.Id ?? throw new InvalidOperationException("bug in RedisInfra: no view");
 
     private async Task SettleAsync(Func<ObservedCluster, string?> unsettled, CancellationToken cancellationToken)
     {
@@ -151,8 +151,8 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
 
     private static string? Unknown(ObservedCluster observed)
     {
-        foreach (var silent in observed.Silent)
-            return $"{silent.Member.Name} {ClusterHealth.Words(silent.Reason)}";
+        foreach (var silent in observed.Unreachable)
+            return $"{silent.Member.Name} {ClusterHealth.Describe(silent.Reason)}";
         foreach (var view in observed.Live)
         {
             var missing = observed.Live.FirstOrDefault(other => !view.Knows(other.Self.Id));

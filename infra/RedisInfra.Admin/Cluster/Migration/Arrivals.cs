@@ -14,7 +14,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal sealed class Arrivals(MoveContext context)
 {
-    private static readonly RespCommand s_replication = RespCommand.Of("INFO", "replication");
+    private static readonly RespCommand s_replication = RespCommand.Create("INFO", "replication");
     private static readonly TimeSpan s_catchUpWithin = TimeSpan.FromSeconds(10);
     private readonly Lock _lock = new();
     private readonly List<Arrival> _unconfirmed = [];
@@ -37,7 +37,7 @@ internal sealed class Arrivals(MoveContext context)
     /// <summary>Notes that keys are about to move.</summary>
     public Arrival Begin(ClusterMasters masters, SlotWindow window, long keys)
     {
-        var arrival = new Arrival(masters.Of(window.To), SlotSet.OfSlots(window.Slots), keys);
+        var arrival = new Arrival(masters.ViewOf(window.To), SlotSet.FromSlots(window.Slots), keys);
         lock (_lock)
             _unconfirmed.Add(arrival);
         return arrival;

@@ -19,7 +19,7 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
     /// <summary>Carries moves out in order, each as soon as both nodes are free.</summary>
     public async Task RunAsync(ImmutableArray<SlotMove> moves, MigrationMethod method)
     {
-        var dialect = SlotTaskDialect.Of(method);
+        var dialect = SlotTaskDialect.For(method);
         var imports = context.Options is { Gentle: false, LatencyLimit: null } ? dialect.MaxImports : 1;
         await Task.WhenAll(moves.Select(move => move.From).Distinct()
             .Select(from => context.Handoffs.LengthenPauseAsync(from, dialect)));
@@ -35,7 +35,7 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
     {
         var slots = new Queue<int>(move.Slots);
         var bytesPerKey = move.Keys > 0 ? (double)move.Bytes / move.Keys : 0;
-        var window = new SlotWindow(move.From, _masters.Of(move.From).Self.Id, move.To, _masters.Of(move.To).Self.Id,
+        var window = new SlotWindow(move.From, _masters.ViewOf(move.From).Self.Id, move.To, _masters.ViewOf(move.To).Self.Id,
             [], bytesPerKey);
         var share = new LatencyShare();
         while (slots.Count > 0 && !context.IsStopping)

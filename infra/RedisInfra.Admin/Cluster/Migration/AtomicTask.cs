@@ -133,7 +133,7 @@ internal sealed class AtomicTask(
         if (replies[1].IsError)
             throw Failed($"{asked.Name}: {replies[1].Text}");
         var before = dialect.Read(replies[0]).Select(task => task.Id).ToHashSet(StringComparer.Ordinal);
-        var slots = SlotSet.OfSlots(window.Slots);
+        var slots = SlotSet.FromSlots(window.Slots);
         var begun = dialect.Read(replies[2])
             .FirstOrDefault(task => !before.Contains(task.Id) && SlotSet.Parse(task.Slots).Equals(slots));
         return begun?.Id ?? throw new MoveTroubleException($"{asked.Name} doesn't list the migration that it started");
@@ -211,7 +211,7 @@ internal sealed class AtomicTask(
     {
         var replies = await context.ExecuteAsync(window.To, [SlotCommands.Nodes]);
         var self = WindowRoles.Read(window.To, replies[0]).First(record => record.IsMyself);
-        return SlotSet.OfSlots(window.Slots).Except(self.Slots).IsEmpty;
+        return SlotSet.FromSlots(window.Slots).Except(self.Slots).IsEmpty;
     }
 
     /// <summary>

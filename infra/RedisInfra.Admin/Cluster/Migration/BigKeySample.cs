@@ -47,8 +47,8 @@ internal static class BigKeySample
         return keys.Select((key, i) => new BigKey(member.Name, key.Slot, Words(key.Name), sizes[i].Integer));
     }
 
-    public static BigKey Of(Member member, ReadOnlyMemory<byte> name, long bytes) =>
-        new(member.Name, KeySlot.Of(name.Span), Words(name), bytes);
+    public static BigKey ToBigKey(Member member, ReadOnlyMemory<byte> name, long bytes) =>
+        new(member.Name, KeySlot.Compute(name.Span), Words(name), bytes);
 
     /// <summary>A key's name for messages: shortened, and without control characters for terminals.</summary>
     public static string Words(ReadOnlyMemory<byte> name)

@@ -13,13 +13,13 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
     private int _rounds;
 
     /// <summary>A master's view when the plan was made.</summary>
-    public NodeView.Live Of(Member member) => _all.FirstOrDefault(view => view.Member.Name == member.Name)
+    public NodeView.Live ViewOf(Member member) => _all.FirstOrDefault(view => view.Member.Name == member.Name)
         ?? throw new MoveTroubleException($"{member.Name} isn't a master any more");
 
     /// <summary>A master's replicas when the plan was made.</summary>
     public IEnumerable<Member> ReplicasOf(Member master)
     {
-        var id = Of(master).Self.Id;
+        var id = ViewOf(master).Self.Id;
         return observed.Live.Where(view => view.Self.Master == id).Select(view => view.Member);
     }
 

@@ -27,12 +27,12 @@ internal sealed class Handoffs(MoveContext context)
     public async Task LengthenPauseAsync(Member source, SlotTaskDialect dialect)
     {
         var (name, wanted) = dialect.LongPause;
-        var reply = (await context.SendAsync(source, [RespCommand.Of("CONFIG", "GET", name)]))[0];
+        var reply = (await context.SendAsync(source, [RespCommand.Create("CONFIG", "GET", name)]))[0];
         var setting = reply.Items is [_, var value] ? value.Integer : 0;
         if (reply.Items.Count == 2 && setting < wanted)
         {
             _lengthened[source] = (dialect, setting);
-            reply = (await context.SendAsync(source, [RespCommand.Of("CONFIG", "SET", name, $"{wanted}")]))[0];
+            reply = (await context.SendAsync(source, [RespCommand.Create("CONFIG", "SET", name, $"{wanted}")]))[0];
             setting = reply.IsError ? setting : wanted;
         }
         _pauses[source] = s_longPause * Math.Min(setting, wanted) / wanted;
@@ -80,7 +80,7 @@ internal sealed class Handoffs(MoveContext context)
         var moved = _started.Where(handoff => HasMoved(handoff.Window, observed));
         var found = await Task.WhenAll(moved.GroupBy(handoff => handoff.Window.From).Select(async ofSource =>
         {
-            var list = observed.Of(ofSource.Key) is null ? RespValue.Of([])
+            var list = observed.ViewOf(ofSource.Key) is null ? RespValue.Create([])
                 : (await context.ExecuteAsync(ofSource.Key, [ofSource.First().Dialect.List]))[0];
             return ofSource.Select(handoff => FindLoss(handoff, list)).OfType<Diagnostic>();
         }));
@@ -102,7 +102,7 @@ internal sealed class Handoffs(MoveContext context)
             try
             {
                 var tasks = dialect.Read((await context.Nodes.ExecuteAsync(source, [dialect.List], deadline.Token))[0]);
-                var set = RespCommand.Of("CONFIG", "SET", dialect.LongPause.Setting, $"{before}");
+                var set = RespCommand.Create("CONFIG", "SET", dialect.LongPause.Setting, $"{before}");
                 if (tasks.All(task => task.HasEnded))
                     await context.Nodes.ExecuteAsync(source, [set], deadline.Token);
             }
@@ -137,13 +137,13 @@ internal sealed class Handoffs(MoveContext context)
     }
 
     private static Diagnostic Unconfirmed(SlotWindow window) => ClusterErrors.WritesLostInMove.At(
-        $"slots {SlotSet.OfSlots(window.Slots)}",
+        $"slots {SlotSet.FromSlots(window.Slots)}",
         $"{window.To.Name} has taken these slots, perhaps after the write pause of {window.From.Name} had run out.",
         cause: $"{window.From.Name} is unreachable or has forgotten the migration, so it isn't known whether writes "
             + "are lost.");
 
     private static Diagnostic Late(SlotWindow window, string error) => ClusterErrors.WritesLostInMove.At(
-        $"slots {SlotSet.OfSlots(window.Slots)}",
+        $"slots {SlotSet.FromSlots(window.Slots)}",
         $"{window.To.Name} has taken these slots after {window.From.Name} had given up waiting for that ({error}).",
         cause: $"Writes that {window.From.Name} has accepted in between are lost.",
         remedy: "Find that time in the logs of both members, and repeat the writes of your applications.");

@@ -30,7 +30,7 @@ public static class LoadReader
     {
         int[] owned = view.KeyCount == 0 ? [] : [.. view.Self.Slots];
         var replies = await nodes.ExecuteAsync(
-            view.Member, [RespCommand.Of("INFO"), .. owned.Select(SlotCommands.CountKeys)], cancellationToken);
+            view.Member, [RespCommand.Create("INFO"), .. owned.Select(SlotCommands.CountKeys)], cancellationToken);
         var info = InfoText.Parse(replies[0].Text);
         var use = new MemoryUse(info.CommittedMemory, info.Number("maxmemory"), info.Text("maxmemory_policy"));
         if (owned.Length == 0)
@@ -43,7 +43,7 @@ public static class LoadReader
         var outsized = OutsizedKeys.FindAsync(nodes, view.Member, info, view.KeyCount, cancellationToken);
         var sampled = BigKeySample.ReadAsync(nodes, view, slots, cancellationToken);
         await Task.WhenAll(outsized, sampled);
-        var big = (await outsized).Select(key => BigKeySample.Of(view.Member, key.Name, key.Bytes));
+        var big = (await outsized).Select(key => BigKeySample.ToBigKey(view.Member, key.Name, key.Bytes));
         return new(view.Member.Name, use, [.. big.Concat(await sampled).DistinctBy(key => (key.Slot, key.Name))]);
     }
 

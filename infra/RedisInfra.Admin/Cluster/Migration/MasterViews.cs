@@ -10,7 +10,7 @@ internal sealed record MasterView(Member Member, string Text)
     public NodeRecord Self { get; } = ClusterNodesText.Find(Text, "myself", record => record.IsMyself)
         ?? throw new MoveTroubleException($"{Member.Name} doesn't list itself");
 
-    public NodeRecord? Of(NodeId id) => ClusterNodesText.Find(Text, id.Value, record => record.Id == id);
+    public NodeRecord? Find(NodeId id) => ClusterNodesText.Find(Text, id.Value, record => record.Id == id);
 }
 
 /// <summary>Compares what all masters report of owners and epochs. Pure.</summary>
@@ -36,11 +36,11 @@ internal sealed class MasterViews(IReadOnlyList<MasterView> views)
 
     public IEnumerable<Member> UnawareOfOwner(SlotWindow window)
     {
-        var slots = SlotSet.OfSlots(window.Slots);
-        return views.Where(view => view.Of(window.ToId) is not { } owner || !slots.Except(owner.Slots).IsEmpty)
+        var slots = SlotSet.FromSlots(window.Slots);
+        return views.Where(view => view.Find(window.ToId) is not { } owner || !slots.Except(owner.Slots).IsEmpty)
             .Select(view => view.Member);
     }
 
     public Member? UnawareOfEpoch(NodeRecord node) =>
-        views.FirstOrDefault(view => view.Of(node.Id) is not { } known || known.ConfigEpoch < node.ConfigEpoch)?.Member;
+        views.FirstOrDefault(view => view.Find(node.Id) is not { } known || known.ConfigEpoch < node.ConfigEpoch)?.Member;
 }

@@ -174,7 +174,7 @@ internal sealed class MigrationLock : INodes
             return [new OtherRun(member, new("…", "of this process", connection.Name, "0"))];
         var over = new SendOptions(Connection: connection.Number);
         var replies = await _nodes.SendAsync(
-            member, [RespCommand.Of("CLIENT", "LIST"), RespCommand.Of("CLIENT", "ID")], over, cancellationToken);
+            member, [RespCommand.Create("CLIENT", "LIST"), RespCommand.Create("CLIENT", "ID")], over, cancellationToken);
         if (replies[0].IsError || connection.Refusal is not null)
             Blind(member, connection.Refusal ?? replies[0].Text);
         if (replies[0].IsError)
@@ -198,7 +198,7 @@ internal sealed class MigrationLock : INodes
         if (own.IsEmpty)
             return;
         var replies = await _nodes.SendAsync(
-            member, [.. own.Select(client => RespCommand.Of("CLIENT", "KILL", "ID", client.Id))], over,
+            member, [.. own.Select(client => RespCommand.Create("CLIENT", "KILL", "ID", client.Id))], over,
             cancellationToken);
         if (replies.FirstOrDefault(reply => reply.IsError) is not { IsError: true } error)
             return;

@@ -9,7 +9,7 @@ internal static class MoveFormatter
 {
     /// <summary>A plan on one line.</summary>
     public static string Plan(RebalancePlan plan, bool isGentle) =>
-        $"moving {PlanFormatter.Summary(plan, MoveSpeed.Of(plan.Method, isGentle))}";
+        $"moving {PlanFormatter.Summary(plan, MoveSpeed.For(plan.Method, isGentle))}";
 
     /// <summary>The reason to stop a move that seems to kill a server.</summary>
     public static MoveTroubleException Killed(string server) => new(

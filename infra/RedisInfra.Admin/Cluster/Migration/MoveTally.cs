@@ -81,7 +81,7 @@ internal sealed class MoveTally(TimeProvider time)
     {
         lock (_lock)
         {
-            var set = SlotSet.OfSlots(slots);
+            var set = SlotSet.FromSlots(slots);
             _slotsDone += set.Count;
             if (isResumed)
                 Resumed += set.Count;

@@ -58,7 +58,7 @@ internal static class OpenSlotReader
             try
             {
                 var copies = Leftovers.CopiesAsync(nodes, some.Key.Member, some.Key.Owner,
-                    some.Select(one => (one.Slot, counts.Of(one.Member.Name, one.Slot) ?? 0)), cancellationToken);
+                    some.Select(one => (one.Slot, counts.KeysAt(one.Member.Name, one.Slot) ?? 0)), cancellationToken);
                 await foreach (var (slot, _) in copies)
                     repeating.Add(new OpenSlotBystander(slot, some.Key.Member, some.Key.Owner));
             }

@@ -30,7 +30,7 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
     /// </summary>
     private async Task TellAsync(Member from, Member to, ImmutableArray<int> slots)
     {
-        var source = _masters.Of(from).Self;
+        var source = _masters.ViewOf(from).Self;
         var replies = await context.ExecuteAsync(to, [SlotCommands.Nodes]);
         var known = WindowRoles.Read(to, replies[0]);
         var self = known.First(record => record.IsMyself);
@@ -65,7 +65,7 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
     {
         var counts = await context.ExecuteAsync(member, [.. slots.Select(SlotCommands.CountKeys)]);
         var held = slots.Zip(counts, (slot, count) => (Slot: slot, Keys: count.Integer))
-            .Where(one => one.Keys > 0 && !_masters.Of(member).Self.Slots.Contains(one.Slot));
+            .Where(one => one.Keys > 0 && !_masters.ViewOf(member).Self.Slots.Contains(one.Slot));
         foreach (var some in held.GroupBy(one => _masters.OwnerOf(one.Slot)))
         {
             var drops = await Leftovers.CopiesAsync(context.Nodes, member, some.Key, some, context.Abort)
@@ -84,7 +84,7 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
         await context.Commits.EnterAsync();
         try
         {
-            var id = _masters.Of(owner).Self.Id;
+            var id = _masters.ViewOf(owner).Self.Id;
             // In the order of each step's list, in which the old owner comes first.
             for (var turn = 0; turn < steps.Max(step => step.Tell.Length); turn++)
             {

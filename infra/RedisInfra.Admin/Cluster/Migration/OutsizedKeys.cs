@@ -29,7 +29,7 @@ internal static class OutsizedKeys
         if (data <= limit / 2)
             return [];
         var some = await nodes.SendAsync(
-            member, [.. Enumerable.Repeat(RespCommand.Of("RANDOMKEY"), Sample)], default, cancellationToken);
+            member, [.. Enumerable.Repeat(RespCommand.Create("RANDOMKEY"), Sample)], default, cancellationToken);
         var sample = await MeasureAsync(some.Where(reply => reply is { IsNull: false, IsError: false }));
         // Without the largest, which would stand for far more keys than there are of its size.
         var usual = sample.Select(key => key.Bytes - EntryBytes).Where(bytes => bytes < BigKeySample.BigBytes)
@@ -41,7 +41,7 @@ internal static class OutsizedKeys
         do
         {
             var replies = await nodes.ExecuteAsync(
-                member, [RespCommand.Of("SCAN", cursor, "COUNT", "1000")], cancellationToken);
+                member, [RespCommand.Create("SCAN", cursor, "COUNT", "1000")], cancellationToken);
             cursor = replies[0].Items[0].Text;
             found.AddRange((await MeasureAsync(replies[0].Items[1].Items)).Where(key => key.Bytes > limit));
         }

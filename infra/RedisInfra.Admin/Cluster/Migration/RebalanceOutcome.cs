@@ -13,5 +13,5 @@ public sealed record RebalanceOutcome(
     ObservedCluster Observed, ImmutableArray<SlotMove> Moves, int Resumed, TimeSpan Elapsed)
 {
     /// <summary>The sums of all moves.</summary>
-    public MoveTotals Totals => MoveTotals.Of(Moves);
+    public MoveTotals Totals => MoveTotals.From(Moves);
 }

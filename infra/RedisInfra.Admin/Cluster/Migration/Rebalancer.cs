@@ -197,7 +197,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     {
         var counts = await OpenSlotReader.ReadAsync(_nodes, observed, cancellationToken);
         var asked = _method is { } method ? request with { Method = method } : request;
-        var fingerprint = ClusterFingerprint.Of(observed);
+        var fingerprint = ClusterFingerprint.Compute(observed);
         if (_measured?.Fingerprint == fingerprint && _nodes.Time.GetElapsedTime(_measured.At) < s_measurementLasts)
             return (RebalancePlanner.Plan(observed, _measured.Load, counts, asked), _measured.Load);
 
@@ -233,7 +233,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     /// <summary>Checks that are made once, before anything is changed.</summary>
     private async Task CheckFirstAsync(ObservedCluster observed, CancellationToken cancellationToken)
     {
-        var found = ClusterFingerprint.Of(observed);
+        var found = ClusterFingerprint.Compute(observed);
         if (_options.ExpectedFingerprint is { } expected && expected != found)
         {
             throw new DiagnosticException(ServerErrors.PlanOutdated.At(

@@ -50,12 +50,12 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
     /// </summary>
     private async Task SetAsync(Member member, CancellationToken cancellationToken)
     {
-        var set = RespCommand.Of("CONFIG", "SET", SavedSetting.Setting, "no");
+        var set = RespCommand.Create("CONFIG", "SET", SavedSetting.Setting, "no");
         var template = await TemplateAsync(nodes, member, cancellationToken);
         if (template is not null)
         {
             var replies = await nodes.SendAsync(member,
-                [RespCommand.Of("CONFIG", "SET", SavedSetting.Holder, SavedSetting.With(template))], default,
+                [RespCommand.Create("CONFIG", "SET", SavedSetting.Holder, SavedSetting.With(template))], default,
                 cancellationToken);
             if (!replies[0].IsError)
                 _noted.Add(member.Name);
@@ -72,11 +72,11 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
             {
                 var template = await TemplateAsync(nodes, member, deadline.Token);
                 await nodes.ExecuteAsync(
-                    member, [RespCommand.Of("CONFIG", "SET", SavedSetting.Setting, "yes")], deadline.Token);
+                    member, [RespCommand.Create("CONFIG", "SET", SavedSetting.Setting, "yes")], deadline.Token);
                 if (template is null || !SavedSetting.Has(template))
                     return;
                 await nodes.ExecuteAsync(member,
-                    [RespCommand.Of("CONFIG", "SET", SavedSetting.Holder, SavedSetting.Without(template))],
+                    [RespCommand.Create("CONFIG", "SET", SavedSetting.Holder, SavedSetting.Without(template))],
                     deadline.Token);
             }
             catch (Exception exception)

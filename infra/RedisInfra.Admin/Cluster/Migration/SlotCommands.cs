@@ -11,20 +11,20 @@ internal static class SlotCommands
 {
     private static readonly RespCommand?[] s_countKeys = new RespCommand?[SlotRange.SlotCount];
 
-    public static RespCommand Nodes { get; } = RespCommand.Of("CLUSTER", "NODES");
+    public static RespCommand Nodes { get; } = RespCommand.Create("CLUSTER", "NODES");
 
-    public static RespCommand Ping { get; } = RespCommand.Of("PING");
+    public static RespCommand Ping { get; } = RespCommand.Create("PING");
 
-    public static RespCommand Calls { get; } = RespCommand.Of("INFO", "commandstats");
+    public static RespCommand Calls { get; } = RespCommand.Create("INFO", "commandstats");
 
-    private static RespCommand Asking { get; } = RespCommand.Of("ASKING");
+    private static RespCommand Asking { get; } = RespCommand.Create("ASKING");
 
     /// <summary>The command for one slot; created once, because it is sent again and again.</summary>
     public static RespCommand CountKeys(int slot) =>
-        s_countKeys[slot] ??= RespCommand.Of("CLUSTER", "COUNTKEYSINSLOT", Text(slot));
+        s_countKeys[slot] ??= RespCommand.Create("CLUSTER", "COUNTKEYSINSLOT", Text(slot));
 
     public static RespCommand ListKeys(int slot, int count) =>
-        RespCommand.Of("CLUSTER", "GETKEYSINSLOT", Text(slot), Text(count));
+        RespCommand.Create("CLUSTER", "GETKEYSINSLOT", Text(slot), Text(count));
 
     public static RespCommand Importing(int slot, NodeId source) => SetSlot(slot, "IMPORTING", source);
 
@@ -44,7 +44,7 @@ internal static class SlotCommands
         Owner(slots[^1], importer),
     ]);
 
-    public static RespCommand Stable(int slot) => RespCommand.Of("CLUSTER", "SETSLOT", Text(slot), "STABLE");
+    public static RespCommand Stable(int slot) => RespCommand.Create("CLUSTER", "SETSLOT", Text(slot), "STABLE");
 
     /// <summary>Deletes a key of a slot that is being imported.</summary>
     public static RespCommand[] Drop(ReadOnlyMemory<byte> key) => [Asking, RespCommand.OfBinary(["UNLINK"], key)];
@@ -76,7 +76,7 @@ internal static class SlotCommands
     }
 
     private static RespCommand SetSlot(int slot, string word, NodeId node) =>
-        RespCommand.Of("CLUSTER", "SETSLOT", Text(slot), word, node.Value);
+        RespCommand.Create("CLUSTER", "SETSLOT", Text(slot), word, node.Value);
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

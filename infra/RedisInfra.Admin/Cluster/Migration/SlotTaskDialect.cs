@@ -10,7 +10,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <summary>The commands and replies for atomic slot migrations, which differ between Redis and Valkey. Pure.</summary>
 internal abstract class SlotTaskDialect
 {
-    public static SlotTaskDialect Of(MigrationMethod method) => method switch
+    public static SlotTaskDialect For(MigrationMethod method) => method switch
     {
         MigrationMethod.RedisImport => new RedisImport(),
         MigrationMethod.ValkeyMigrateSlots => new ValkeyMigrateSlots(),
@@ -54,14 +54,14 @@ internal abstract class SlotTaskDialect
 
     protected abstract SlotTaskState Read(Dictionary<string, string> fields);
 
-    private static IEnumerable<string> Ranges(SlotWindow window) => SlotSet.OfSlots(window.Slots).Ranges
+    private static IEnumerable<string> Ranges(SlotWindow window) => SlotSet.FromSlots(window.Slots).Ranges
         .SelectMany(range => new[] { range.First, range.Last })
         .Select(slot => slot.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>Redis 8.4 and later: the destination fetches.</summary>
     private sealed class RedisImport : SlotTaskDialect
     {
-        public override RespCommand List { get; } = RespCommand.Of("CLUSTER", "MIGRATION", "STATUS", "ALL");
+        public override RespCommand List { get; } = RespCommand.Create("CLUSTER", "MIGRATION", "STATUS", "ALL");
 
         public override (string Setting, long Value) LongPause =>
             ("cluster-slot-migration-write-pause-timeout", 60_000);
@@ -69,16 +69,16 @@ internal abstract class SlotTaskDialect
         public override Member Asked(SlotWindow window) => window.To;
 
         public override RespCommand Start(SlotWindow window) =>
-            RespCommand.Of(["CLUSTER", "MIGRATION", "IMPORT", .. Ranges(window)]);
+            RespCommand.Create(["CLUSTER", "MIGRATION", "IMPORT", .. Ranges(window)]);
 
-        public override RespCommand Status(string id) => RespCommand.Of("CLUSTER", "MIGRATION", "STATUS", "ID", id);
+        public override RespCommand Status(string id) => RespCommand.Create("CLUSTER", "MIGRATION", "STATUS", "ID", id);
 
         /// <summary>
         /// Cancels at the destination, which is also the one that takes over: it never takes slots that it has
         /// cancelled, and doesn't find a migration whose slots it has taken (cluster_asm.c, asmTaskCancel,
         /// asmImportTakeover).
         /// </summary>
-        public override RespCommand Cancel(string id) => RespCommand.Of("CLUSTER", "MIGRATION", "CANCEL", "ID", id);
+        public override RespCommand Cancel(string id) => RespCommand.Create("CLUSTER", "MIGRATION", "CANCEL", "ID", id);
 
         protected override SlotTaskState Read(Dictionary<string, string> fields) => new(
             fields.GetValueOrDefault("id", ""), fields.GetValueOrDefault("slots", ""),
@@ -119,19 +119,19 @@ internal abstract class SlotTaskDialect
         /// <summary>The source deletes them all in one step, and answers no client for about 1 µs a key.</summary>
         public override long MaxKeys => 100_000;
 
-        public override RespCommand List { get; } = RespCommand.Of("CLUSTER", "GETSLOTMIGRATIONS");
+        public override RespCommand List { get; } = RespCommand.Create("CLUSTER", "GETSLOTMIGRATIONS");
 
         /// <summary>It pauses for twice this time.</summary>
         public override (string Setting, long Value) LongPause => ("cluster-manual-failover-timeout", 30_000);
 
         public override Member Asked(SlotWindow window) => window.From;
 
-        public override RespCommand Start(SlotWindow window) => RespCommand.Of(
+        public override RespCommand Start(SlotWindow window) => RespCommand.Create(
             ["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", .. Ranges(window), "NODE", window.ToId.Value]);
 
         public override RespCommand Status(string id) => List;
 
-        public override RespCommand Cancel(string id) => RespCommand.Of("EVAL", CancelScript, "0", id);
+        public override RespCommand Cancel(string id) => RespCommand.Create("EVAL", CancelScript, "0", id);
 
         protected override SlotTaskState Read(Dictionary<string, string> fields) => new(
             fields.GetValueOrDefault("name", ""), fields.GetValueOrDefault("slot_ranges", ""),

@@ -18,7 +18,7 @@ public static class StoppedMove
         var observed = await nodes.ObserveAsync(desired, cancellationToken);
         if (!OpenSlotPlan.IsOpen(observed))
             return null;
-        var joined = desired.Members.Where(member => observed.Of(member) is not { Records.Length: 1 });
+        var joined = desired.Members.Where(member => observed.ViewOf(member) is not { Records.Length: 1 });
         var request = new RebalanceRequest(DesiredCluster.Remaining(desired.Name, joined));
         var rebalancer = new Rebalancer(nodes, request, options with { OnlyOpenSlots = true });
         return (await rebalancer.RunAsync(cancellationToken)).Observed;

@@ -63,7 +63,7 @@ public static class StrandedKeys
             {
                 // If slots have moved since or are being moved, the result isn't valid.
                 var now = await nodes.ObserveAsync(observed.Views.Select(view => view.Member), cancellationToken);
-                return OwnersOf(now) is not null && ClusterFingerprint.Of(now) == ClusterFingerprint.Of(observed)
+                return OwnersOf(now) is not null && ClusterFingerprint.Compute(now) == ClusterFingerprint.Compute(observed)
                     ? [.. found.Select(one => Words(where, one))] : [];
             }
             last = found;
@@ -109,7 +109,7 @@ public static class StrandedKeys
         INodes nodes, NodeView.Live view, CancellationToken cancellationToken)
     {
         var replies = await nodes.SendAsync(view.Member,
-            RespCommand.Together([RespCommand.Of("DBSIZE"), .. view.Self.Slots.Select(SlotCommands.CountKeys)]),
+            RespCommand.Together([RespCommand.Create("DBSIZE"), .. view.Self.Slots.Select(SlotCommands.CountKeys)]),
             default, cancellationToken);
         if (replies[^1].IsError || replies[^1].Items.Count == 0)
             return false;
@@ -132,7 +132,7 @@ public static class StrandedKeys
         if (filled.Count == 0)
             return null;
         if (total > Leftovers.MostKeys)
-            return new Finding(view.Member, total, SlotSet.OfSlots(filled), "too many to list");
+            return new Finding(view.Member, total, SlotSet.FromSlots(filled), "too many to list");
         var missing = new List<HeldKey>();
         var keys = await Leftovers.ListAsync(nodes, view.Member, filled, cancellationToken);
         foreach (var group in keys.GroupBy(key => owners[key.Slot]))
@@ -140,7 +140,7 @@ public static class StrandedKeys
         if (missing.Count == 0)
             return null;
         var names = string.Join(", ", missing.Take(Shown).Select(key => Encoding.UTF8.GetString(key.Name.Span)));
-        return new Finding(view.Member, missing.Count, SlotSet.OfSlots(missing.Select(key => key.Slot)),
+        return new Finding(view.Member, missing.Count, SlotSet.FromSlots(missing.Select(key => key.Slot)),
             names + (missing.Count > Shown ? ", …" : ""));
     }
 

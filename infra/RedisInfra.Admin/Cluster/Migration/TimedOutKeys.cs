@@ -44,11 +44,11 @@ internal sealed class TimedOutKeys(MoveContext context)
             [
                 .. from one in _keys
                    where one.Value.To.Shard == owner.Member.Shard && owner.Self.Slots.Contains(one.Value.Slot)
-                   orderby RingKeyText.Of(one.Key.Span)
+                   orderby KeyText.Format(one.Key.Span)
                    select new HeldKey(one.Value.Slot, one.Key),
             ];
             var missing = await Leftovers.MissingAsync(context.Nodes, owner.Member, keys, context.Abort);
-            names.AddRange(keys.Except(missing).Select(key => RingKeyText.Of(key.Name.Span)));
+            names.AddRange(keys.Except(missing).Select(key => KeyText.Format(key.Name.Span)));
         }
         _keys.Clear();
         return names is [] ? [] :

@@ -37,7 +37,7 @@ internal sealed class WindowCommit(MoveContext context, ClusterMasters masters, 
 
     private async Task ClaimAsync(IReadOnlyList<RespCommand> owner)
     {
-        if (masters.Of(window.To).WaitsInSetSlot)
+        if (masters.ViewOf(window.To).WaitsInSetSlot)
         {
             await context.ExecuteAsync(window.To, owner);
             return;

@@ -74,8 +74,8 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
             ?? WindowRoles.EpochProblem(known, knownThere, window);
         if (!window.IsResumed)
         {
-            problem ??= StopNote.Problem(window.From, sourceReplies[^1])
-                ?? StopNote.Problem(window.To, destinationReplies[^1]);
+            problem ??= StopMarker.Problem(window.From, sourceReplies[^1])
+                ?? StopMarker.Problem(window.To, destinationReplies[^1]);
         }
         if (problem is not null)
             throw new MoveTroubleException(problem);

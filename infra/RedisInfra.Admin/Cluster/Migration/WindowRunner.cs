@@ -28,8 +28,8 @@ internal sealed class WindowRunner(MoveContext context, ObservedCluster observed
             {
                 if (context.IsStopping)
                     return;
-                var window = new SlotWindow(pair.Key.From, _masters.Of(pair.Key.From).Self.Id, pair.Key.To,
-                    _masters.Of(pair.Key.To).Self.Id, [.. slots], BytesPerKey(slots), IsResumed: true);
+                var window = new SlotWindow(pair.Key.From, _masters.ViewOf(pair.Key.From).Self.Id, pair.Key.To,
+                    _masters.ViewOf(pair.Key.To).Self.Id, [.. slots], BytesPerKey(slots), IsResumed: true);
                 await new WindowMover(context, _masters).RunAsync(window, pace);
             }
         });
@@ -53,10 +53,10 @@ internal sealed class WindowRunner(MoveContext context, ObservedCluster observed
 
     private async Task MoveAsync(SlotMove move, SourcePace pace)
     {
-        var isBare = _masters.Of(move.To).Self.Slots.IsEmpty && !_served.ContainsKey(move.To.Name);
+        var isBare = _masters.ViewOf(move.To).Self.Slots.IsEmpty && !_served.ContainsKey(move.To.Name);
         var slots = SlotWindows.Order(move.Slots, load, isBare);
         var bytesPerKey = move.Keys > 0 ? (double)move.Bytes / move.Keys : 0;
-        var first = new SlotWindow(move.From, _masters.Of(move.From).Self.Id, move.To, _masters.Of(move.To).Self.Id,
+        var first = new SlotWindow(move.From, _masters.ViewOf(move.From).Self.Id, move.To, _masters.ViewOf(move.To).Self.Id,
             [], bytesPerKey);
         while (slots.Count > 0 && !context.IsStopping)
         {

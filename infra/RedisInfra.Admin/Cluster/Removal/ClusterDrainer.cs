@@ -113,7 +113,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     /// </summary>
     private bool IsCopying(ObservedCluster observed) => observed.Views.Any(view =>
         request.Changing.ContainsKey(view.Member.Name)
-        && view is NodeView.Silent { Reason: SilentReason.Loading } or NodeView.Live { IsMasterLinkUp: false });
+        && view is NodeView.Unreachable { Reason: UnreachableReason.Loading } or NodeView.Live { IsMasterLinkUp: false });
 
     /// <summary>Whether waiting may not be enough, so that this run must act.</summary>
     private bool MayHelp(ObservedCluster observed, RemovalResult.NotReady wait)
@@ -122,7 +122,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
         {
             _holding = default;
             // A node whose import has lost its source doesn't report ok before the slot is closed.
-            return !observed.Silent.Any() && observed.Live.Any(
+            return !observed.Unreachable.Any() && observed.Live.Any(
                 other => other.Self is { IsMaster: true, OpenSlots.IsEmpty: false });
         }
         if ((_holding.Name, _holding.Keys) != (view.Member.Name, view.KeyCount))
@@ -141,7 +141,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             if (wait.Holding is { } view)
             {
                 _holding = default;
-                var found = await new StrayKeys(_nodes, request).DropAsync(view.Member, cancellationToken);
+                var found = await new MisplacedKeys(_nodes, request).DropAsync(view.Member, cancellationToken);
                 return found is null ? null : throw new DiagnosticException(found);
             }
             var moves = RemovalForecast.Moves(observed, request);
@@ -172,13 +172,13 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
         {
             return new DrainPlan(removal, new RebalanceResult.NotReady(wait.Reason), fingerprint)
             {
-                IsSilent = observed.Silent.Any(),
+                IsUnreachable = observed.Unreachable.Any(),
             };
         }
         var moves = RemovalForecast.Moves(observed, request);
         var steps = removal is RemovalResult.Steps some ? some.Items : [];
         var load = await LoadReader.ReadAsync(_nodes, observed, cancellationToken);
-        var (views, after) = RemovalForecast.AfterHandOvers(observed, load, moves, steps);
+        var (views, after) = RemovalForecast.AfterSwitchovers(observed, load, moves, steps);
         var counts = await OpenSlotReader.ReadAsync(_nodes, views, cancellationToken);
         return new DrainPlan(removal, RebalancePlanner.Plan(views, after, counts, moves), fingerprint);
     }

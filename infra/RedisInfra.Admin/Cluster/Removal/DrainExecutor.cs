@@ -14,9 +14,9 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
 {
     public Task RunAsync(RemovalStep step, CancellationToken cancellationToken) => step switch
     {
-        RemovalStep.HandOver hand => HandOverAsync(hand, cancellationToken),
+        RemovalStep.Switchover hand => SwitchOverAsync(hand, cancellationToken),
         RemovalStep.Follow follow => nodes.ExecuteAsync(follow.Member,
-            [RespCommand.Of("CLUSTER", "REPLICATE", IdOf(follow.Master).Value)], cancellationToken),
+            [RespCommand.Create("CLUSTER", "REPLICATE", IdOf(follow.Master).Value)], cancellationToken),
         RemovalStep.Forget forget => nodes.ForgetAsync(forget.At, forget.Ids, cancellationToken),
         RemovalStep.Reset reset => ResetAsync(reset.Member, cancellationToken),
         RemovalStep.Retire retire => RetireAsync(retire.Member, cancellationToken),
@@ -27,26 +27,26 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     /// Makes the replica with the most data the master. The master pauses writes until the replica has them all, so
     /// none is lost. A failover that isn't agreed on in time changes nothing.
     /// </summary>
-    private async Task HandOverAsync(RemovalStep.HandOver step, CancellationToken cancellationToken)
+    private async Task SwitchOverAsync(RemovalStep.Switchover step, CancellationToken cancellationToken)
     {
         var best = await nodes.FurthestAsync(step.Candidates, cancellationToken);
-        await nodes.ExecuteAsync(best, [RespCommand.Of("CLUSTER", "FAILOVER")], cancellationToken);
+        await nodes.ExecuteAsync(best, [RespCommand.Create("CLUSTER", "FAILOVER")], cancellationToken);
         var wait = new Wait(
-            $"{best.Name} to replace {step.From.Name} as the master", options.HandOverTimeout, options.Poll,
+            $"{best.Name} to replace {step.From.Name} as the master", options.SwitchoverTimeout, options.Poll,
             nodes.Time);
         await wait.UntilAsync(HasSwitchedAsync, cancellationToken);
 
         async Task<bool> HasSwitchedAsync()
         {
             var views = await nodes.ObserveAsync([best, step.From], cancellationToken);
-            return views.Of(best) is { Self: { IsMaster: true, Slots.IsEmpty: false } }
-                && views.Of(step.From) is { Self.Slots.IsEmpty: true };
+            return views.ViewOf(best) is { Self: { IsMaster: true, Slots.IsEmpty: false } }
+                && views.ViewOf(step.From) is { Self.Slots.IsEmpty: true };
         }
     }
 
     private async Task RetireAsync(Member member, CancellationToken cancellationToken)
     {
-        var mark = RespCommand.Of("CONFIG", "SET", FormationDefaults.NodeTimeout, $"{NodeView.Live.RetiredTimeoutMs}");
+        var mark = RespCommand.Create("CONFIG", "SET", FormationDefaults.NodeTimeout, $"{NodeView.Live.RetiredTimeoutMs}");
         await nodes.ExecuteAsync(member, [mark], cancellationToken);
         await HasNoClientsAsync(member, cancellationToken);
     }
@@ -58,11 +58,11 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     private async Task ResetAsync(Member member, CancellationToken cancellationToken)
     {
         await HasNoClientsAsync(member, cancellationToken);
-        await nodes.ExecuteAsync(member, [RespCommand.Of("CLUSTER", "RESET", "HARD")], cancellationToken);
+        await nodes.ExecuteAsync(member, [RespCommand.Create("CLUSTER", "RESET", "HARD")], cancellationToken);
         var wait = new Wait(
-            $"{member.Name} to be alone and empty after its reset", options.HandOverTimeout, options.Poll, nodes.Time);
+            $"{member.Name} to be alone and empty after its reset", options.SwitchoverTimeout, options.Poll, nodes.Time);
         await wait.UntilAsync(IsAloneAndEmptyAsync, cancellationToken);
-        await nodes.ExecuteAsync(member, [RespCommand.Of("FLUSHALL")], cancellationToken);
+        await nodes.ExecuteAsync(member, [RespCommand.Create("FLUSHALL")], cancellationToken);
 
         async Task<bool> IsAloneAndEmptyAsync() =>
             await nodes.ObserveAsync(member, cancellationToken) is NodeView.Live
@@ -81,7 +81,7 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
         while (!wait.IsExpired)
         {
             var replies = await nodes.ExecuteAsync(
-                member, [RespCommand.Of("INFO", "errorstats")], cancellationToken);
+                member, [RespCommand.Create("INFO", "errorstats")], cancellationToken);
             var redirects = InfoText.Parse(replies[0].Text).Text("errorstat_MOVED");
             if (redirects != lastRedirects)
             {
@@ -97,6 +97,6 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
         }
     }
 
-    private NodeId IdOf(Member member) => observed.Of(member)?.Self.Id
+    private NodeId IdOf(Member member) => observed.ViewOf(member)?.Self.Id
         ?? throw new InvalidOperationException("bug in RedisInfra: no view");
 }

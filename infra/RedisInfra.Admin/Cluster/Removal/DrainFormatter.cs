@@ -29,8 +29,8 @@ public static class DrainFormatter
     /// <summary>One step, as a clause.</summary>
     public static string Step(RemovalStep step) => step switch
     {
-        RemovalStep.HandOver hand when hand.Candidates.IsEmpty => $"{hand.From.Name} hands its shard over",
-        RemovalStep.HandOver hand => $"{hand.From.Name} hands shard {hand.From.Shard} over to "
+        RemovalStep.Switchover hand when hand.Candidates.IsEmpty => $"{hand.From.Name} hands its shard over",
+        RemovalStep.Switchover hand => $"{hand.From.Name} hands shard {hand.From.Shard} over to "
             + string.Join(" or ", hand.Candidates.Select(member => member.Name)),
         RemovalStep.MoveSlots { Owners.IsEmpty: true } => "open slots are finished",
         RemovalStep.MoveSlots move => $"slots move off {string.Join(", ", move.Owners.Select(owner => owner.Name))}",
@@ -68,7 +68,7 @@ public static class DrainFormatter
                 return [$"{who}; unknown until deployed: {wait.Reason}"];
             case RemovalResult.Steps steps:
                 var first = steps.Items
-                    .Where(step => step is RemovalStep.HandOver or RemovalStep.Follow).Select(Step);
+                    .Where(step => step is RemovalStep.Switchover or RemovalStep.Follow).Select(Step);
                 string[] moves = plan.Moves is RebalanceResult.Balanced ? ["no slot moves"]
                     : [.. PlanText.Lines(plan.Moves)];
                 // The first line is all that the effects of a preview show.
@@ -80,7 +80,7 @@ public static class DrainFormatter
 
     private static (string One, string Many) Kind(RemovalStep step) => step switch
     {
-        RemovalStep.HandOver => ("hand-over", "hand-overs"),
+        RemovalStep.Switchover => ("hand-over", "hand-overs"),
         RemovalStep.MoveSlots => ("move of slots", "moves of slots"),
         RemovalStep.Follow => ("change of master", "changes of master"),
         RemovalStep.Forget => ("node forgets", "nodes forget"),

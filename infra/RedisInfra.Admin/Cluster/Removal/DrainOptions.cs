@@ -25,7 +25,7 @@ public sealed record DrainOptions
     public TimeSpan TrimTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The time limit for one failover, before a new plan is made. 15 s.</summary>
-    public TimeSpan HandOverTimeout { get; init; } = TimeSpan.FromSeconds(15);
+    public TimeSpan SwitchoverTimeout { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>
     /// A member is only reset when it hasn't redirected a client for this long, because clients that still use it would

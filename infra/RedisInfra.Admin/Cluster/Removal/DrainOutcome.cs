@@ -19,5 +19,5 @@ public sealed record DrainOutcome(
     ImmutableArray<Member> Unreached, TimeSpan Elapsed)
 {
     /// <summary>The sums of all moves.</summary>
-    public MoveTotals Totals => MoveTotals.Of(Moves);
+    public MoveTotals Totals => MoveTotals.From(Moves);
 }

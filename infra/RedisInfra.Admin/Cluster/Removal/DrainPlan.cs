@@ -14,7 +14,7 @@ namespace RedisInfra.Admin.Cluster.Removal;
 public sealed record DrainPlan(RemovalResult Removal, RebalanceResult Moves, string Fingerprint)
 {
     /// <summary>Whether a member didn't answer, so that planning again at once is useless.</summary>
-    public bool IsSilent { get; init; }
+    public bool IsUnreachable { get; init; }
 
     /// <summary>The reasons for a refusal; empty if there is none.</summary>
     public ImmutableArray<Diagnostic> Refusals =>

@@ -37,7 +37,7 @@ public static class ScaleForecast
             return new RebalanceResult.Refused(refused.Diagnostics);
         var steps = (leave as RemovalResult.Steps)?.Items ?? [];
         var load = await LoadReader.ReadAsync(nodes, observed, cancellationToken);
-        var (views, after) = RemovalForecast.AfterHandOvers(observed, load, request, steps);
+        var (views, after) = RemovalForecast.AfterSwitchovers(observed, load, request, steps);
         var counts = await OpenSlotReader.ReadAsync(nodes, views, cancellationToken);
         return RebalancePlanner.Plan(views, after, counts, request);
     }

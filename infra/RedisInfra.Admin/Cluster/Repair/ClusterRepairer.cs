@@ -134,7 +134,7 @@ public sealed class ClusterRepairer(
                     cancellationToken);
                 return [];
             case RepairStep.Replicate follow:
-                var id = cluster.Observed.Of(follow.Master)!.Self.Id;
+                var id = cluster.Observed.ViewOf(follow.Master)!.Self.Id;
                 await SendAsync(follow.Replica, ["CLUSTER", "REPLICATE", id.Value], cancellationToken);
                 return [];
             case RepairStep.AllowReplicaMigration:
@@ -147,7 +147,7 @@ public sealed class ClusterRepairer(
     }
 
     private async Task SendAsync(Member member, string[] words, CancellationToken cancellationToken) =>
-        await _nodes.ExecuteAsync(member, [RespCommand.Of(words)], cancellationToken);
+        await _nodes.ExecuteAsync(member, [RespCommand.Create(words)], cancellationToken);
 
     private async Task<ImmutableArray<Diagnostic>> FinishAsync(
         DiscoveredCluster cluster, CancellationToken cancellationToken)

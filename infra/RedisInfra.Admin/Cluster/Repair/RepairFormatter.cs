@@ -42,7 +42,7 @@ public static class RepairFormatter
             _ => "announced",
         });
         var parts = string.Join(", ", kinds.OrderBy(kind => kind.Key, StringComparer.Ordinal).Select(kind =>
-            $"{SlotSet.OfSlots(kind.Select(item => item.Slot))} {kind.Key}"));
+            $"{SlotSet.FromSlots(kind.Select(item => item.Slot))} {kind.Key}"));
         return $"open slots of a stopped move: {parts}";
     }
 }

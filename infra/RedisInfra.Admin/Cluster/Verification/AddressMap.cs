@@ -8,7 +8,7 @@ namespace RedisInfra.Admin.Cluster.Verification;
 internal static class AddressMap
 {
     /// <summary>The members by all addresses that any of them knows.</summary>
-    public static IReadOnlyDictionary<ServerAddress, Member> Of(ObservedCluster observed)
+    public static IReadOnlyDictionary<ServerAddress, Member> Create(ObservedCluster observed)
     {
         var members = new Dictionary<NodeId, Member>();
         var map = new Dictionary<ServerAddress, Member>();

@@ -115,7 +115,7 @@ internal sealed class ClientCheck(
         for (var i = 0; ; i++)
         {
             var key = $"{prefix}{i}";
-            if (slots.Contains(KeySlot.Of(key)))
+            if (slots.Contains(KeySlot.Compute(key)))
                 return key;
         }
     }

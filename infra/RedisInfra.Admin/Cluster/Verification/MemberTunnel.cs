@@ -18,7 +18,7 @@ namespace RedisInfra.Admin.Cluster.Verification;
 /// <param name="observed">The members, with what they announced when they were last asked.</param>
 internal sealed class MemberTunnel(ClusterConnections connections, ObservedCluster observed) : Tunnel, IAsyncDisposable
 {
-    private readonly IReadOnlyDictionary<ServerAddress, Member> _announced = AddressMap.Of(observed);
+    private readonly IReadOnlyDictionary<ServerAddress, Member> _announced = AddressMap.Create(observed);
     private readonly ConcurrentBag<Task<Stream>> _streams = [];
     private readonly CancellationTokenSource _closing = new();
 

@@ -6,10 +6,10 @@ namespace RedisInfra.Admin.Sentinel.Declared;
 public sealed record SentinelSetOptions
 {
     /// <summary>The time limit for waiting for Sentinel or a pod. 2 min by default.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>The time limits of a handover.</summary>
-    public HandoverOptions Handover { get; init; } = new();
+    public SwitchoverOptions Switchover { get; init; } = new();
 
     /// <summary>Receives each step before it is taken.</summary>
     public Action<SentinelSetStep> Step { get; init; } = _ => { };

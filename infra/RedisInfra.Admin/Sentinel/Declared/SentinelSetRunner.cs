@@ -28,7 +28,7 @@ public sealed class SentinelSetRunner(
     public async Task<SentinelSetOutcome> RunAsync(CancellationToken cancellationToken)
     {
         var began = nodes.Time.GetTimestamp();
-        var nextStep = new Wait("the next step of the Sentinel set", options.Patience, s_poll, nodes.Time);
+        var nextStep = new Wait("the next step of the Sentinel set", options.Timeout, s_poll, nodes.Time);
         while (true)
         {
             var seen = await look(cancellationToken);
@@ -54,7 +54,7 @@ public sealed class SentinelSetRunner(
     private async Task WaitAsync(
         ObservedSet seen, ImmutableArray<Diagnostic> reasons, Wait wait, CancellationToken cancellationToken)
     {
-        var message = reasons.IsEmpty ? "" : $"waiting: {reasons[0].Where}: {reasons[0].What}";
+        var message = reasons.IsEmpty ? "" : $"waiting: {reasons[0].Where}: {reasons[0].Text}";
         if (message.Length > 0 && message != _waited)
             options.Report(message);
         _waited = message;
@@ -63,7 +63,7 @@ public sealed class SentinelSetRunner(
 
         var stopped = ServerErrors.ChangeStopped.At(
             $"master \"{seen.MasterName}\"",
-            $"There was no progress for {Amounts.About(options.Patience)}.",
+            $"There was no progress for {Amounts.About(options.Timeout)}.",
             cause: reasons.IsEmpty ? "The last step had no effect." : "The following errors say why.",
             remedy: "Remove the cause, and run up again: it continues.");
         throw new SentinelStoppedException([stopped, .. reasons]);
@@ -88,14 +88,14 @@ public sealed class SentinelSetRunner(
             {
                 var stopped = ServerErrors.ChangeStopped.At(
                     $"master \"{seen.MasterName}\"",
-                    $"This step failed: {SentinelSetStepText.Of(step, name => name)}.",
+                    $"This step failed: {SentinelSetStepText.Format(step, name => name)}.",
                     cause: StoppedException.Explain(failed),
                     remedy: "Run up again: it continues.");
                 throw new SentinelStoppedException([stopped], failed);
             }
             isNew |= !_done.Contains(step);
             _done.Add(step);
-            if (step is SentinelSetStep.Heard or SentinelSetStep.HandOver)
+            if (step is SentinelSetStep.Heard or SentinelSetStep.Switchover)
                 break;
         }
         return isNew;

@@ -28,8 +28,8 @@ internal sealed class SentinelSetSteps(SentinelNodes nodes, SentinelSetOptions o
             case SentinelSetStep.Heard one:
                 await HeardAsync(seen, one.Servers, cancellationToken);
                 break;
-            case SentinelSetStep.HandOver:
-                await new SentinelHandover(nodes, options.Handover).RunAsync(seen, cancellationToken);
+            case SentinelSetStep.Switchover:
+                await new SentinelSwitchover(nodes, options.Switchover).RunAsync(seen, cancellationToken);
                 break;
             case SentinelSetStep.ForgetReplicas forget:
                 await SentinelAsync(forget.Sentinel, cancellationToken, "RESET", seen.MasterName);

@@ -13,16 +13,16 @@ internal static class RingCommands
     /// <summary>The timeout for the reply to a batch.</summary>
     public static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(30);
 
-    public static RespCommand Ping { get; } = RespCommand.Of("PING");
+    public static RespCommand Ping { get; } = RespCommand.Create("PING");
 
-    public static RespCommand Unpause { get; } = RespCommand.Of("CLIENT", "UNPAUSE");
+    public static RespCommand Unpause { get; } = RespCommand.Create("CLIENT", "UNPAUSE");
 
-    public static RespCommand Clients { get; } = RespCommand.Of("CLIENT", "LIST", "TYPE", "normal");
+    public static RespCommand Clients { get; } = RespCommand.Create("CLIENT", "LIST", "TYPE", "normal");
 
     public static RespCommand Pause(TimeSpan time) =>
-        RespCommand.Of("CLIENT", "PAUSE", Text((long)time.TotalMilliseconds), "WRITE");
+        RespCommand.Create("CLIENT", "PAUSE", Text((long)time.TotalMilliseconds), "WRITE");
 
-    public static RespCommand Kill(string id) => RespCommand.Of("CLIENT", "KILL", "ID", id);
+    public static RespCommand Kill(string id) => RespCommand.Create("CLIENT", "KILL", "ID", id);
 
     public static RespCommand Exists(ReadOnlyMemory<byte> key) => RespCommand.OfBinary(["EXISTS"], key);
 

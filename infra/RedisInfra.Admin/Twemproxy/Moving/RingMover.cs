@@ -32,7 +32,7 @@ public sealed class RingMover(
 
     /// <summary>The <see cref="Fingerprint"/> of a move from one ring to the other.</summary>
     public static string FingerprintOf(RingPool from, RingPool to) => Convert.ToHexStringLower(SHA256.HashData(
-        Encoding.UTF8.GetBytes(RingMoveText.Of(from, to))))[..16];
+        Encoding.UTF8.GetBytes(RingMoveText.Format(from, to))))[..16];
 
     /// <summary>Moves the keys, or continues an earlier run.</summary>
     /// <exception cref="DiagnosticException">The move is refused; nothing was changed.</exception>
@@ -94,7 +94,7 @@ public sealed class RingMover(
             if (await new RingPreflight(context).IsDoneAsync(isResumed, doubt, cancellationToken))
             {
                 if (doubt is not null)
-                    await RingMarks.RemoveAsync(context, cancellationToken);
+                    await RingMarkers.RemoveAsync(context, cancellationToken);
                 return outcome with { Result = RingMoveResult.AlreadyDone };
             }
 
@@ -117,7 +117,7 @@ public sealed class RingMover(
         context.Tally.Step("deleting moved keys");
         await EachAsync(context, server => RingSweeper.DropMovedAsync(context, server, cancellationToken));
         await VerifyAsync(context, cancellationToken);
-        await RingMarks.RemoveAsync(context, cancellationToken);
+        await RingMarkers.RemoveAsync(context, cancellationToken);
         context.Tally.Step("done");
         return outcome with
         {
@@ -193,7 +193,7 @@ public sealed class RingMover(
         await EndCopiesAsync(run, cancellationToken);
         context.Tally.Step("deleting copies");
         await EachAsync(context, server => RingSweeper.DropStrangersAsync(context, server, cancellationToken));
-        await RingMarks.RemoveAsync(context, cancellationToken);
+        await RingMarkers.RemoveAsync(context, cancellationToken);
         return new RingMoveOutcome(RingMoveResult.Undone) { IsResumed = true };
     }
 
@@ -201,8 +201,8 @@ public sealed class RingMover(
     private async Task<(RingMoveBegun Begun, Diagnostic? Doubt)> BeforeAsync(
         Run run, bool isUndo, CancellationToken cancellationToken)
     {
-        var marks = await RingMarks.ReadAsync(run.Claim, change.Members, cancellationToken);
-        var begun = RingMoveStart.Of(Fingerprint, marks, isUndo, Receivers());
+        var marks = await RingMarkers.ReadAsync(run.Claim, change.Members, cancellationToken);
+        var begun = RingMoveStart.Decide(Fingerprint, marks, isUndo, Receivers());
         if (begun.Id is { } id)
             (run.Id, run.Phase) = (id, begun.Phase);
         return (begun, begun.IsDoubtful ? RingMoveStart.Doubt(marks) : null);
@@ -212,8 +212,8 @@ public sealed class RingMover(
     {
         // Set in advance: if writing is interrupted, some servers may already have the note.
         run.Phase = phase;
-        return RingMarks.WriteAsync(
-            run.Context, new RingMoveMark(Fingerprint, phase, run.Id), Receivers().Contains, cancellationToken);
+        return RingMarkers.WriteAsync(
+            run.Context, new RingMoveMarker(Fingerprint, phase, run.Id), Receivers().Contains, cancellationToken);
     }
 
     /// <summary>

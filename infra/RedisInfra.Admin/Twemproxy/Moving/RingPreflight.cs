@@ -19,7 +19,7 @@ internal sealed class RingPreflight(RingContext context)
         var infos = await RingReader.LookAsync(context.Nodes, context.Members, cancellationToken);
         var load = await RingReader.ReadAsync(context.Nodes, context.Change, cancellationToken);
         context.Tally.Total = load.Moves.Values.Sum();
-        if (!isResumed && load.Strays.Sum() > 0)
+        if (!isResumed && load.MisplacedKeys.Sum() > 0)
         {
             var reports = await new RingVerifier(context.Nodes, context.Change).RunAsync(cancellationToken);
             if (reports.All(report => report.Wrong == 0))
@@ -27,7 +27,7 @@ internal sealed class RingPreflight(RingContext context)
         }
         if (context.Options.Mode == RingMoveMode.Cache)
             return false;
-        if (doubt is not null && load.Strays.Sum() > 0)
+        if (doubt is not null && load.MisplacedKeys.Sum() > 0)
             throw new DiagnosticException(doubt);
         var refusals = RingMoveChecks.Refusals(
             context.Change, [.. context.Members.Zip(infos, Server)], isResumed ? null : load);
@@ -40,7 +40,7 @@ internal sealed class RingPreflight(RingContext context)
     public async Task RefuseStraysAsync(Diagnostic why, CancellationToken cancellationToken)
     {
         var load = await RingReader.ReadAsync(context.Nodes, context.Change, cancellationToken);
-        if (load.Strays.Sum() > 0)
+        if (load.MisplacedKeys.Sum() > 0)
             throw new DiagnosticException(why);
     }
 

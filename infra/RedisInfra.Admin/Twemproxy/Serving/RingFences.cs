@@ -20,8 +20,8 @@ internal static class RingFences
     {
         var found = await Task.WhenAll(members.Select(async member =>
         {
-            var replies = await nodes.ExecuteAsync(member, [ServerNote.Fence.Read], cancellationToken);
-            return RingFenceText.Read(pool, ServerNote.TextOf(replies[0]));
+            var replies = await nodes.ExecuteAsync(member, [ServerMarker.Fence.Read], cancellationToken);
+            return RingFenceText.Read(pool, ServerMarker.TextOf(replies[0]));
         }));
         return found.OfType<RingFence>().OrderByDescending(fence => fence.Generation).FirstOrDefault();
     }
@@ -36,7 +36,7 @@ internal static class RingFences
     {
         // With the time in it, the generation is also higher than any that a destroyed pool has left on a volume.
         var generation = Math.Max((last?.Generation ?? 0) + 1, nodes.Time.GetUtcNow().ToUnixTimeSeconds());
-        var write = ServerNote.Fence.Write(RingFenceText.Of(new(generation, isClosed, ring, other)));
+        var write = ServerMarker.Fence.Write(RingFenceText.Format(new(generation, isClosed, ring, other)));
         var full = await Task.WhenAll(members.Select(async member =>
         {
             var replies = await nodes.SendAsync(member, [write], default, cancellationToken);

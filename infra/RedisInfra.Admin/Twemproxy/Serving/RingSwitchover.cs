@@ -49,14 +49,14 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
             await RefuseUnknownRingAsync(standing, cancellationToken);
         else if (membership.IsDisputed)
             await RefuseDisputedRingAsync(fence.Ring, standing, cancellationToken);
-        var steps = RingChangePlanner.Of(
+        var steps = RingChangePlanner.Plan(
             where, fence, mark?.Fingerprint, mark?.Phase ?? RingMovePhase.None, target, RingMover.FingerprintOf);
         // A move is noted at all servers of both rings, so they existed when it started.
         if (mark is not null && fence?.Other is { } other)
             standing = standing.Union(other.Servers.Select(server => server.Name));
         return new RingView(mark?.Phase ?? RingMovePhase.None, steps)
         {
-            Standing = standing,
+            Existing = standing,
             Known = [.. known],
         };
     }
@@ -70,7 +70,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         if (!refusals.IsEmpty)
             return new RingResult.Refused(refusals);
         var load = await RingReader.ReadAsync(
-            nodes, RingChange.Of(move.From, move.To), cancellationToken, view.Standing.Contains);
+            nodes, RingChange.Between(move.From, move.To), cancellationToken, view.Existing.Contains);
         return copiesKeys && !load.Outsized.IsEmpty
             ? new RingResult.Refused(load.Outsized) : RingPlanner.Plan(move.From, move.To, load);
     }
@@ -128,7 +128,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
 
         // Shards that leave count too, because their keys would be lost with them.
         var withLeaving = target with { Servers = [.. target.Servers.UnionBy(view.Known, server => server.Name)] };
-        var misplaced = await CountMisplacedAsync(target, withLeaving, view.Standing, cancellationToken);
+        var misplaced = await CountMisplacedAsync(target, withLeaving, view.Existing, cancellationToken);
         if (misplaced == 0)
             return;
         throw new DiagnosticException(TwemproxyErrors.ConflictingRecords.At(
@@ -142,8 +142,8 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         await Task.WhenAll(Members(servers).Select(async member =>
         {
             // Keys are counted first: a move that starts meanwhile writes its fence before it copies keys.
-            var keyspace = await nodes.ExecuteAsync(member, [RespCommand.Of("INFO", "keyspace")], cancellationToken);
-            var marks = await RingMarks.ReadAsync(nodes, [member], cancellationToken);
+            var keyspace = await nodes.ExecuteAsync(member, [RespCommand.Create("INFO", "keyspace")], cancellationToken);
+            var marks = await RingMarkers.ReadAsync(nodes, [member], cancellationToken);
             var fence = await RingFences.ReadAsync(target.Name, nodes, [member], cancellationToken);
             return new ShardState(member.Name, fence, marks[0].Mark, InfoText.Parse(keyspace[0].Text).KeyCount);
         }));
@@ -191,8 +191,8 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
     {
         if (!ring.IsCertain)
             return 0;
-        var load = await RingReader.ReadAsync(nodes, RingChange.Of(ring, other), cancellationToken, standing.Contains);
-        return load.Strays.Sum();
+        var load = await RingReader.ReadAsync(nodes, RingChange.Between(ring, other), cancellationToken, standing.Contains);
+        return load.MisplacedKeys.Sum();
     }
 
     private async Task<RingMoveOutcome> MoveAsync(
@@ -209,7 +209,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         var refusals = RingChecks.Refusals(move.From, move.To);
         if (!refusals.IsEmpty)
             throw new DiagnosticException(refusals);
-        var change = RingChange.Of(move.From, move.To);
+        var change = RingChange.Between(move.From, move.To);
         await NameBothAsync(move, change.Members, cancellationToken);
         var proxySwitch = new FencedSwitch(nodes, proxies, change.Members, move.From, move.To);
         if (!isSwitched)
@@ -256,7 +256,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
     private async Task GiveUpAsync(
         RingChangeStep.GiveUp up, IRingProxies proxies, RingMoveOptions options, CancellationToken cancellationToken)
     {
-        var change = RingChange.Of(up.From, up.To);
+        var change = RingChange.Between(up.From, up.To);
         var mover = new RingMover(
             nodes, reach, change, new FencedSwitch(nodes, proxies, change.Members, up.From, up.To), options);
         await mover.UndoAsync(cancellationToken);

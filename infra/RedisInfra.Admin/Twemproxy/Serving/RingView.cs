@@ -10,7 +10,7 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep> Steps)
 {
     /// <summary>The names of servers that hold keys, or may.</summary>
-    public ImmutableHashSet<string> Standing { get; init; } = [];
+    public ImmutableHashSet<string> Existing { get; init; } = [];
 
     /// <summary>The existing servers of the declared ring and of the ring that was declared before.</summary>
     public ImmutableArray<RingServer> Known { get; init; } = [];
@@ -27,5 +27,5 @@ public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep
 
     /// <summary>Whether all servers exist that the steps need.</summary>
     public bool CanBegin => Steps.SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
-        .All(server => Standing.Contains(server.Name));
+        .All(server => Existing.Contains(server.Name));
 }

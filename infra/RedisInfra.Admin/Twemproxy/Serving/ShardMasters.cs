@@ -52,7 +52,7 @@ public sealed class ShardMasters(
     {
         try
         {
-            var replies = await _asking.ExecuteAsync(server, [RespCommand.Of("ROLE")], cancellationToken);
+            var replies = await _asking.ExecuteAsync(server, [RespCommand.Create("ROLE")], cancellationToken);
             return replies[0].Items[0].Text;
         }
         catch (Exception exception) when (exception.IsUnreachable())

@@ -10,7 +10,7 @@ internal sealed class MoveFlags
     private static readonly string[] s_methods =
         [.. Enum.GetNames<MethodChoice>().Select(name => name.ToLowerInvariant())];
 
-    private readonly NumberOption _budget = NumberOption.Of(
+    private readonly NumberOption _budget = NumberOption.Create(
         "--budget-ms", "The time that a batch of keys may block the servers: more is faster. Default: a quarter of a "
             + "round trip, from 1 to 20.", 0.1, 1000);
 
@@ -19,7 +19,7 @@ internal sealed class MoveFlags
         Description = "Use a quarter of the budget, and pause three times as long as it took: clients hardly notice.",
     };
 
-    private readonly NumberOption _latency = NumberOption.Of(
+    private readonly NumberOption _latency = NumberOption.Create(
         "--max-latency-ms", "Slow down while a PING takes longer than this.", 0.1, 60_000);
 
     private readonly Option<string?> _method = new("--method")

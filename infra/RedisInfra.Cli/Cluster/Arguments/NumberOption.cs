@@ -19,7 +19,7 @@ internal sealed class NumberOption
 
     public Option<string?> Option { get; }
 
-    public static NumberOption Of(string name, string description, double least, double most) =>
+    public static NumberOption Create(string name, string description, double least, double most) =>
         new(name, description, "N", least, most, isDuration: false);
 
     public static NumberOption Duration(string name, string description, TimeSpan least, TimeSpan most) =>

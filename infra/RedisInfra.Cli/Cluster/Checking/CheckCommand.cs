@@ -52,14 +52,14 @@ internal static class CheckCommand
         var ok = status.Ok && cluster.Problems.Concat(problems).All(problem => problem.Severity != Severity.Error);
         status = status with { Ok = ok, Findings = [.. status.Findings, .. problems.Select(found => $"{found}")] };
         var notes = BalanceCheck.Notes(cluster);
-        var fingerprint = ClusterFingerprint.Of(cluster.Observed);
+        var fingerprint = ClusterFingerprint.Compute(cluster.Observed);
         if (!output.IsJson)
         {
             StatusView.Show(output.Console, [status]);
             foreach (var note in notes)
-                output.Say($"  note: {note}");
+                output.Report($"  note: {note}");
 
-            output.Say($"fingerprint {fingerprint}");
+            output.Report($"fingerprint {fingerprint}");
         }
 
         output.Write(new

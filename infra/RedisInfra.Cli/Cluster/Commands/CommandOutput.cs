@@ -19,7 +19,7 @@ internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextW
     public bool IsLive => !IsJson && Console.Profile.Capabilities.Interactive;
 
     /// <summary>Writes a line about the progress.</summary>
-    public void Say(string line)
+    public void Report(string line)
     {
         if (IsJson)
             Error.WriteLine(line);

@@ -49,7 +49,7 @@ internal static class CommandRun
         return new
         {
             Error = message,
-            Diagnostics = JsonText.Of((exception as DiagnosticException)?.Diagnostics ?? []),
+            Diagnostics = JsonText.ToDocuments((exception as DiagnosticException)?.Diagnostics ?? []),
             Done = progress is null ? null : new { Slots = progress.SlotsDone, Keys = progress.KeysDone },
             Left = progress is null ? null : new
             {

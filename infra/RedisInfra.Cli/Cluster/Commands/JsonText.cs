@@ -13,16 +13,16 @@ internal static class JsonText
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static IReadOnlyList<object> Of(IEnumerable<Diagnostic> diagnostics) =>
+    public static IReadOnlyList<object> ToDocuments(IEnumerable<Diagnostic> diagnostics) =>
     [
         .. diagnostics.Select(found => new
         {
             found.Code,
             Severity = found.Severity.ToString().ToLowerInvariant(),
             found.Where,
-            found.What,
-            found.Why,
-            found.Fix,
+            found.Text,
+            found.Cause,
+            found.Remedy,
         }),
     ];
 }

@@ -21,7 +21,7 @@ internal static class CreateCommand
     public static Command Create(IAnsiConsole console, Func<string, string?> variable)
     {
         var target = new TargetOptions(variable, isStanding: false);
-        var replicas = NumberOption.Of("--replicas", "Replicas of each master. Default: 0.", 0, MaxReplicas);
+        var replicas = NumberOption.Create("--replicas", "Replicas of each master. Default: 0.", 0, MaxReplicas);
         var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be done; change nothing." };
         var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for a confirmation." };
         var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
@@ -36,7 +36,7 @@ internal static class CreateCommand
             var findings = new Findings();
             var where = target.Read(parsed, findings);
             var count = replicas.ReadWhole(parsed, findings) ?? 0;
-            var desired = findings.Any ? null : CreateLayout.Of(where.Nodes, count, findings);
+            var desired = findings.Any ? null : CreateLayout.Create(where.Nodes, count, findings);
             findings.ThrowIfAny();
             return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), null, (output, stop) => FormAsync(
                 where, desired!, parsed.GetValue(dryRun), parsed.GetValue(yes), output, stop), token);
@@ -53,7 +53,7 @@ internal static class CreateCommand
         var options = new FormerOptions
         {
             Timeout = target.Timeout ?? new FormerOptions().Timeout,
-            Report = output.Say,
+            Report = output.Report,
         };
         var former = new ClusterFormer(nodes, desired, options);
         var plan = await former.PlanAsync(cancellationToken);
@@ -64,7 +64,7 @@ internal static class CreateCommand
         if (isNew)
             Show(output, desired);
         else
-            output.Say(FormationFormatter.Plan(plan, desired));
+            output.Report(FormationFormatter.Plan(plan, desired));
 
         if (isDryRun)
         {
@@ -76,7 +76,7 @@ internal static class CreateCommand
             throw new OperationCanceledException();
 
         var outcome = await former.FormAsync(cancellationToken);
-        output.Say($"the cluster is ready after {Amounts.Time(outcome.Elapsed)}: all nodes agree");
+        output.Report($"the cluster is ready after {Amounts.Time(outcome.Elapsed)}: all nodes agree");
         output.Write(Document(desired, outcome.IsAdopted ? "stood" : "formed"));
         return ExitCodes.Done;
     }
@@ -88,7 +88,7 @@ internal static class CreateCommand
         ClusterConnections nodes, DesiredCluster desired, CancellationToken cancellationToken)
     {
         var observed = await nodes.ObserveAsync(desired, cancellationToken);
-        var silent = observed.Silent.Where(view => view.Reason == SilentReason.Unreachable).ToList();
+        var silent = observed.Unreachable.Where(view => view.Reason == UnreachableReason.Unreachable).ToList();
         if (silent.Count > 0)
         {
             throw new DiagnosticException([.. silent.Select(view => CommandLineErrors.MemberUnreachable.At(
@@ -112,10 +112,10 @@ internal static class CreateCommand
 
         output.Console.Write(table);
         var together = desired.Shards.Where(shard =>
-            shard.Members.Select(member => member.Place).Distinct().Count() < shard.Members.Length).ToList();
+            shard.Members.Select(member => member.Location).Distinct().Count() < shard.Members.Length).ToList();
         if (together.Count > 0)
         {
-            output.Say($"{together.Count} of {desired.Shards.Length} shards have members that share a host, and fail "
+            output.Report($"{together.Count} of {desired.Shards.Length} shards have members that share a host, and fail "
                 + "with it");
         }
     }

@@ -12,7 +12,7 @@ namespace RedisInfra.Cli.Cluster.Creating;
 internal static class CreateLayout
 {
     /// <summary>The shards; null when findings have the reason.</summary>
-    public static DesiredCluster? Of(ImmutableArray<ServerAddress> nodes, int replicas, Findings findings)
+    public static DesiredCluster? Create(ImmutableArray<ServerAddress> nodes, int replicas, Findings findings)
     {
         var size = replicas + 1;
         if (nodes.Length < DesiredCluster.MinShards * size || nodes.Length % size != 0
@@ -28,8 +28,8 @@ internal static class CreateLayout
         }
 
         var shards = Spread(nodes, nodes.Length / size, replicas);
-        return DesiredCluster.Of($"{nodes[0]}", shards.SelectMany((shard, s) => shard.Select(
-            (node, i) => new Member($"{node}", s, i, node.Host, node.Port) { Place = node.Host })));
+        return DesiredCluster.Create($"{nodes[0]}", shards.SelectMany((shard, s) => shard.Select(
+            (node, i) => new Member($"{node}", s, i, node.Host, node.Port) { Location = node.Host })));
     }
 
     private static List<List<ServerAddress>> Spread(ImmutableArray<ServerAddress> nodes, int masters, int replicas)

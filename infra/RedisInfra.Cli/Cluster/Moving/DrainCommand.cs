@@ -49,7 +49,7 @@ internal static class DrainCommand
         ClusterTarget target, ImmutableArray<string> leaving, MoveSettings settings, CommandOutput output,
         CancellationToken cancellationToken)
     {
-        await using var session = await ClusterSession.OpenWholeAsync(target, output.Say, cancellationToken);
+        await using var session = await ClusterSession.OpenWholeAsync(target, output.Report, cancellationToken);
         var findings = new Findings();
         var request = ShardChoice.Request(session.Cluster, [], leaving, findings);
         findings.ThrowIfAny();
@@ -60,7 +60,7 @@ internal static class DrainCommand
         ClusterTarget target, ImmutableArray<string> leaving, MoveSettings settings, CommandOutput output,
         CancellationToken cancellationToken)
     {
-        await using var session = await ClusterSession.OpenWholeAsync(target, output.Say, cancellationToken);
+        await using var session = await ClusterSession.OpenWholeAsync(target, output.Report, cancellationToken);
         var findings = new Findings();
         var request = await LeavingChoice.RequestAsync(session, leaving, findings, cancellationToken);
         findings.ThrowIfAny();

@@ -20,8 +20,8 @@ internal static class DrainSession
         var options = new DrainOptions
         {
             Moves = settings.Move with { Method = MoveSession.Method(settings.Method, session) },
-            Report = output.Say,
-            StepDone = step => output.Say($"done: {DrainFormatter.Step(step)}"),
+            Report = output.Report,
+            StepDone = step => output.Report($"done: {DrainFormatter.Step(step)}"),
         };
         var plan = await PlanAsync(new ClusterDrainer(session.Nodes, request, options), output, cancellationToken);
         DrainView.Show(output, plan, request);
@@ -33,7 +33,7 @@ internal static class DrainSession
 
         if (!settings.Yes && !await output.ConfirmAsync("Let these nodes leave?", cancellationToken))
         {
-            output.Say("nothing was changed");
+            output.Report("nothing was changed");
             return ExitCodes.Failed;
         }
 

@@ -29,7 +29,7 @@ internal static class MoveSession
 
         if (!settings.Yes && !await output.ConfirmAsync("Move these slots?", cancellationToken))
         {
-            output.Say("nothing was changed");
+            output.Report("nothing was changed");
             return ExitCodes.Failed;
         }
 

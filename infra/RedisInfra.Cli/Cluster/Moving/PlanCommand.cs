@@ -50,7 +50,7 @@ internal static class PlanCommand
         ClusterTarget target, ImmutableArray<(string Node, int Weight)> weights, ImmutableArray<string> leaving,
         bool isMarkdown, CommandOutput output, CancellationToken cancellationToken)
     {
-        await using var session = await ClusterSession.OpenWholeAsync(target, output.Say, cancellationToken);
+        await using var session = await ClusterSession.OpenWholeAsync(target, output.Report, cancellationToken);
         var findings = new Findings();
         var request = ShardChoice.Request(session.Cluster, weights, leaving, findings);
         findings.ThrowIfAny();
@@ -58,7 +58,7 @@ internal static class PlanCommand
         var result = await MoveSession.PlanAsync(rebalancer, output, cancellationToken);
         if (isMarkdown)
         {
-            output.Console.WriteLine(PlanMarkdown.Of(result));
+            output.Console.WriteLine(PlanMarkdown.Format(result));
             return ExitCodes.Done;
         }
 

@@ -20,8 +20,8 @@ internal sealed class ProgressDisplay(CommandOutput output, TimeProvider time)
         _lastLine = time.GetTimestamp();
         if (!output.IsLive)
         {
-            await using var pause = new PauseSwitch(control, hasKeyboard: false, output.Say);
-            return await work(options with { Control = control, Progress = Line, Report = output.Say });
+            await using var pause = new PauseSwitch(control, hasKeyboard: false, output.Report);
+            return await work(options with { Control = control, Progress = Line, Report = output.Report });
         }
 
         return await output.Console.Progress()
@@ -45,7 +45,7 @@ internal sealed class ProgressDisplay(CommandOutput output, TimeProvider time)
     {
         task.MaxValue = Math.Max(1, progress.SlotsTotal);
         task.Value = progress.SlotsDone;
-        task.Description = Markup.Escape(ProgressText.Of(progress))
+        task.Description = Markup.Escape(ProgressText.Format(progress))
             + (progress.IsPaused ? "" : "  [grey](p pauses)[/]");
     }
 
@@ -58,7 +58,7 @@ internal sealed class ProgressDisplay(CommandOutput output, TimeProvider time)
             if (_last is null || isLast || (isDue && progress != _last))
             {
                 _lastLine = time.GetTimestamp();
-                output.Say(ProgressText.Of(progress));
+                output.Report(ProgressText.Format(progress));
             }
 
             _last = progress;

@@ -6,7 +6,7 @@ namespace RedisInfra.Cli.Cluster.Moving;
 /// <summary>The progress of a move, on one line.</summary>
 internal static class ProgressText
 {
-    public static string Of(MoveProgress progress)
+    public static string Format(MoveProgress progress)
     {
         var keys = progress.KeysTotal == 0 && progress.KeysDone == 0
             ? ""

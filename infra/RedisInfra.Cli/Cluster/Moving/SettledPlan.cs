@@ -26,7 +26,7 @@ internal static class SettledPlan
                 return plan;
 
             if (tries == 1)
-                output.Say($"waiting: {reason}");
+                output.Report($"waiting: {reason}");
 
             if (!await wait.TryPauseAsync(cancellationToken))
                 throw new TimeoutException($"the cluster isn't ready: {reason}. Nothing was changed.");

@@ -45,15 +45,15 @@ internal static class RepairCommand
         var repairer = new ClusterRepairer(
             session.Nodes, token => ClusterSession.FindAsync(target, token), new RepairOptions
             {
-                Moves = new() { Report = output.Say },
-                StepDone = step => output.Say($"done: {RepairFormatter.Step(step)}"),
-                Report = output.Say,
+                Moves = new() { Report = output.Report },
+                StepDone = step => output.Report($"done: {RepairFormatter.Step(step)}"),
+                Report = output.Report,
             });
         var plan = await repairer.PlanAsync(cancellationToken);
         if (!output.IsJson)
         {
             foreach (var line in RepairFormatter.Lines(plan))
-                output.Say(line);
+                output.Report(line);
         }
 
         // Problems that disappear by themselves are only watched.
@@ -66,7 +66,7 @@ internal static class RepairCommand
 
         if (!plan.Steps.IsEmpty && !settings.Yes && !await output.ConfirmAsync("Repair this?", cancellationToken))
         {
-            output.Say("nothing was changed");
+            output.Report("nothing was changed");
             return ExitCodes.Failed;
         }
 
@@ -81,23 +81,23 @@ internal static class RepairCommand
     private static void Show(CommandOutput output, RepairOutcome outcome)
     {
         foreach (var line in RepairFormatter.Left(outcome.Left))
-            output.Say(line);
+            output.Report(line);
 
         var errors = outcome.Left.Count(found => found.Severity == Severity.Error);
-        output.Say($"{outcome.Done.Length} step(s) done, " + (errors == 0 ? "the cluster is ok" : $"{errors} left"));
+        output.Report($"{outcome.Done.Length} step(s) done, " + (errors == 0 ? "the cluster is ok" : $"{errors} left"));
     }
 
     private static object Document(RepairPlan plan) => new
     {
         Steps = plan.Steps.Select(RepairFormatter.Step),
-        Left = JsonText.Of(plan.Left),
+        Left = JsonText.ToDocuments(plan.Left),
         plan.Waiting,
     };
 
     private static object Document(RepairOutcome outcome) => new
     {
         Done = outcome.Done.Select(RepairFormatter.Step),
-        Left = JsonText.Of(outcome.Left),
+        Left = JsonText.ToDocuments(outcome.Left),
         outcome.IsSound,
         Seconds = Math.Round(outcome.Elapsed.TotalSeconds, 3),
     };

@@ -23,10 +23,10 @@ internal static class DrainView
     {
         var totals = outcome.Totals;
         var amount = PlanFormatter.Amount(totals.Slots, totals.Keys, totals.Bytes);
-        output.Say($"left in {Amounts.Time(outcome.Elapsed)}: {amount} moved, {DrainFormatter.Summary(outcome.Done)}");
+        output.Report($"left in {Amounts.Time(outcome.Elapsed)}: {amount} moved, {DrainFormatter.Summary(outcome.Done)}");
         foreach (var member in outcome.Unreached)
         {
-            output.Say($"{member.Name} doesn't answer. Don't start it in this network again as it is, because its "
+            output.Report($"{member.Name} doesn't answer. Don't start it in this network again as it is, because its "
                 + $"disk still has the old node. {DestructiveAdvice.ResetMember(member.Name, Evidence.None)}");
         }
     }
@@ -36,7 +36,7 @@ internal static class DrainView
         Leaving = request.Leaving.Select(member => member.Name),
         Steps = plan.Removal is RemovalResult.Steps steps ? steps.Items.Select(DrainFormatter.Step) : [],
         plan.Fingerprint,
-        Moves = PlanDocument.Of(plan.Moves),
+        Moves = PlanDocument.From(plan.Moves),
     };
 
     public static object Document(DrainOutcome outcome) => new
@@ -47,6 +47,6 @@ internal static class DrainView
         Seconds = Math.Round(outcome.Elapsed.TotalSeconds, 3),
         Steps = outcome.Done.Select(DrainFormatter.Step),
         Unreached = outcome.Unreached.Select(member => member.Name),
-        Moves = outcome.Moves.Select(MoveItem.Of),
+        Moves = outcome.Moves.Select(MoveItem.Create),
     };
 }

@@ -14,7 +14,7 @@ internal static class OutcomeView
         var totals = outcome.Totals;
         var rate = outcome.Elapsed > TimeSpan.Zero ? (long)(totals.Keys / outcome.Elapsed.TotalSeconds) : 0;
         var amount = PlanFormatter.Amount(totals.Slots, totals.Keys, totals.Bytes);
-        output.Say($"balanced: {amount}, moved in {Amounts.Time(outcome.Elapsed)} ({Amounts.Count(rate)} keys/s)"
+        output.Report($"balanced: {amount}, moved in {Amounts.Time(outcome.Elapsed)} ({Amounts.Count(rate)} keys/s)"
             + (outcome.Resumed > 0 ? $"; finished {outcome.Resumed} open slot(s) of an earlier move first" : ""));
     }
 
@@ -25,7 +25,7 @@ internal static class OutcomeView
         outcome.Totals.Bytes,
         outcome.Resumed,
         Seconds = Math.Round(outcome.Elapsed.TotalSeconds, 3),
-        Moves = outcome.Moves.Select(MoveItem.Of),
-        Fingerprint = ClusterFingerprint.Of(outcome.Observed),
+        Moves = outcome.Moves.Select(MoveItem.Create),
+        Fingerprint = ClusterFingerprint.Compute(outcome.Observed),
     };
 }

@@ -18,5 +18,5 @@ internal static class PlanView
     }
 
     public static PlanDocument Document(RebalanceResult result, bool isGentle = false) =>
-        PlanDocument.Of(result, isGentle);
+        PlanDocument.From(result, isGentle);
 }

@@ -13,11 +13,11 @@ public static class DeadReplicas
 {
     /// <summary>The members that don't answer, if all of them are failed replicas.</summary>
     /// <returns>Null while this isn't known: not every master has marked them as failed.</returns>
-    public static IReadOnlyList<Member>? Of(ObservedCluster observed)
+    public static IReadOnlyList<Member>? Find(ObservedCluster observed)
     {
-        var silent = observed.Silent.ToList();
+        var silent = observed.Unreachable.ToList();
         var owners = observed.Live.Where(view => !view.Self.Slots.IsEmpty).ToList();
-        if (silent.Count == 0 || owners.Count == 0 || silent.Any(view => view.Reason != SilentReason.Unreachable))
+        if (silent.Count == 0 || owners.Count == 0 || silent.Any(view => view.Reason != UnreachableReason.Unreachable))
             return [];
         var areDead = observed.ClaimedSlots.Equals(SlotSet.All)
             && silent.All(view => owners.Any(owner => owner.Member.Shard == view.Member.Shard))

@@ -14,18 +14,18 @@ internal static class FormationChecks
     /// <summary>Reports members that won't answer until their configuration is corrected.</summary>
     public static ImmutableArray<Diagnostic> Denied(ObservedCluster observed, DesiredCluster desired) =>
     [
-        .. observed.Silent.Where(view => view.Reason is not (SilentReason.Unreachable or SilentReason.Loading))
+        .. observed.Unreachable.Where(view => view.Reason is not (UnreachableReason.Unreachable or UnreachableReason.Loading))
             .Select(view => Denied(desired, view)),
     ];
 
     /// <summary>Returns what gossip must still settle, or null.</summary>
-    public static string? Unsettled(FormationSituation situation) =>
+    public static string? Unsettled(FormationInput situation) =>
         Contested(situation) ?? Vanishing(situation) ?? UndeclaredHandshake(situation);
 
     /// <summary>
     /// Waits while two members claim the same slots: during a failover, until the old master has heard of it.
     /// </summary>
-    public static string? Contested(FormationSituation situation)
+    public static string? Contested(FormationInput situation)
     {
         var seen = SlotSet.Empty;
         foreach (var view in situation.Owners)
@@ -42,7 +42,7 @@ internal static class FormationChecks
     /// Waits for the old id of a node that lost its disk: it has a new id now, and the others mark the old one as
     /// failed only after a while.
     /// </summary>
-    private static string? Vanishing(FormationSituation situation)
+    private static string? Vanishing(FormationInput situation)
     {
         foreach (var view in situation.Observed.Live)
         {
@@ -59,14 +59,14 @@ internal static class FormationChecks
     /// Whether an undeclared node is dead, or about to be marked so, and owns nothing in a cluster that works without
     /// it.
     /// </summary>
-    public static bool IsLingering(FormationSituation situation, NodeRecord record) =>
-        situation.IsStanding && record.Slots.IsEmpty && (record.IsFailing || !record.IsConnected);
+    public static bool IsLingering(FormationInput situation, NodeRecord record) =>
+        situation.Exists && record.Slots.IsEmpty && (record.IsFailing || !record.IsConnected);
 
     /// <summary>
     /// Waits while a member meets an undeclared address. The node has no id yet, so its address is compared; if nothing
     /// answers there, the record expires.
     /// </summary>
-    private static string? UndeclaredHandshake(FormationSituation situation)
+    private static string? UndeclaredHandshake(FormationInput situation)
     {
         var members = situation.Observed.Live.Select(view => view.Self.Id).ToHashSet();
         var addresses = situation.Observed.Live.SelectMany(view => view.Records)
@@ -86,7 +86,7 @@ internal static class FormationChecks
 
     /// <summary>Reports differences from a newly formed cluster that aren't errors.</summary>
     public static ImmutableArray<Diagnostic> Differences(
-        FormationSituation situation, IEnumerable<HealthFinding> findings)
+        FormationInput situation, IEnumerable<HealthFinding> findings)
     {
         var cluster = Where(situation);
         // A finding that all members share is reported once; findings for information only (a new shard without
@@ -108,17 +108,17 @@ internal static class FormationChecks
         return [.. found];
     }
 
-    private static Diagnostic Denied(DesiredCluster desired, NodeView.Silent view)
+    private static Diagnostic Denied(DesiredCluster desired, NodeView.Unreachable view)
     {
         var where = $"Redis Cluster \"{desired.Name}\", member {view.Member.Name}";
         return view.Reason switch
         {
-            SilentReason.AccessDenied => ServerErrors.AccessDenied.At(
+            UnreachableReason.AccessDenied => ServerErrors.AccessDenied.At(
                 where, $"The server answers: {view.Detail.TrimEnd('.')}."),
-            SilentReason.NotClustered => ClusterErrors.NotClustered.At(where),
+            UnreachableReason.NotClustered => ClusterErrors.NotClustered.At(where),
             _ => ServerErrors.TlsFailed.At(where, $"TLS failed: {view.Detail.TrimEnd('.')}."),
         };
     }
 
-    private static string Where(FormationSituation situation) => $"Redis Cluster \"{situation.Desired.Name}\"";
+    private static string Where(FormationInput situation) => $"Redis Cluster \"{situation.Desired.Name}\"";
 }

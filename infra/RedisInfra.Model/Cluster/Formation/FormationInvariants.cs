@@ -21,7 +21,7 @@ internal static class FormationInvariants
     /// Checks the plan's predicted result: each of the 16384 slots has one owner, epochs differ, and replicas follow
     /// only owners of slots and masters of new shards.
     /// </summary>
-    public static void CheckExit(FormationSituation situation, ImmutableArray<FormationStep> steps)
+    public static void CheckExit(FormationInput situation, ImmutableArray<FormationStep> steps)
     {
         var owned = situation.Owners.ToDictionary(view => view.Member.Name, view => view.Self.Slots);
         foreach (var step in steps.OfType<FormationStep.AddSlots>())

@@ -8,17 +8,17 @@ namespace RedisInfra.Model.Cluster.Formation;
 /// </summary>
 internal static class FormationLeftovers
 {
-    public static IReadOnlyList<NodeView.Live> Of(FormationSituation situation) =>
-        situation.IsStanding ? [.. situation.Observed.Live.Where(view => IsLeftover(situation.Observed, view))] : [];
+    public static IReadOnlyList<NodeView.Live> Find(FormationInput situation) =>
+        situation.Exists ? [.. situation.Observed.Live.Where(view => IsLeftover(situation.Observed, view))] : [];
 
     /// <summary>
     /// The steps for members that have left and are declared again, because the change was set back before their pods
     /// were deleted. They join as new members. The keys of a replica also exist at its master.
     /// </summary>
-    public static IEnumerable<FormationStep> Returns(FormationSituation situation)
+    public static IEnumerable<FormationStep> Returns(FormationInput situation)
     {
         var timeout = situation.Desired.NodeTimeoutMs ?? situation.Observed.Live.Min(view => view.NodeTimeoutMs);
-        var retired = situation.Observed.Live.Where(view => view.IsRetired && situation.IsStanding
+        var retired = situation.Observed.Live.Where(view => view.IsRetired && situation.Exists
             && (!situation.Observed.HasOwnData(view) || view.Self.IsReplica)
             && !situation.Owners.Any(owner => owner.Knows(view.Self.Id)));
         foreach (var view in retired)

@@ -25,25 +25,25 @@ public static class FormationPlan
         var denied = FormationChecks.Denied(observed, desired);
         if (denied.Length > 0)
             return new FormationResult.Refused(denied);
-        var silent = observed.Silent.ToList();
+        var silent = observed.Unreachable.ToList();
         if (silent.Count > 0)
         {
             return new FormationResult.NotReady(string.Join("; ",
-                silent.Select(view => $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})")));
+                silent.Select(view => $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})")));
         }
-        var situation = FormationSituation.Of(observed, desired);
+        var situation = FormationInput.Create(observed, desired);
         if (FormationLeftovers.Returns(situation).ToImmutableArray() is { IsEmpty: false } returns)
             return new FormationResult.Steps(returns, true);
         if (FormationPredecessors.Inherit(situation) is { } loss)
             return loss;
-        var refused = FormationRefusals.Of(situation);
+        var refused = FormationRefusals.Find(situation);
         if (refused.Length > 0)
             return new FormationResult.Refused(refused);
         if (FormationChecks.Unsettled(situation) is { } reason)
             return new FormationResult.NotReady(reason);
 
         // Resetting changes ids, so everything else is planned afterwards.
-        var leftovers = FormationLeftovers.Of(situation);
+        var leftovers = FormationLeftovers.Find(situation);
         if (leftovers.Count > 0)
             return new FormationResult.Steps([.. leftovers.Select(view => new FormationStep.Reset(view.Member))], true);
 
@@ -61,7 +61,7 @@ public static class FormationPlan
         return differences.Length == 0 ? new FormationResult.Formed() : new FormationResult.Adopt(differences);
     }
 
-    private static ImmutableArray<Member> NewMasters(FormationSituation situation) =>
+    private static ImmutableArray<Member> NewMasters(FormationInput situation) =>
         [.. situation.NewShards.Order().Select(shard => situation.Masters[shard].Member)];
 
     private static string Summary(List<HealthFinding> errors)

@@ -13,7 +13,7 @@ namespace RedisInfra.Model.Cluster.Formation;
 internal static class FormationPredecessors
 {
     /// <summary>Whether an undeclared node is a former id of a declared member.</summary>
-    public static bool Is(FormationSituation situation, NodeRecord record) =>
+    public static bool Is(FormationInput situation, NodeRecord record) =>
         situation.Observed.ById(record.Id) is null && (string.IsNullOrEmpty(record.Hostname)
             // Another node answers where it was.
             ? record.Flags.HasFlag(NodeFlags.NoAddress) || situation.Observed.Live.Any(view => IsAt(view, record))
@@ -29,7 +29,7 @@ internal static class FormationPredecessors
     /// Decides about slots whose owner lost its disk; null if there are none. A replica takes them over. Without a
     /// replica the keys are lost, and only the user may decide to give them up.
     /// </summary>
-    public static FormationResult? Inherit(FormationSituation situation)
+    public static FormationResult? Inherit(FormationInput situation)
     {
         var free = SlotSet.All.Except(situation.Observed.ClaimedSlots);
         var gone = situation.Observed.Live.SelectMany(view => view.Peers)
@@ -52,14 +52,14 @@ internal static class FormationPredecessors
     }
 
     /// <summary>Its replicas with keys, or all if none has any. After a restart, offsets don't show which.</summary>
-    private static ImmutableArray<Member> Heirs(FormationSituation situation, NodeRecord record)
+    private static ImmutableArray<Member> Heirs(FormationInput situation, NodeRecord record)
     {
         var replicas = situation.Observed.Live.Where(view => view.Self.Master == record.Id).ToList();
         var areEmpty = replicas.All(view => view.KeyCount == 0);
         return [.. replicas.Where(view => areEmpty || view.KeyCount > 0).Select(view => view.Member)];
     }
 
-    private static bool IsNeverCalledDead(FormationSituation situation, FormationStep.TakeOver step) =>
+    private static bool IsNeverCalledDead(FormationInput situation, FormationStep.TakeOver step) =>
         step.Heirs.Select(situation.View).Any(view => view.Peers.Any(record =>
             record.Id == view.Self.Master && record.Flags.HasFlag(NodeFlags.NoAddress)));
 
@@ -68,11 +68,11 @@ internal static class FormationPredecessors
         + "has lost its disk";
 
     /// <summary>Steps that make nodes forget old ids that all of them have marked as failed.</summary>
-    public static IEnumerable<FormationStep.Forget> Forgets(FormationSituation situation) =>
+    public static IEnumerable<FormationStep.Forget> Forgets(FormationInput situation) =>
         from view in situation.Observed.Live
         let gone = view.Peers.Where(record => IsGone(record) && Is(situation, record)).Select(record => record.Id)
             .ToImmutableArray()
-        where situation.IsStanding && gone.Length > 0
+        where situation.Exists && gone.Length > 0
         select new FormationStep.Forget(view.Member, gone);
 
     /// <summary>

@@ -9,7 +9,7 @@ namespace RedisInfra.Model.Cluster.Formation;
 internal static class FormationRefusals
 {
     /// <summary>Lists the reasons why the members must not be formed into the declared cluster.</summary>
-    public static ImmutableArray<Diagnostic> Of(FormationSituation situation)
+    public static ImmutableArray<Diagnostic> Find(FormationInput situation)
     {
         var found = new List<Diagnostic>();
         found.AddRange(SharedProcesses(situation));
@@ -22,7 +22,7 @@ internal static class FormationRefusals
         return [.. found];
     }
 
-    private static IEnumerable<Diagnostic> SharedProcesses(FormationSituation situation) =>
+    private static IEnumerable<Diagnostic> SharedProcesses(FormationInput situation) =>
         situation.Observed.Live.GroupBy(view => view.Self.Id).Where(group => group.Count() > 1)
             .Select(group => ServerErrors.SameServer.At(
                 Where(situation), $"{Names(group)} are the same server {group.Key.Short}."));
@@ -31,9 +31,9 @@ internal static class FormationRefusals
     /// Reports nodes outside of the declaration: they belong to another cluster. Dead ones without slots are ignored in
     /// an existing cluster.
     /// </summary>
-    private static IEnumerable<Diagnostic> UndeclaredPeers(FormationSituation situation)
+    private static IEnumerable<Diagnostic> UndeclaredPeers(FormationInput situation)
     {
-        foreach (var view in situation.Observed.Live.Except(FormationLeftovers.Of(situation)))
+        foreach (var view in situation.Observed.Live.Except(FormationLeftovers.Find(situation)))
         {
             var foreign = view.Peers.Where(record => situation.Observed.ById(record.Id) is null
                 && !FormationChecks.IsLingering(situation, record)
@@ -52,7 +52,7 @@ internal static class FormationRefusals
     }
 
     /// <summary>Reports owners of the same slots that are parts of two clusters.</summary>
-    private static IEnumerable<Diagnostic> Strangers(FormationSituation situation)
+    private static IEnumerable<Diagnostic> Strangers(FormationInput situation)
     {
         var owners = situation.Owners.ToList();
         for (var i = 0; i < owners.Count; i++)
@@ -74,20 +74,20 @@ internal static class FormationRefusals
     /// A former master may not know its successor yet. But a member that only knows the others from an old nodes.conf
     /// is no member: if it met them, its epoch could take their slots.
     /// </summary>
-    private static bool AreOfOneCluster(FormationSituation situation, NodeView.Live first, NodeView.Live second)
+    private static bool AreOfOneCluster(FormationInput situation, NodeView.Live first, NodeView.Live second)
     {
         var haveMet = first.Knows(second.Self.Id) || second.Knows(first.Self.Id);
         return haveMet && !IsOutsider(situation, first) && !IsOutsider(situation, second);
     }
 
     /// <summary>Whether most of the other masters don't know a member.</summary>
-    private static bool IsOutsider(FormationSituation situation, NodeView.Live view)
+    private static bool IsOutsider(FormationInput situation, NodeView.Live view)
     {
         var others = situation.Owners.Where(owner => owner.Self.Id != view.Self.Id).ToList();
         return 2 * others.Count(owner => !owner.Knows(view.Self.Id)) > others.Count;
     }
 
-    private static IEnumerable<Diagnostic> Data(FormationSituation situation)
+    private static IEnumerable<Diagnostic> Data(FormationInput situation)
     {
         foreach (var view in situation.Observed.Live.Where(view => view.KeyCount > 0))
         {
@@ -109,7 +109,7 @@ internal static class FormationRefusals
         }
     }
 
-    private static IEnumerable<Diagnostic> Shards(FormationSituation situation)
+    private static IEnumerable<Diagnostic> Shards(FormationInput situation)
     {
         var owners = situation.Owners.ToList();
         var declared = situation.Desired.Shards.Length;
@@ -139,7 +139,7 @@ internal static class FormationRefusals
         var layout = SlotLayout.Even(declared);
         foreach (var (shard, master) in situation.Masters.OrderBy(pair => pair.Key))
         {
-            if (!master.Self.Slots.IsEmpty || free.Overlaps(SlotSet.Of(layout[shard])))
+            if (!master.Self.Slots.IsEmpty || free.Overlaps(SlotSet.FromRanges(layout[shard])))
                 continue;
             yield return ClusterErrors.ShardWithoutMaster.At(
                 Where(situation),
@@ -152,7 +152,7 @@ internal static class FormationRefusals
     /// <summary>
     /// Compares the number of shards. Missing owners can join as new shards; surplus ones must first move their slots.
     /// </summary>
-    private static Diagnostic? Number(FormationSituation situation, List<NodeView.Live> owners)
+    private static Diagnostic? Number(FormationInput situation, List<NodeView.Live> owners)
     {
         var declared = situation.Desired.Shards.Length;
         if (owners.Count + situation.NewShards.Count == declared)
@@ -177,21 +177,21 @@ internal static class FormationRefusals
                 + $"{ResetChoice.Advise(situation.Observed, candidates)}.");
     }
 
-    private static string OneStartsOver(FormationSituation situation, IEnumerable<NodeView.Live> candidates) =>
+    private static string OneStartsOver(FormationInput situation, IEnumerable<NodeView.Live> candidates) =>
         $"One of them has to start over. {ResetChoice.Advise(situation.Observed, candidates)}.";
 
-    private static string ResetAll(FormationSituation situation, List<NodeView.Live> owners)
+    private static string ResetAll(FormationInput situation, List<NodeView.Live> owners)
     {
         var isEmpty = situation.Observed.Live.All(view => !view.Contents.HasData);
         return DestructiveAdvice.ResetMember(
             Names(owners), isEmpty ? Evidence.SeenEmpty("the cluster") : Evidence.None);
     }
 
-    private static IEnumerable<Diagnostic> Functions(FormationSituation situation)
+    private static IEnumerable<Diagnostic> Functions(FormationInput situation)
     {
         var sets = situation.Observed.Live.Where(view => view.FunctionsDigest.Length > 0)
             .GroupBy(view => view.FunctionsDigest).ToList();
-        if (situation.IsStanding || sets.Count < 2)
+        if (situation.Exists || sets.Count < 2)
             yield break;
         yield return ClusterErrors.FunctionsDiffer.At(
             Where(situation), $"{Names(sets[0])} and {Names(sets[1])} have different functions.");
@@ -200,9 +200,9 @@ internal static class FormationRefusals
     /// <summary>
     /// Reports members that would lose functions by becoming replicas. A new cluster gives them to all members first.
     /// </summary>
-    private static IEnumerable<Diagnostic> OverwrittenFunctions(FormationSituation situation)
+    private static IEnumerable<Diagnostic> OverwrittenFunctions(FormationInput situation)
     {
-        if (!situation.IsStanding)
+        if (!situation.Exists)
             yield break;
         foreach (var view in situation.Observed.Live)
         {
@@ -216,7 +216,7 @@ internal static class FormationRefusals
         }
     }
 
-    private static string Where(FormationSituation situation) => $"Redis Cluster \"{situation.Desired.Name}\"";
+    private static string Where(FormationInput situation) => $"Redis Cluster \"{situation.Desired.Name}\"";
 
     private static string Names(IEnumerable<NodeView.Live> views) =>
         string.Join(", ", views.Select(view => view.Member.Name));

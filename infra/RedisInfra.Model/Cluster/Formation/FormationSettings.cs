@@ -14,7 +14,7 @@ internal static class FormationSettings
     /// Sets the fast values. An existing cluster keeps its timeout: with data under load, 500 ms could cause failovers.
     /// Of its masters, only those of new shards, which hold nothing, send to new replicas without delay.
     /// </summary>
-    public static IEnumerable<FormationStep> Lower(FormationSituation situation)
+    public static IEnumerable<FormationStep> Lower(FormationInput situation)
     {
         foreach (var view in situation.Observed.Live)
         {
@@ -28,7 +28,7 @@ internal static class FormationSettings
     /// <summary>
     /// Restores the former values; with <paramref name="lowered"/> also those that the same plan lowers.
     /// </summary>
-    public static IEnumerable<FormationStep> Restore(FormationSituation situation, bool lowered)
+    public static IEnumerable<FormationStep> Restore(FormationInput situation, bool lowered)
     {
         const string Reason = "as it was before forming";
         var timeouts = situation.Observed.Live.Select(view => view.NodeTimeoutMs)
@@ -51,13 +51,13 @@ internal static class FormationSettings
         }
     }
 
-    private static bool GetsShortTimeout(FormationSituation situation) =>
-        !situation.IsStanding && situation.Observed.Views.Length <= MostMembersForShortTimeout;
+    private static bool GetsShortTimeout(FormationInput situation) =>
+        !situation.Exists && situation.Observed.Views.Length <= MostMembersForShortTimeout;
 
-    private static bool NeedsNoDelay(FormationSituation situation, NodeView.Live view) =>
-        CanHaveReplicas(situation, view) && (!situation.IsStanding || situation.IsNewMaster(view));
+    private static bool NeedsNoDelay(FormationInput situation, NodeView.Live view) =>
+        CanHaveReplicas(situation, view) && (!situation.Exists || situation.IsNewMaster(view));
 
-    private static bool CanHaveReplicas(FormationSituation situation, NodeView.Live view) =>
+    private static bool CanHaveReplicas(FormationInput situation, NodeView.Live view) =>
         situation.IsMaster(view) && situation.Desired.Shards[view.Member.Shard].Members.Length > 1;
 
     private static FormationStep.SetConfig Set(

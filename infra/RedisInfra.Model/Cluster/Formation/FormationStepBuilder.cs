@@ -9,7 +9,7 @@ namespace RedisInfra.Model.Cluster.Formation;
 /// <summary>Builds the steps to the declared cluster; none if it exists.</summary>
 internal static class FormationStepBuilder
 {
-    public static ImmutableArray<FormationStep> Build(FormationSituation situation)
+    public static ImmutableArray<FormationStep> Build(FormationInput situation)
     {
         var slots = Slots(situation).ToList();
         var meets = Meets(situation).ToList();
@@ -39,14 +39,14 @@ internal static class FormationStepBuilder
         return steps.ToImmutable();
     }
 
-    private static bool IsUnsettled(FormationSituation situation) =>
+    private static bool IsUnsettled(FormationInput situation) =>
         ClusterHealth.Check(situation.Observed, allowsEmptyShards: true)
             .Any(finding => finding.Severity == Severity.Error);
 
-    private static IEnumerable<FormationStep> Functions(FormationSituation situation)
+    private static IEnumerable<FormationStep> Functions(FormationInput situation)
     {
         var source = situation.Observed.Live.FirstOrDefault(view => view.FunctionsDigest.Length > 0);
-        if (source is null || situation.IsStanding)
+        if (source is null || situation.Exists)
             return [];
         return situation.Masters.OrderBy(pair => pair.Key).Select(pair => pair.Value)
             .Where(view => view.FunctionsDigest.Length == 0)
@@ -57,11 +57,11 @@ internal static class FormationStepBuilder
     /// Gives a distinct epoch to each node that may still get one: it knows no other node and has no epoch (cluster.c,
     /// SET-CONFIG-EPOCH).
     /// </summary>
-    private static IEnumerable<FormationStep> Epochs(FormationSituation situation)
+    private static IEnumerable<FormationStep> Epochs(FormationInput situation)
     {
         var used = situation.Observed.Live.SelectMany(view => view.Records).Select(record => record.ConfigEpoch)
             .ToHashSet();
-        var next = situation.IsStanding ? used.Max() + 1 : 1;
+        var next = situation.Exists ? used.Max() + 1 : 1;
         var mastersFirst = situation.Observed.Live.OrderBy(view => situation.IsMaster(view) ? 0 : 1)
             .ThenBy(view => view.Member.Shard).ThenBy(view => view.Member.Index);
         foreach (var view in mastersFirst)
@@ -75,7 +75,7 @@ internal static class FormationStepBuilder
     }
 
     /// <summary>Gives each slot without an owner to the master that has it in an even layout.</summary>
-    private static IEnumerable<FormationStep> Slots(FormationSituation situation)
+    private static IEnumerable<FormationStep> Slots(FormationInput situation)
     {
         var free = SlotSet.All.Except(situation.Observed.ClaimedSlots);
         if (free.IsEmpty)
@@ -83,13 +83,13 @@ internal static class FormationStepBuilder
         var layout = SlotLayout.Even(situation.Desired.Shards.Length);
         foreach (var shard in situation.Desired.Shards)
         {
-            var mine = free.Intersect(SlotSet.Of(layout[shard.Index]));
+            var mine = free.Intersect(SlotSet.FromRanges(layout[shard.Index]));
             if (!mine.IsEmpty)
                 yield return new FormationStep.AddSlots(situation.Masters[shard.Index].Member, mine);
         }
     }
 
-    private static IEnumerable<FormationStep> Meets(FormationSituation situation)
+    private static IEnumerable<FormationStep> Meets(FormationInput situation)
     {
         foreach (var view in situation.Observed.Live)
         {
@@ -110,7 +110,7 @@ internal static class FormationStepBuilder
     /// Makes replicas of masters that have no slots and won't get any later as masters of new shards. Existing replicas
     /// keep their masters.
     /// </summary>
-    private static IEnumerable<FormationStep.Replicate> Replicas(FormationSituation situation)
+    private static IEnumerable<FormationStep.Replicate> Replicas(FormationInput situation)
     {
         var following = situation.Observed.Live.Where(view => view.Self.Master is not null)
             .GroupBy(view => view.Self.Master!.Value).ToDictionary(group => group.Key, group => group.Count());
@@ -134,7 +134,7 @@ internal static class FormationStepBuilder
         }
     }
 
-    private static FormationStep.Meet Announce(FormationSituation situation, Member replica) =>
+    private static FormationStep.Meet Announce(FormationInput situation, Member replica) =>
         new(replica, [.. situation.Observed.Live.Select(view => view.Member).Where(member => member != replica)],
             FormationPhase.Announce, "meeting again informs the others of its role at once");
 }

@@ -18,10 +18,10 @@ public static class ClusterHealth
     public static ImmutableArray<HealthFinding> Check(ObservedCluster observed, bool allowsEmptyShards = false)
     {
         var findings = new List<HealthFinding>();
-        foreach (var silent in observed.Silent)
+        foreach (var silent in observed.Unreachable)
         {
-            findings.Add(new HealthFinding(HealthCode.MemberSilent, silent.Member.Name,
-                $"{Words(silent.Reason)} ({silent.Detail})"));
+            findings.Add(new HealthFinding(HealthCode.MemberUnreachable, silent.Member.Name,
+                $"{Describe(silent.Reason)} ({silent.Detail})"));
         }
         foreach (var view in observed.Live)
         {
@@ -34,12 +34,12 @@ public static class ClusterHealth
     }
 
     /// <summary>Describes a reason in words.</summary>
-    public static string Words(SilentReason reason) => reason switch
+    public static string Describe(UnreachableReason reason) => reason switch
     {
-        SilentReason.Loading => "is still loading its data",
-        SilentReason.AccessDenied => "refused the password or the user",
-        SilentReason.NotClustered => "doesn't run with cluster-enabled yes",
-        SilentReason.TlsFailed => "TLS failed",
+        UnreachableReason.Loading => "is still loading its data",
+        UnreachableReason.AccessDenied => "refused the password or the user",
+        UnreachableReason.NotClustered => "doesn't run with cluster-enabled yes",
+        UnreachableReason.TlsFailed => "TLS failed",
         _ => "can't be reached",
     };
 
@@ -116,7 +116,7 @@ public static class ClusterHealth
         }
         foreach (var record in view.Peers.Where(record => observed.ById(record.Id) is null))
         {
-            if (observed.Silent.Any())
+            if (observed.Unreachable.Any())
                 continue; // It may be the silent member; that is a finding already.
             var stale = record.IsFailing && record.Slots.IsEmpty;
             var note = stale ? " (down, without slots)" : "";
@@ -143,7 +143,7 @@ public static class ClusterHealth
         var uncovered = SlotSet.All.Except(seen);
         if (uncovered.IsEmpty)
             return;
-        var nobody = observed.Silent.Any() ? "no member that answers" : "no member";
+        var nobody = observed.Unreachable.Any() ? "no member that answers" : "no member";
         findings.Add(new(HealthCode.SlotsUncovered, "", $"{nobody} owns slots {uncovered}"));
     }
 

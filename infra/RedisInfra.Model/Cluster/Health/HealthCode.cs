@@ -4,7 +4,7 @@ namespace RedisInfra.Model.Cluster.Health;
 public enum HealthCode
 {
     /// <summary>A member didn't answer usefully.</summary>
-    MemberSilent,
+    MemberUnreachable,
 
     /// <summary>A node doesn't report <c>cluster_state:ok</c>.</summary>
     StateNotOk,

@@ -25,7 +25,7 @@ public sealed record MemberNames(string Host, IReadOnlyList<string> ShardPeers, 
     }
 
     /// <summary>The name of a node's pod, or its IP if it reports no name.</summary>
-    public string Of(NodeRecord node)
+    public string HostOf(NodeRecord node)
     {
         var external = External.FirstOrDefault(address => address.IsOf(node));
         return external is null ? node.Hostname ?? node.Ip : external.Pod + Domain;

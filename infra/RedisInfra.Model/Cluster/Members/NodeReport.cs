@@ -37,7 +37,7 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <summary>Reads the answers of a server.</summary>
     /// <param name="info">CLUSTER INFO and INFO of a server that isn't loading.</param>
     /// <param name="nodes">CLUSTER NODES.</param>
-    public static NodeReport Of(InfoText info, string nodes) =>
+    public static NodeReport From(InfoText info, string nodes) =>
         new(NodeTable.Parse(nodes, info.Number("cluster_current_epoch")))
         {
             HasData = info.Contents.HasData,

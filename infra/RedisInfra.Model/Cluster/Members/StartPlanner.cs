@@ -78,10 +78,10 @@ public static class StartPlanner
         {
             if (report.Nodes is not { } nodes)
                 continue;
-            var identities = nodes.Lines.Where(line => !line.IsMyself && names.Of(line) == names.Host);
+            var identities = nodes.Lines.Where(line => !line.IsMyself && names.HostOf(line) == names.Host);
             if (identities.MaxBy(line => line.PongReceivedMs) is not { } self)
                 continue;
-            var master = nodes.Lines.LastOrDefault(line => line.HasSlots && names.ShardPeers.Contains(names.Of(line)));
+            var master = nodes.Lines.LastOrDefault(line => line.HasSlots && names.ShardPeers.Contains(names.HostOf(line)));
             var reason = $"this member has lost its disk: {host} knows it as {self.Id}";
             return RecoverIdentity(nodes.For(self, master), reason);
         }
@@ -118,7 +118,7 @@ public static class StartPlanner
         }
 
         var unreachable = input.ShardPeers.Where(peer => AnswerOf(input.Names, peer, answers) is null)
-            .Select(input.Names.Of).ToList();
+            .Select(input.Names.HostOf).ToList();
         var hasMasterAnswered = TablesOf(answers).Any(nodes => nodes.Self is { HasSlots: true } master
             && master.ConfigEpoch >= epoch && input.ShardPeers.Any(peer => peer.Id == master.Id));
         return unreachable.Count == 0 || hasMasterAnswered
@@ -144,18 +144,18 @@ public static class StartPlanner
             .FirstOrDefault();
         if (successor is null)
             return null;
-        var reason = $"{input.Names.Of(successor)} has taken over, so this member follows it";
+        var reason = $"{input.Names.HostOf(successor)} has taken over, so this member follows it";
         return RecoverIdentity(table.For(table.Find(self.Id)!, successor), reason);
 
         bool IsSuccessor(NodeRecord line) => line.HasSlots && (line.ConfigEpoch > self.ConfigEpoch || isForgotten)
-            && input.Shard.Contains(input.Names.Of(line));
+            && input.Shard.Contains(input.Names.HostOf(line));
     }
 
     /// <summary>A master only starts if no replica has more data. Otherwise that replica is promoted first.</summary>
     private static NodeDecision PlanMaster(StartInput input, NodeRecord self, Answers answers)
     {
         var unreachable = input.ShardPeers.Where(peer => IsUnaccountedFor(input.Names, self, peer, answers))
-            .Select(input.Names.Of).ToList();
+            .Select(input.Names.HostOf).ToList();
         var (best, bestReport) = answers.Where(answer => answer.Value.Follows(self) && IsBetter(input, answer.Value))
             .OrderByDescending(answer => answer.Value.Offset)
             .ThenByDescending(answer => answer.Key == input.Order?.Replica)
@@ -227,8 +227,8 @@ public static class StartPlanner
         if (report.Nodes?.Self is { } author && author.Id != peer.Id)
         {
             // For a while, a name may lead to the pod of another member.
-            var isDeclared = names.ShardPeers.Concat(names.Others).Contains(names.Of(author));
-            return isDeclared && names.Of(author) != names.Of(peer);
+            var isDeclared = names.ShardPeers.Concat(names.Others).Contains(names.HostOf(author));
+            return isDeclared && names.HostOf(author) != names.HostOf(peer);
         }
 
         // A peer that has missed this master's election will learn of it, and then copy this master.
@@ -238,7 +238,7 @@ public static class StartPlanner
     /// <summary>Finds it by the id if possible, because nodes.conf may lack the name, or have an old address.</summary>
     private static NodeReport? AnswerOf(MemberNames names, NodeRecord peer, Answers answers) =>
         answers.Values.FirstOrDefault(report => report.Nodes?.Self?.Id == peer.Id)
-        ?? answers.GetValueOrDefault(names.Of(peer));
+        ?? answers.GetValueOrDefault(names.HostOf(peer));
 
     private static IEnumerable<NodeTable> TablesOf(Answers answers) =>
         answers.Values.Select(report => report.Nodes).OfType<NodeTable>();

@@ -12,6 +12,6 @@ public sealed record Arrival(NodeView.Live To, SlotSet Slots, long Keys)
     /// <summary>
     /// Whether the destination has crashed or was failed over since. A manual failover waits for the replica.
     /// </summary>
-    public bool IsInDoubt(ObservedCluster now) => now.Of(To.Member) is not { } view || view.RunId != To.RunId
-        || (view.Self.IsReplica && view.HandOvers == To.HandOvers);
+    public bool IsInDoubt(ObservedCluster now) => now.ViewOf(To.Member) is not { } view || view.RunId != To.RunId
+        || (view.Self.IsReplica && view.Switchovers == To.Switchovers);
 }

@@ -23,5 +23,5 @@ public sealed record OpenSlotCounts(ImmutableDictionary<(string Member, int Slot
     };
 
     /// <summary>The number of keys that a member holds of a slot, or null if unknown.</summary>
-    public long? Of(string member, int slot) => Keys.TryGetValue((member, slot), out var count) ? count : null;
+    public long? KeysAt(string member, int slot) => Keys.TryGetValue((member, slot), out var count) ? count : null;
 }

@@ -11,14 +11,14 @@ namespace RedisInfra.Model.Cluster.Migration;
 internal static class OpenSlotEvidence
 {
     public static void Judge(
-        OpenSlotScene scene, OpenSlotCase open, OpenSlotCounts counts, OpenSlotVerdicts verdicts)
+        OpenSlotInput scene, OpenSlotCase open, OpenSlotCounts counts, OpenSlotVerdicts verdicts)
     {
-        var uncounted = scene.Masters.Where(view => counts.Of(view.Member.Name, open.Slot) is null).ToList();
+        var uncounted = scene.Masters.Where(view => counts.KeysAt(view.Member.Name, open.Slot) is null).ToList();
         foreach (var view in uncounted)
             verdicts.Uncounted(open, view);
         if (uncounted.Count > 0)
             return;
-        if (open.Ends.Any(end => end.PeerMaster is null) && scene.Observed.Silent.Any())
+        if (open.Ends.Any(end => end.PeerMaster is null) && scene.Observed.Unreachable.Any())
         {
             verdicts.Unsettled(open, "the node at the other end may be one that doesn't answer");
             return;
@@ -155,6 +155,6 @@ internal static class OpenSlotEvidence
     private sealed record Counted(
         OpenSlotCase Open, OpenSlotCounts Counts, ImmutableArray<NodeView.Live> Masters)
     {
-        public long Keys(NodeView.Live view) => Counts.Of(view.Member.Name, Open.Slot) ?? 0;
+        public long Keys(NodeView.Live view) => Counts.KeysAt(view.Member.Name, Open.Slot) ?? 0;
     }
 }

@@ -21,13 +21,13 @@ public static class OpenSlotPlan
     /// </summary>
     public static ImmutableArray<OpenSlotBystander> Bystanders(ObservedCluster observed, OpenSlotCounts counts)
     {
-        var scene = OpenSlotScene.Of(observed);
+        var scene = OpenSlotInput.Create(observed);
         return
         [
             .. from open in scene.Cases
                where open.Claimants.Length > 0
                from view in scene.Masters
-               where counts.Of(view.Member.Name, open.Slot) > 0 && !open.Claimants.Contains(view)
+               where counts.KeysAt(view.Member.Name, open.Slot) > 0 && !open.Claimants.Contains(view)
                    && (open.IsOpenedByStart(view, counts)
                        || !open.Ends.Any(end => end.At == view || end.PeerMaster == view))
                select new OpenSlotBystander(open.Slot, view.Member, open.Claimants[0].Member),
@@ -39,7 +39,7 @@ public static class OpenSlotPlan
     /// <param name="counts">The number of keys that every master holds of these slots.</param>
     public static OpenSlotResolution Resolve(ObservedCluster observed, OpenSlotCounts counts)
     {
-        var scene = OpenSlotScene.Of(observed);
+        var scene = OpenSlotInput.Create(observed);
         var verdicts = new OpenSlotVerdicts(scene);
         foreach (var open in scene.Cases)
             OpenSlotEvidence.Judge(scene, open, counts, verdicts);

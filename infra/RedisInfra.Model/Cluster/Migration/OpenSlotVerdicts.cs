@@ -5,7 +5,7 @@ using RedisInfra.Model.Diagnostics;
 namespace RedisInfra.Model.Cluster.Migration;
 
 /// <summary>Collects the decisions about slots, and groups equal refusals.</summary>
-internal sealed class OpenSlotVerdicts(OpenSlotScene scene)
+internal sealed class OpenSlotVerdicts(OpenSlotInput scene)
 {
     /// <summary>The place of a refusal. Equal refusals are reported once, with their slots after this word.</summary>
     public const string Where = "slots";
@@ -62,7 +62,7 @@ internal sealed class OpenSlotVerdicts(OpenSlotScene scene)
         _ => "",
     };
 
-    private static SlotSet Slots(IEnumerable<int> slots) => SlotSet.OfSlots(slots);
+    private static SlotSet Slots(IEnumerable<int> slots) => SlotSet.FromSlots(slots);
 
     private string? Waiting()
     {

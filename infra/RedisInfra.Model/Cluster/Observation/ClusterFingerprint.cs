@@ -19,7 +19,7 @@ public static class ClusterFingerprint
     private const ulong Prime = 1099511628211;
 
     /// <summary>The digest of the masters' own views: 16 hexadecimal digits.</summary>
-    public static string Of(ObservedCluster observed)
+    public static string Compute(ObservedCluster observed)
     {
         var text = new StringBuilder();
         foreach (var view in observed.Live.Where(view => view.Self.IsMaster).OrderBy(view => view.Self.Id))
@@ -36,7 +36,7 @@ public static class ClusterFingerprint
     /// <summary>
     /// The digest of masters that own slots only: it doesn't change when empty members join or leave.
     /// </summary>
-    public static string OfOwners(ObservedCluster observed) => Of(new ObservedCluster(
+    public static string OfOwners(ObservedCluster observed) => Compute(new ObservedCluster(
         [.. observed.Live.Where(view => view.Self is { IsMaster: true, Slots.IsEmpty: false })]));
 
     /// <summary>

@@ -16,7 +16,7 @@ public sealed record ClusterLoad(
         ImmutableDictionary<string, MemoryUse>.Empty, []);
 
     /// <summary>The sum over some slots.</summary>
-    public SlotLoad Of(SlotSet slots)
+    public SlotLoad LoadOf(SlotSet slots)
     {
         long keys = 0;
         long bytes = 0;

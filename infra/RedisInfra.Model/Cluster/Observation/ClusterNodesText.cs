@@ -98,7 +98,7 @@ public static class ClusterNodesText
             else
                 throw Bad(line, $"{field} is no slot range");
         }
-        var slots = ranges.Count == 0 ? SlotSet.Empty : SlotSet.Of(ranges);
+        var slots = ranges.Count == 0 ? SlotSet.Empty : SlotSet.FromRanges(ranges);
         var hasPong = long.TryParse(fields[5], NumberStyles.None, CultureInfo.InvariantCulture, out var pongMs);
         return new NodeRecord(id, address.Ip, address.Port, address.BusPort, address.Hostname, ParseFlags(fields[2]),
             master, epoch, fields[7] == "connected", slots, open.ToImmutable())

@@ -7,9 +7,9 @@ public static class MigrationMethods
     /// The best method that a version supports; written as <see cref="NodeView.Live.Version"/>: "8.6.3", "valkey
     /// 9.1.2".
     /// </summary>
-    public static MigrationMethod Of(string version)
+    public static MigrationMethod ForVersion(string version)
     {
-        var server = ServerVersion.Of(version);
+        var server = ServerVersion.Parse(version);
         if (server.IsValkey)
             return server.IsAtLeast(9) ? MigrationMethod.ValkeyMigrateSlots : MigrationMethod.Windows;
         return server.IsAtLeast(8, 4) ? MigrationMethod.RedisImport : MigrationMethod.Windows;

@@ -4,7 +4,7 @@ using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Cluster.Observation;
 
-/// <summary>The result of asking one member: <see cref="Live"/> or <see cref="Silent"/>.</summary>
+/// <summary>The result of asking one member: <see cref="Live"/> or <see cref="Unreachable"/>.</summary>
 /// <param name="Member">The member that was asked.</param>
 public abstract record NodeView(Member Member)
 {
@@ -29,7 +29,7 @@ public abstract record NodeView(Member Member)
         /// </summary>
         public const int RetiredTimeoutMs = 1_000_000_000;
 
-        /// <summary>What it holds. A member that is loading is <see cref="Silent"/>.</summary>
+        /// <summary>What it holds. A member that is loading is <see cref="Unreachable"/>.</summary>
         public ServerContents Contents => new(KeyCount, HasFunctions: FunctionsDigest.Length > 0);
 
         /// <summary>Whether it has left its cluster, and only redirects clients until its pod is deleted.</summary>
@@ -55,13 +55,13 @@ public abstract record NodeView(Member Member)
         public string RunId { get; init; } = "";
 
         /// <summary>How many manual failovers have asked it to hand over since its start.</summary>
-        public long HandOvers { get; init; }
+        public long Switchovers { get; init; }
 
         /// <summary>Whether each SETSLOT waits there until replicas have it (Valkey 8 and later).</summary>
-        public bool WaitsInSetSlot => ServerVersion.Of(Version) is { IsValkey: true } server && server.IsAtLeast(8);
+        public bool WaitsInSetSlot => ServerVersion.Parse(Version) is { IsValkey: true } server && server.IsAtLeast(8);
 
         /// <summary>The best method to move slots at this server.</summary>
-        public MigrationMethod Method => MigrationMethods.Of(Version);
+        public MigrationMethod Method => MigrationMethods.ForVersion(Version);
 
         /// <summary>Its <c>CLUSTER NODES</c>; exactly one is itself.</summary>
         public ImmutableArray<NodeRecord> Records
@@ -102,5 +102,5 @@ public abstract record NodeView(Member Member)
     /// <param name="Member">The member.</param>
     /// <param name="Reason">The reason.</param>
     /// <param name="Detail">The error, without secrets.</param>
-    public sealed record Silent(Member Member, SilentReason Reason, string Detail) : NodeView(Member);
+    public sealed record Unreachable(Member Member, UnreachableReason Reason, string Detail) : NodeView(Member);
 }

@@ -12,13 +12,13 @@ public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
     public IEnumerable<NodeView.Live> Live => Views.OfType<NodeView.Live>();
 
     /// <summary>The members that didn't answer usefully.</summary>
-    public IEnumerable<NodeView.Silent> Silent => Views.OfType<NodeView.Silent>();
+    public IEnumerable<NodeView.Unreachable> Unreachable => Views.OfType<NodeView.Unreachable>();
 
     /// <summary>The view of the member with this id, or null.</summary>
     public NodeView.Live? ById(NodeId id) => Live.FirstOrDefault(view => view.Self.Id == id);
 
     /// <summary>The view of a member, or null if it didn't answer.</summary>
-    public NodeView.Live? Of(Member member) => Live.FirstOrDefault(view => view.Member.Name == member.Name);
+    public NodeView.Live? ViewOf(Member member) => Live.FirstOrDefault(view => view.Member.Name == member.Name);
 
     /// <summary>All slots that members claim for themselves.</summary>
     public SlotSet ClaimedSlots =>

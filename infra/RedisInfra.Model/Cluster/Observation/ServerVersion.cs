@@ -32,14 +32,14 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
     private bool IsLater => IsValkey ? IsAtLeast(9, 2) : IsAtLeast(8, 9);
 
     /// <summary>Reads a version such as "8.6.3" or "valkey 9.1.2".</summary>
-    public static ServerVersion Of(string text)
+    public static ServerVersion Parse(string text)
     {
         var isValkey = text.StartsWith(Valkey, StringComparison.Ordinal);
         var parts = (isValkey ? text[Valkey.Length..] : text).Split('.');
         return new ServerVersion(isValkey, Number(parts, 0), Number(parts, 1));
     }
 
-    /// <summary>The text for <see cref="Of"/>; "" if the server doesn't say. Valkey reports a redis_version, too.
+    /// <summary>The text for <see cref="Parse"/>; "" if the server doesn't say. Valkey reports a redis_version, too.
     /// </summary>
     public static string TextOf(InfoText info) =>
         info.Text("valkey_version") is { Length: > 0 } valkey ? Valkey + valkey : info.Text("redis_version");
@@ -47,7 +47,7 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
     /// <summary>The version that the name of an image suggests; null if it has no product or no minor version.
     /// </summary>
     public static ServerVersion? OfImage(string image) => ProductAndTag().Match(image) is { Success: true } match
-        ? Of(match.Groups["version"].Value) with { IsValkey = match.Groups["product"].Value == "valkey" } : null;
+        ? Parse(match.Groups["version"].Value) with { IsValkey = match.Groups["product"].Value == "valkey" } : null;
 
     /// <summary>Whether it is this version or a newer one.</summary>
     public bool IsAtLeast(int major, int minor = 0) => Major > major || (Major == major && Minor >= minor);

@@ -8,7 +8,7 @@ public static class ForecastMembers
 {
     /// <summary>Whether a member answers, and is part of a cluster.</summary>
     public static bool HasJoined(ObservedCluster observed, Member member) =>
-        observed.Of(member) is { Records.Length: > 1 };
+        observed.ViewOf(member) is { Records.Length: > 1 };
 
     /// <summary>The members that affect which slots move.</summary>
     public static IEnumerable<Member> Select(DesiredCluster desired, ObservedCluster observed) =>
@@ -23,9 +23,9 @@ public static class ForecastMembers
 
         // Replicas that don't exist yet affect no move. But an unreachable member may be the master of the shard, and
         // a plan without it would take its replicas for a shard that has no master.
-        var hasMaster = joined.Any(member => observed.Of(member)!.Self.IsMaster);
+        var hasMaster = joined.Any(member => observed.ViewOf(member)!.Self.IsMaster);
         return hasMaster
             ? joined
-            : shard.Members.Where(member => joined.Contains(member) || observed.Of(member) is null);
+            : shard.Members.Where(member => joined.Contains(member) || observed.ViewOf(member) is null);
     }
 }

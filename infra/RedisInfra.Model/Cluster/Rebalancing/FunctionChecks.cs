@@ -14,7 +14,7 @@ internal static class FunctionChecks
         if (sets.Count < 2)
             yield break;
         yield return ClusterErrors.FunctionsDiffer.At(
-            draft.Situation.Where, $"{sets[0].First().Name} and {sets[1].First().Name} have different functions.");
+            draft.Input.Where, $"{sets[0].First().Name} and {sets[1].First().Name} have different functions.");
     }
 
     /// <summary>Lists the staying masters without functions, which get those of the others.</summary>
@@ -25,14 +25,14 @@ internal static class FunctionChecks
             return [];
         return
         [
-            .. draft.Situation.PlannedMasters
+            .. draft.Input.PlannedMasters
                 .Where(master => master.Shard is not null && master.View?.FunctionsDigest is null or "")
                 .OrderBy(master => master.Name, StringComparer.Ordinal)
                 .Select(master => new FunctionCopy(from.Member, master.Member)),
         ];
     }
 
-    private static IEnumerable<PlannedMaster> Loaded(RebalanceDraft draft) => draft.Situation.PlannedMasters
+    private static IEnumerable<PlannedMaster> Loaded(RebalanceDraft draft) => draft.Input.PlannedMasters
         .Where(master => master.View is { FunctionsDigest.Length: > 0 })
         .OrderBy(master => master.Name, StringComparer.Ordinal);
 }

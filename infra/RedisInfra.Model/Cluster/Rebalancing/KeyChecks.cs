@@ -13,7 +13,7 @@ internal static class KeyChecks
     /// <summary>
     /// The cost of moving each slot, in bytes; a slot that can't be moved costs far more than any other.
     /// </summary>
-    public static long[] Costs(RebalanceSituation situation, ClusterLoad load, MigrationMethod method)
+    public static long[] Costs(RebalanceInput situation, ClusterLoad load, MigrationMethod method)
     {
         long[] costs = [.. load.Slots.Select(slot => slot.Bytes)];
         if (method != MigrationMethod.Windows)
@@ -30,13 +30,13 @@ internal static class KeyChecks
             yield break;
         var outsized = TooBig(draft, Room(draft.Load)).ToList();
         foreach (var key in outsized)
-            yield return key.Outsized(draft.Situation.Where, Room(draft.Load));
-        foreach (var key in TooBig(draft, Limit(draft.Situation)).Except(outsized))
+            yield return key.Outsized(draft.Input.Where, Room(draft.Load));
+        foreach (var key in TooBig(draft, Limit(draft.Input)).Except(outsized))
         {
             yield return ClusterErrors.KeyTooLargeForMigrate.At(
-                draft.Situation.Where,
+                draft.Input.Where,
                 Describe(key),
-                cause: $"A MIGRATE of more than {Amounts.Bytes(Limit(draft.Situation))} may block both servers until a "
+                cause: $"A MIGRATE of more than {Amounts.Bytes(Limit(draft.Input))} may block both servers until a "
                     + "failover starts.");
         }
     }
@@ -45,15 +45,15 @@ internal static class KeyChecks
     {
         if (draft.Method == MigrationMethod.Windows)
             yield break;
-        foreach (var key in TooBig(draft, Limit(draft.Situation)))
-            yield return ClusterErrors.LargeKey.At(draft.Situation.Where, Describe(key));
+        foreach (var key in TooBig(draft, Limit(draft.Input)))
+            yield return ClusterErrors.LargeKey.At(draft.Input.Where, Describe(key));
     }
 
     private static string Describe(BigKey key) =>
         $"The key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must move.";
 
     /// <summary>The biggest key that may be moved with MIGRATE, in bytes.</summary>
-    private static long Limit(RebalanceSituation situation)
+    private static long Limit(RebalanceInput situation)
     {
         var limits = situation.Request.Limits;
         if (limits.MaxKeyBytes is { } bytes)

@@ -9,16 +9,16 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class MembershipChecks
 {
     /// <summary>Lists the reasons why no slot may be moved among these members.</summary>
-    public static ImmutableArray<Diagnostic> Refusals(RebalanceSituation situation, ViewScan scan) =>
+    public static ImmutableArray<Diagnostic> Refusals(RebalanceInput situation, ViewScan scan) =>
     [
         .. TooFew(situation), .. SharedProcesses(situation), .. Undeclared(situation, scan), .. Masterless(situation),
     ];
 
     /// <summary>Returns the reason to wait, or null: moving right after a node has joined is hazard 1.</summary>
-    public static string? Unsettled(RebalanceSituation situation, ViewScan scan) =>
+    public static string? Unsettled(RebalanceInput situation, ViewScan scan) =>
         scan.Unsettled ?? Collision(situation);
 
-    private static IEnumerable<Diagnostic> TooFew(RebalanceSituation situation)
+    private static IEnumerable<Diagnostic> TooFew(RebalanceInput situation)
     {
         var shards = situation.Request.Desired.Shards.Count(shard => shard.Weight > 0);
         if (shards >= DesiredCluster.MinShards)
@@ -27,12 +27,12 @@ internal static class MembershipChecks
             situation.Where, $"Only {Amounts.Count(shards, "master")} would be left with slots.");
     }
 
-    private static IEnumerable<Diagnostic> SharedProcesses(RebalanceSituation situation) =>
+    private static IEnumerable<Diagnostic> SharedProcesses(RebalanceInput situation) =>
         situation.Live.GroupBy(view => view.Self.Id, NodeIdComparer.Instance).Where(group => group.Count() > 1)
             .Select(group => ServerErrors.SameServer.At(
                 situation.Where, $"{Names(group)} are the same server {group.Key.Short}."));
 
-    private static IEnumerable<Diagnostic> Undeclared(RebalanceSituation situation, ViewScan scan) =>
+    private static IEnumerable<Diagnostic> Undeclared(RebalanceInput situation, ViewScan scan) =>
         scan.Strangers.Where(stranger => stranger.Record is { IsFailing: false, IsConnected: true }
                 && !(stranger.Record.Slots.IsEmpty && situation.Request.Departed.Contains(stranger.Record.Id)))
             .Select(stranger => ClusterErrors.UndeclaredMember.At(
@@ -43,7 +43,7 @@ internal static class MembershipChecks
                 remedy: "Declare it, or remove it from the cluster first."));
 
     /// <summary>Reports shards that have no master: all of their members follow masters of other shards.</summary>
-    private static IEnumerable<Diagnostic> Masterless(RebalanceSituation situation)
+    private static IEnumerable<Diagnostic> Masterless(RebalanceInput situation)
     {
         var served = situation.PlannedMasters.Select(master => master.Shard?.Index).ToHashSet();
         return situation.Request.Desired.Shards.Where(shard => shard.Weight > 0 && !served.Contains(shard.Index))
@@ -54,7 +54,7 @@ internal static class MembershipChecks
                 remedy: Mixed(situation, shard) ?? StartOver(situation, shard)));
     }
 
-    private static string StartOver(RebalanceSituation situation, Shard shard)
+    private static string StartOver(RebalanceInput situation, Shard shard)
     {
         var members = situation.Live.Where(view => view.Member.Shard == shard.Index);
         return $"One of them has to start over as a new master. {ResetChoice.Advise(situation.Observed, members)}. "
@@ -66,7 +66,7 @@ internal static class MembershipChecks
     /// master in the other. Neither step loses data: master and replica agree on the failover while their link is up,
     /// and a replica of a living master has only a copy.
     /// </summary>
-    private static string? Mixed(RebalanceSituation situation, Shard shard)
+    private static string? Mixed(RebalanceInput situation, Shard shard)
     {
         foreach (var replica in situation.Live.Where(view =>
             view.Member.Shard == shard.Index && view.Self.IsReplica && view.IsMasterLinkUp))
@@ -92,7 +92,7 @@ internal static class MembershipChecks
     /// Waits while two masters have the same epoch: the nodes settle it among themselves, and until then claims aren't
     /// final (hazard 8).
     /// </summary>
-    private static string? Collision(RebalanceSituation situation)
+    private static string? Collision(RebalanceInput situation)
     {
         var equal = situation.Live.Where(view => view.Self.IsMaster).GroupBy(view => view.Self.ConfigEpoch)
             .FirstOrDefault(group => group.Count() > 1);

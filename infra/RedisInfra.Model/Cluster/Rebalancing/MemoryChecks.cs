@@ -12,7 +12,7 @@ internal static class MemoryChecks
 
     public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft)
     {
-        var percent = draft.Situation.Request.Limits.MaxMemoryPercent;
+        var percent = draft.Input.Request.Limits.MaxMemoryPercent;
         foreach (var group in ByDestination(draft))
         {
             if (!draft.Load.Memory.TryGetValue(group.Key, out var memory) || memory.MaxBytes <= 0)
@@ -24,7 +24,7 @@ internal static class MemoryChecks
                 ? $"its policy {memory.Policy} would evict keys silently"
                 : "with noeviction the move would fail half way";
             yield return ServerErrors.NotEnoughMemory.At(
-                draft.Situation.Where,
+                draft.Input.Where,
                 $"{group.Key} uses {Amounts.Bytes(memory.UsedBytes)} of {Amounts.Bytes(memory.MaxBytes)} (maxmemory) "
                     + $"and would get {Amounts.Bytes(moved)}.",
                 cause: $"That is more than {percent} %, and {consequence}.",
@@ -34,9 +34,9 @@ internal static class MemoryChecks
 
     public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft) =>
         ByDestination(draft).Where(group => group.Any(move => move.Keys > 0)
-                && !draft.Load.Memory.ContainsKey(group.Key) && !draft.Situation.Assumed.Contains(group.Key))
+                && !draft.Load.Memory.ContainsKey(group.Key) && !draft.Input.Assumed.Contains(group.Key))
             .Select(group => ClusterErrors.MemoryUnknown.At(
-                draft.Situation.Where, $"The memory of {group.Key} isn't known."));
+                draft.Input.Where, $"The memory of {group.Key} isn't known."));
 
     private static IEnumerable<IGrouping<string, SlotMove>> ByDestination(RebalanceDraft draft) =>
         draft.Moves.GroupBy(move => move.To.Name, StringComparer.Ordinal)

@@ -8,7 +8,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class MethodChecks
 {
     /// <summary>The requested method, or the best one that all masters support.</summary>
-    public static MigrationMethod Of(RebalanceSituation situation)
+    public static MigrationMethod Choose(RebalanceInput situation)
     {
         if (situation.Request.Method is { } method)
             return method;
@@ -22,15 +22,15 @@ internal static class MethodChecks
 
     public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft)
     {
-        var versions = draft.Situation.PlannedMasters.Select(master => master.View?.Version).OfType<string>()
+        var versions = draft.Input.PlannedMasters.Select(master => master.View?.Version).OfType<string>()
             .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
         if (versions.Count < 2)
             yield break;
-        var cause = versions.Select(MigrationMethods.Of).Distinct().Count() > 1
+        var cause = versions.Select(MigrationMethods.ForVersion).Distinct().Count() > 1
             ? "Slots can only move with the method that all of them support, which is slower."
             : ClusterErrors.MixedVersions.Cause;
         yield return ClusterErrors.MixedVersions.At(
-            draft.Situation.Where, $"The masters run different versions: {string.Join(", ", versions)}.", cause);
+            draft.Input.Where, $"The masters run different versions: {string.Join(", ", versions)}.", cause);
     }
 
     private static IEnumerable<Diagnostic> Lacking(RebalanceDraft draft)
@@ -38,12 +38,12 @@ internal static class MethodChecks
         if (draft.Method == MigrationMethod.Windows)
             yield break;
         var other =
-            draft.Situation.PlannedMasters.Where(master => master.View is { } view && view.Method != draft.Method)
+            draft.Input.PlannedMasters.Where(master => master.View is { } view && view.Method != draft.Method)
             .MinBy(master => master.Name, StringComparer.Ordinal);
         if (other is null)
             yield break;
         yield return ServerErrors.ServerTooOld.At(
-            draft.Situation.Where,
+            draft.Input.Where,
             $"The requested method for moving slots is {PlanFormatter.Method(draft.Method)}.",
             cause: $"{other.Name} runs {other.View!.Version}, which doesn't support it.",
             remedy: "Don't set a method, or run the same version everywhere.");
@@ -54,14 +54,14 @@ internal static class MethodChecks
     /// </summary>
     private static IEnumerable<Diagnostic> Unreadable(RebalanceDraft draft)
     {
-        var versions = draft.Situation.PlannedMasters.Where(master => master.View is not null)
+        var versions = draft.Input.PlannedMasters.Where(master => master.View is not null)
             .ToDictionary(master => master.Name, master => master.View!.Version, StringComparer.Ordinal);
         return draft.Moves.Where(move => move.Keys > 0 && versions.TryGetValue(move.To.Name, out var reader)
-                && !ServerVersion.Of(reader).CanRead(ServerVersion.Of(versions[move.From.Name])))
+                && !ServerVersion.Parse(reader).CanRead(ServerVersion.Parse(versions[move.From.Name])))
             .OrderBy(move => move.From.Name, StringComparer.Ordinal)
             .ThenBy(move => move.To.Name, StringComparer.Ordinal)
             .Select(move => ServerErrors.ServerTooOld.At(
-                draft.Situation.Where,
+                draft.Input.Where,
                 $"Keys must move from {move.From.Name}, which runs {versions[move.From.Name]}, to {move.To.Name}, "
                     + $"which runs {versions[move.To.Name]}.",
                 cause: $"{move.To.Name} can't read them."));

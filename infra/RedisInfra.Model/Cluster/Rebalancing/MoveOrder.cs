@@ -10,7 +10,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// </summary>
 internal static class MoveOrder
 {
-    public static IEnumerable<SlotMove> Of(IReadOnlyCollection<SlotMove> moves)
+    public static IEnumerable<SlotMove> Sort(IReadOnlyCollection<SlotMove> moves)
     {
         var busy = new Dictionary<string, List<ulong>>(StringComparer.Ordinal);
         var rounds = moves.OrderByDescending(move => move.Slots.Count)

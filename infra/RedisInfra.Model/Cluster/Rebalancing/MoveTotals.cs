@@ -7,6 +7,6 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 public readonly record struct MoveTotals(int Slots, long Keys, long Bytes)
 {
     /// <summary>Adds up moves.</summary>
-    public static MoveTotals Of(IEnumerable<SlotMove> moves) => moves.Aggregate(new MoveTotals(), (sum, move) =>
+    public static MoveTotals From(IEnumerable<SlotMove> moves) => moves.Aggregate(new MoveTotals(), (sum, move) =>
         new MoveTotals(sum.Slots + move.Slots.Count, sum.Keys + move.Keys, sum.Bytes + move.Bytes));
 }

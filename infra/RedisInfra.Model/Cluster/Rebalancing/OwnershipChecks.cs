@@ -11,11 +11,11 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class OwnershipChecks
 {
     /// <summary>Returns the disagreement that must settle first, or null.</summary>
-    public static string? Unsettled(RebalanceSituation situation, ViewScan scan) =>
+    public static string? Unsettled(RebalanceInput situation, ViewScan scan) =>
         Contested(situation) ?? scan.Disputed ?? FailoverDue(situation, scan);
 
     /// <summary>Refuses while slots have no owner: the former owner may come back with their keys.</summary>
-    public static ImmutableArray<Diagnostic> Refusals(RebalanceSituation situation)
+    public static ImmutableArray<Diagnostic> Refusals(RebalanceInput situation)
     {
         var uncovered = Uncovered(situation);
         if (uncovered.IsEmpty)
@@ -30,16 +30,16 @@ internal static class OwnershipChecks
     }
 
     /// <summary>Returns a node that isn't ready although every slot has an owner, or null.</summary>
-    public static string? NotServing(RebalanceSituation situation)
+    public static string? NotServing(RebalanceInput situation)
     {
         var down = situation.Live.FirstOrDefault(view => !view.IsStateOk);
         return down is null ? null : $"{down.Member.Name} doesn't report cluster_state:ok yet";
     }
 
-    private static SlotSet Uncovered(RebalanceSituation situation) => SlotSet.All.Except(
-        SlotSet.Of(situation.Live.SelectMany(view => view.Self.Slots.Ranges)));
+    private static SlotSet Uncovered(RebalanceInput situation) => SlotSet.All.Except(
+        SlotSet.FromRanges(situation.Live.SelectMany(view => view.Self.Slots.Ranges)));
 
-    private static string? Contested(RebalanceSituation situation)
+    private static string? Contested(RebalanceInput situation)
     {
         var owners = new NodeView.Live?[SlotRange.SlotCount];
         foreach (var view in situation.Live)
@@ -55,7 +55,7 @@ internal static class OwnershipChecks
     }
 
     /// <summary>Waits for the replica of a dead node to take over its slots.</summary>
-    private static string? FailoverDue(RebalanceSituation situation, ViewScan scan)
+    private static string? FailoverDue(RebalanceInput situation, ViewScan scan)
     {
         if (Uncovered(situation).IsEmpty)
             return null;

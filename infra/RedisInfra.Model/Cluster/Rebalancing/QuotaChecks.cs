@@ -7,13 +7,13 @@ internal static class QuotaChecks
 {
     public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft)
     {
-        var planned = draft.Situation.PlannedMasters;
+        var planned = draft.Input.PlannedMasters;
         for (var i = 0; i < planned.Length; i++)
         {
             if (planned[i].Shard is not { } shard || draft.Quotas.Of[i] > 0 || shard.Weight == 0)
                 continue;
             yield return ServerErrors.InvalidWeight.At(
-                draft.Situation.Where,
+                draft.Input.Where,
                 $"With weight {shard.Weight}, shard {shard.Index} would get none of the 16,384 slots.",
                 remedy: "Increase its weight, or decrease the others.");
         }
@@ -21,7 +21,7 @@ internal static class QuotaChecks
             master is { Weight: > 0, View.KeyCount: > 0, Owned.IsEmpty: true }))
         {
             yield return ClusterErrors.MemberHasKeys.At(
-                draft.Situation.Where,
+                draft.Input.Where,
                 $"{master.Name} has {Amounts.Count(master.View!.KeyCount, "key")}, but owns no slots.",
                 cause: "These keys would mix with those that are moved to it.",
                 remedy: $"{DestructiveAdvice.EmptyServer(master.Name, Evidence.None)}. Then run the command again.");

@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>The moves that would distribute slots evenly, before the checks whether they are allowed.</summary>
 internal sealed record RebalanceDraft(
-    RebalanceSituation Situation, ViewScan Scan, ClusterLoad Load, SlotQuotas Quotas)
+    RebalanceInput Input, ViewScan Scan, ClusterLoad Load, SlotQuotas Quotas)
 {
     public required MigrationMethod Method { get; init; }
 
@@ -16,24 +16,24 @@ internal sealed record RebalanceDraft(
     /// <summary>Number of runs of slots that were examined; a test limits it.</summary>
     public required int Looks { get; init; }
 
-    public static RebalanceDraft Of(RebalanceSituation situation, ViewScan scan, ClusterLoad load)
+    public static RebalanceDraft Create(RebalanceInput situation, ViewScan scan, ClusterLoad load)
     {
         var planned = situation.PlannedMasters;
         var quotas = SlotQuotas.For(planned);
-        var method = MethodChecks.Of(situation);
+        var method = MethodChecks.Choose(situation);
         var map = new SlotMap(planned);
         var leaves = Leaving(situation, quotas, map, KeyChecks.Costs(situation, load, method));
-        var assignment = SlotAssignment.Of(planned, quotas, map, leaves);
+        var assignment = SlotAssignment.Compute(planned, quotas, map, leaves);
         return new RebalanceDraft(situation, scan, load, quotas)
         {
             Method = method,
             Looks = assignment.Looks,
-            Moves = [.. MoveOrder.Of(MovesOf(situation, load, quotas, map, assignment.To))],
+            Moves = [.. MoveOrder.Sort(MovesOf(situation, load, quotas, map, assignment.To))],
         };
     }
 
     /// <summary>Number of slots that a master has above its quota; negative if it needs more.</summary>
-    public int Spare(int master) => Situation.PlannedMasters[master].Owned.Count - Quotas.Of[master]
+    public int Spare(int master) => Input.PlannedMasters[master].Owned.Count - Quotas.Of[master]
         - (Quotas.Undecided.Contains(master) ? 1 : 0);
 
     public ImmutableArray<Diagnostic> Refusals() =>
@@ -43,15 +43,15 @@ internal sealed record RebalanceDraft(
     ];
 
     public RebalancePlan ToPlan() => new(
-        Moves, FunctionChecks.Copies(this), ClusterFingerprint.Of(Situation.Observed), Method,
+        Moves, FunctionChecks.Copies(this), ClusterFingerprint.Compute(Input.Observed), Method,
         [.. MethodChecks.Warnings(this), .. KeyChecks.Warnings(this), .. MemoryChecks.Warnings(this),
             .. ShardChecks.Warnings(this)])
     {
-        KeepRole = RoleKeepers.Of(Situation, Situation.PlannedMasters.Where((_, i) => Quotas.Of[i] == 0)
+        KeepRole = RoleKeepers.Find(Input, Input.PlannedMasters.Where((_, i) => Quotas.Of[i] == 0)
             .Select(master => master.Member)),
     };
 
-    private static bool[] Leaving(RebalanceSituation situation, SlotQuotas quotas, SlotMap map, long[] costs)
+    private static bool[] Leaving(RebalanceInput situation, SlotQuotas quotas, SlotMap map, long[] costs)
     {
         var planned = situation.PlannedMasters;
         bool[] takes = [.. planned.Select((master, i) =>
@@ -69,7 +69,7 @@ internal sealed record RebalanceDraft(
     }
 
     private static List<SlotMove> MovesOf(
-        RebalanceSituation situation, ClusterLoad load, SlotQuotas quotas, SlotMap map, IReadOnlyList<int> to)
+        RebalanceInput situation, ClusterLoad load, SlotQuotas quotas, SlotMap map, IReadOnlyList<int> to)
     {
         var gets = to.Where(master => master != SlotMap.Nobody).CountBy(master => master).ToDictionary();
         var pairs = Enumerable.Range(0, SlotRange.SlotCount).Where(slot => to[slot] != SlotMap.Nobody)
@@ -79,8 +79,8 @@ internal sealed record RebalanceDraft(
         {
             var from = situation.PlannedMasters[pair.Key.From];
             var taker = situation.PlannedMasters[pair.Key.To];
-            var slots = SlotSet.OfSlots(pair);
-            var held = load.Of(slots);
+            var slots = SlotSet.FromSlots(pair);
+            var held = load.LoadOf(slots);
             var gives = from.Shard is null ? $"{from.Name} must own none"
                 : $"{from.Name} owns {from.Owned.Count} of {quotas.Of[pair.Key.From]}";
             moves.Add(new SlotMove(from.Member, taker.Member, slots, held.Keys, held.Bytes,

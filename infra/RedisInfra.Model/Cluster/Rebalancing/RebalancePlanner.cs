@@ -26,11 +26,11 @@ public static class RebalancePlanner
         var denied = FormationChecks.Denied(observed, request.Desired);
         if (denied.Length > 0)
             return new RebalanceResult.Refused(denied);
-        var situation = RebalanceSituation.Of(observed, request);
-        if (SilentReasons(situation) is { } silent)
+        var situation = RebalanceInput.Create(observed, request);
+        if (UnreachableReasons(situation) is { } silent)
             return new RebalanceResult.NotReady(silent);
 
-        var scan = ViewScan.Of(situation);
+        var scan = ViewScan.From(situation);
         var refused = MembershipChecks.Refusals(situation, scan);
         if (refused.Length > 0)
             return new RebalanceResult.Refused(refused);
@@ -48,9 +48,9 @@ public static class RebalancePlanner
         return Moves(situation, scan, load);
     }
 
-    private static RebalanceResult Moves(RebalanceSituation situation, ViewScan scan, ClusterLoad load)
+    private static RebalanceResult Moves(RebalanceInput situation, ViewScan scan, ClusterLoad load)
     {
-        var draft = RebalanceDraft.Of(situation, scan, load);
+        var draft = RebalanceDraft.Create(situation, scan, load);
         var refused = draft.Refusals();
         if (refused.Length > 0)
             return new RebalanceResult.Refused(refused);
@@ -62,7 +62,7 @@ public static class RebalancePlanner
         return new RebalanceResult.Steps(draft.ToPlan());
     }
 
-    private static RebalanceResult Resume(RebalanceSituation situation, OpenSlotCounts counts)
+    private static RebalanceResult Resume(RebalanceInput situation, OpenSlotCounts counts)
     {
         var resolution = OpenSlotPlan.Resolve(situation.Observed, counts);
         if (resolution.Refusals.Length > 0)
@@ -71,14 +71,14 @@ public static class RebalancePlanner
             return new RebalanceResult.NotReady(reason);
         return new RebalanceResult.Resume(resolution.Steps)
         {
-            KeepRole = RoleKeepers.Of(situation, RoleKeepers.EmptiedBy(situation, resolution.Steps)),
+            KeepRole = RoleKeepers.Find(situation, RoleKeepers.EmptiedBy(situation, resolution.Steps)),
         };
     }
 
-    private static string? SilentReasons(RebalanceSituation situation)
+    private static string? UnreachableReasons(RebalanceInput situation)
     {
-        var silent = situation.Observed.Silent.Where(view => !situation.Assumed.Contains(view.Member.Name))
-            .Select(view => $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})").ToList();
+        var silent = situation.Observed.Unreachable.Where(view => !situation.Assumed.Contains(view.Member.Name))
+            .Select(view => $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})").ToList();
         return silent.Count == 0 ? null : string.Join("; ", silent);
     }
 }

@@ -12,7 +12,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class RoleKeepers
 {
     /// <summary>Members that need the setting no: emptied masters and their replicas.</summary>
-    public static ImmutableArray<Member> Of(RebalanceSituation situation, IEnumerable<Member> emptied)
+    public static ImmutableArray<Member> Find(RebalanceInput situation, IEnumerable<Member> emptied)
     {
         var names = emptied.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
         var ids = situation.Live.Where(view => names.Contains(view.Member.Name)).Select(view => view.Self.Id)
@@ -26,7 +26,7 @@ internal static class RoleKeepers
     }
 
     /// <summary>Masters that own nothing after these slots are finished.</summary>
-    public static IEnumerable<Member> EmptiedBy(RebalanceSituation situation, ImmutableArray<OpenSlotStep> steps)
+    public static IEnumerable<Member> EmptiedBy(RebalanceInput situation, ImmutableArray<OpenSlotStep> steps)
     {
         var given = steps.Select(step => step switch
         {
@@ -34,7 +34,7 @@ internal static class RoleKeepers
             OpenSlotStep.Announce announce => (Name: announce.Tell[0].Name, announce.Slot),
             _ => (Name: "", step.Slot),
         }).GroupBy(given => given.Name).ToDictionary(
-            group => group.Key, group => SlotSet.OfSlots(group.Select(given => given.Slot)), StringComparer.Ordinal);
+            group => group.Key, group => SlotSet.FromSlots(group.Select(given => given.Slot)), StringComparer.Ordinal);
         return situation.Live.Where(view => !view.Self.Slots.IsEmpty
             && given.TryGetValue(view.Member.Name, out var slots) && view.Self.Slots.Except(slots).IsEmpty)
             .Select(view => view.Member);

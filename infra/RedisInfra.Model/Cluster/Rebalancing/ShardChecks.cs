@@ -10,7 +10,7 @@ internal static class ShardChecks
 
     private static IEnumerable<Diagnostic> FewReplicas(RebalanceDraft draft)
     {
-        var situation = draft.Situation;
+        var situation = draft.Input;
         var takers = draft.Moves.Select(move => move.To.Name).ToHashSet(StringComparer.Ordinal);
         var replicas = situation.Live.Where(view => view is { Self.IsReplica: true, IsMasterLinkUp: true })
             .ToLookup(view => view.Self.Master);
@@ -30,21 +30,21 @@ internal static class ShardChecks
     }
 
     private static IEnumerable<Diagnostic> SharedPlaces(RebalanceDraft draft) =>
-        draft.Situation.Request.Desired.Shards.Where(shard => shard.Members.Length > 1
-                && shard.Members[0].Place is not null
-                && shard.Members.All(member => member.Place == shard.Members[0].Place))
+        draft.Input.Request.Desired.Shards.Where(shard => shard.Members.Length > 1
+                && shard.Members[0].Location is not null
+                && shard.Members.All(member => member.Location == shard.Members[0].Location))
             .Select(shard => ServerErrors.LittleRedundancy.At(
-                draft.Situation.Where,
-                $"All members of shard {shard.Index} are in {shard.Members[0].Place}.",
+                draft.Input.Where,
+                $"All members of shard {shard.Index} are in {shard.Members[0].Location}.",
                 cause: "They fail together, and the shard's slots with them.",
                 remedy: "Spread them over nodes or zones."));
 
     private static IEnumerable<Diagnostic> SecondOwners(RebalanceDraft draft)
     {
-        var leaving = draft.Situation.Request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
-        return draft.Situation.PlannedMasters.Where(master => master.Shard is null && !leaving.Contains(master.Name))
+        var leaving = draft.Input.Request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
+        return draft.Input.PlannedMasters.Where(master => master.Shard is null && !leaving.Contains(master.Name))
             .Select(master => ClusterErrors.UnusualLayout.At(
-                draft.Situation.Where,
+                draft.Input.Where,
                 $"{master.Name} is a second master with slots in shard {master.Member.Shard}.",
                 cause: "A shard has one master, so these slots are moved."));
     }
@@ -52,7 +52,7 @@ internal static class ShardChecks
     private static IEnumerable<Diagnostic> Lingering(RebalanceDraft draft) =>
         draft.Scan.Strangers.Where(stranger => stranger.IsLingering)
             .Select(stranger => ClusterErrors.UnusualLayout.At(
-                draft.Situation.Where,
+                draft.Input.Where,
                 $"{stranger.Record.Id.Short} is down and has no slots, but is still known to "
                     + $"{Amounts.Count(stranger.Seers, "member")}.",
                 cause: "Slots can move without it.",

@@ -44,7 +44,7 @@ internal sealed class SlotAssignment
     /// <summary>Number of runs of slots that were examined; a test limits it.</summary>
     public int Looks { get; private set; }
 
-    public static SlotAssignment Of(
+    public static SlotAssignment Compute(
         ImmutableArray<PlannedMaster> planned, SlotQuotas quotas, SlotMap map, ReadOnlySpan<bool> leaves)
     {
         var assignment = new SlotAssignment(planned, quotas, map, leaves);

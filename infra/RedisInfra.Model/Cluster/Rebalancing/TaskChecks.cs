@@ -16,17 +16,17 @@ internal static class TaskChecks
     /// </summary>
     public static RebalanceResult? UnderWay(RebalanceDraft draft)
     {
-        var tasks = draft.Situation.Live.SelectMany(view => view.SlotTasks)
+        var tasks = draft.Input.Live.SelectMany(view => view.SlotTasks)
             .GroupBy(task => (task.Id, task.Slots)).Select(group => group.MinBy(IsSeenByReplica)!).ToList();
         if (tasks.Count == 0)
             return null;
-        var spare = draft.Situation.PlannedMasters.Select((master, i) => (master, i))
+        var spare = draft.Input.PlannedMasters.Select((master, i) => (master, i))
             .ToDictionary(pair => pair.master.Name, pair => draft.Spare(pair.i), StringComparer.Ordinal);
-        var foreign = tasks.Where(task => !IsSeenByReplica(task) && !Helps(draft.Situation, task, spare)).ToList();
+        var foreign = tasks.Where(task => !IsSeenByReplica(task) && !Helps(draft.Input, task, spare)).ToList();
         if (foreign.Count == 0)
-            return new RebalanceResult.NotReady(string.Join("; ", tasks.Select(task => Text(draft.Situation, task))));
+            return new RebalanceResult.NotReady(string.Join("; ", tasks.Select(task => Text(draft.Input, task))));
         return new RebalanceResult.Refused([.. foreign.Select(task => ClusterErrors.ForeignMove.At(
-            draft.Situation.Where, $"{Text(draft.Situation, task)}, which isn't part of the plan."))]);
+            draft.Input.Where, $"{Text(draft.Input, task)}, which isn't part of the plan."))]);
     }
 
     /// <summary>A replica of Valkey lists its master's imports without their nodes, and for longer.</summary>
@@ -36,7 +36,7 @@ internal static class TaskChecks
     /// Whether a migration goes from a master with too many slots to one with too few, and doesn't exceed either
     /// number.
     /// </summary>
-    private static bool Helps(RebalanceSituation situation, SlotTask task, Dictionary<string, int> spare)
+    private static bool Helps(RebalanceInput situation, SlotTask task, Dictionary<string, int> spare)
     {
         if (task.Source is not { } source || task.Destination is not { } destination)
             return false;
@@ -57,11 +57,11 @@ internal static class TaskChecks
         return true;
     }
 
-    private static string Text(RebalanceSituation situation, SlotTask task) =>
+    private static string Text(RebalanceInput situation, SlotTask task) =>
         $"{Name(situation, task.Source)} is moving slots {Shown(task.Slots)} to {Name(situation, task.Destination)} "
             + $"({task.State})";
 
-    private static string Name(RebalanceSituation situation, NodeId? id) =>
+    private static string Name(RebalanceInput situation, NodeId? id) =>
         id is { } known ? situation.NameOf(known) : "a node";
 
     private static string Shown(SlotSet slots) => slots.IsEmpty ? "that it doesn't name" : slots.ToString();

@@ -10,14 +10,14 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// </summary>
 internal sealed class ViewScan
 {
-    private readonly RebalanceSituation _situation;
+    private readonly RebalanceInput _situation;
     private readonly SlotSet _open;
     private readonly Dictionary<NodeId, Undeclared> _undeclared = new(NodeIdComparer.Instance);
 
-    private ViewScan(RebalanceSituation situation)
+    private ViewScan(RebalanceInput situation)
     {
         _situation = situation;
-        _open = SlotSet.OfSlots(situation.Live.Where(view => view.Self.IsMaster)
+        _open = SlotSet.FromSlots(situation.Live.Where(view => view.Self.IsMaster)
             .SelectMany(view => view.Self.OpenSlots).Select(open => open.Slot));
         foreach (var view in situation.Live)
             Read(view);
@@ -32,7 +32,7 @@ internal sealed class ViewScan
     /// <summary>Undeclared nodes that a member knows.</summary>
     public IEnumerable<Undeclared> Strangers => _undeclared.Values.OrderBy(stranger => stranger.Record.Id);
 
-    public static ViewScan Of(RebalanceSituation situation) => new(situation);
+    public static ViewScan From(RebalanceInput situation) => new(situation);
 
     private void Read(NodeView.Live view)
     {

@@ -18,28 +18,28 @@ internal static class RemovalChecks
     ];
 
     /// <summary>Lists the reasons why nothing may be changed.</summary>
-    public static ImmutableArray<Diagnostic> Refusals(RemovalSituation situation) =>
+    public static ImmutableArray<Diagnostic> Refusals(RemovalInput situation) =>
     [
         .. TooFew(situation), .. SharedProcesses(situation), .. Uncovered(situation), .. Strangers(situation),
         .. Outsiders(situation), .. ForgottenOwners(situation), .. Masterless(situation),
-        .. OpenAtHandOver(situation),
+        .. OpenAtSwitchover(situation),
     ];
 
     /// <summary>Returns the reason to wait, or null.</summary>
-    public static string? Unsettled(RemovalSituation situation) =>
-        FailoverDue(situation) ?? SilentButAlive(situation) ?? Meeting(situation) ?? Disagreement(situation)
+    public static string? Unsettled(RemovalInput situation) =>
+        FailoverDue(situation) ?? UnreachableButAlive(situation) ?? Meeting(situation) ?? Disagreement(situation)
         ?? Chained(situation);
 
     /// <summary>
     /// Finds a leaving member that owns no slots but still holds keys: the server may still be deleting the keys of
     /// slots that it gave up. Open slots come first, because the keys may belong to them.
     /// </summary>
-    public static NodeView.Live? Holding(RemovalSituation situation) =>
+    public static NodeView.Live? Holding(RemovalInput situation) =>
         situation.Observed.Live.Any(view => view.Self is { IsMaster: true, OpenSlots.IsEmpty: false }) ? null
             : situation.Leaving.FirstOrDefault(view => situation.IsPart(view)
             && view.Self is { IsMaster: true, Slots.IsEmpty: true } && view.KeyCount > 0);
 
-    private static IEnumerable<Diagnostic> TooFew(RemovalSituation situation)
+    private static IEnumerable<Diagnostic> TooFew(RemovalInput situation)
     {
         var shards = situation.Request.Staying.Shards.Length;
         if (shards >= DesiredCluster.MinShards)
@@ -48,20 +48,20 @@ internal static class RemovalChecks
             situation.Where, $"Only {Amounts.Count(shards, "master")} would stay.");
     }
 
-    private static IEnumerable<Diagnostic> SharedProcesses(RemovalSituation situation) =>
+    private static IEnumerable<Diagnostic> SharedProcesses(RemovalInput situation) =>
         situation.Observed.Live.GroupBy(view => view.Self.Id).Where(group => group.Count() > 1)
             .Select(group => ServerErrors.SameServer.At(
                 situation.Where,
                 $"{string.Join(", ", group.Select(view => view.Member.Name))} are the same server {group.Key.Short}."));
 
     /// <summary>Reports slots whose owner doesn't answer and that no replica can take over.</summary>
-    private static IEnumerable<Diagnostic> Uncovered(RemovalSituation situation)
+    private static IEnumerable<Diagnostic> Uncovered(RemovalInput situation)
     {
         var uncovered = SlotSet.All.Except(situation.Covered);
         if (uncovered.IsEmpty || FailoverDue(situation) is not null)
             yield break;
         var owner = situation.Strangers.FirstOrDefault(stranger => stranger.Record.Slots.Overlaps(uncovered));
-        if (owner.Record is null || situation.Silent.IsEmpty)
+        if (owner.Record is null || situation.Unreachable.IsEmpty)
         {
             yield return ClusterErrors.SlotsWithoutOwner.At(
                 situation.Where,
@@ -70,15 +70,15 @@ internal static class RemovalChecks
                 remedy: "Bring back the member that had them, or repair the cluster first.");
             yield break;
         }
-        var who = string.Join(", ", situation.Silent.Select(view =>
-            $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})"));
+        var who = string.Join(", ", situation.Unreachable.Select(view =>
+            $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})"));
         yield return ClusterErrors.LeavingOwnerUnreachable.At(
             situation.Where,
             $"{who}, and slots {uncovered} belong to {owner.Record.Id.Short} at {owner.Record.Address}.");
     }
 
-    private static IEnumerable<Diagnostic> Strangers(RemovalSituation situation) =>
-        situation.Strangers.Where(stranger => IsAlive(stranger.Record) && !situation.MayBeSilent(stranger.Record))
+    private static IEnumerable<Diagnostic> Strangers(RemovalInput situation) =>
+        situation.Strangers.Where(stranger => IsAlive(stranger.Record) && !situation.MayBeUnreachable(stranger.Record))
             .GroupBy(stranger => stranger.Record.Id).Select(group => group.First())
             .Select(stranger => ClusterErrors.UndeclaredMember.At(
                 situation.Where,
@@ -88,7 +88,7 @@ internal static class RemovalChecks
                 remedy: "Declare it, or remove it from the cluster first."));
 
     /// <summary>Reports servers at a leaving member's address that belong to another cluster and hold data.</summary>
-    private static IEnumerable<Diagnostic> Outsiders(RemovalSituation situation) =>
+    private static IEnumerable<Diagnostic> Outsiders(RemovalInput situation) =>
         situation.Leaving.Where(view => !situation.IsPart(view))
             .Where(view => situation.Observed.HasOwnData(view) || !view.Self.Slots.IsEmpty)
             .Select(view => ClusterErrors.MemberHasKeys.At(
@@ -100,7 +100,7 @@ internal static class RemovalChecks
                     + $"{DestructiveAdvice.EmptyServer(view.Member.Name, Evidence.None)}."));
 
     /// <summary>Reports a leaving replica that has won an election just when the others were forgetting it.</summary>
-    private static IEnumerable<Diagnostic> ForgottenOwners(RemovalSituation situation) =>
+    private static IEnumerable<Diagnostic> ForgottenOwners(RemovalInput situation) =>
         situation.Leaving.Where(view => situation.IsPart(view) && !situation.IsKnown(view) && !view.Self.Slots.IsEmpty)
             .Select(view => ClusterErrors.ForgottenOwner.At(
                 $"{situation.Where}, member {view.Member.Name}",
@@ -109,7 +109,7 @@ internal static class RemovalChecks
                     + $"{DestructiveAdvice.ResetMember(view.Member.Name, Evidence.None)}. Then run the command "
                     + "again."));
 
-    private static IEnumerable<Diagnostic> Masterless(RemovalSituation situation) =>
+    private static IEnumerable<Diagnostic> Masterless(RemovalInput situation) =>
         situation.Leaving.Where(view => situation.HandsOver(view) && !situation.StayingReplicasOf(view).Any()
                 && !situation.Changing.Any(other => other.Member.Shard == view.Member.Shard))
             .Select(view => ServerErrors.NoReplicaToPromote.At(
@@ -120,7 +120,7 @@ internal static class RemovalChecks
                 remedy: "Keep it, or first make a member of the shard that stays its replica."));
 
     /// <summary>A new master doesn't know which slots its predecessor had open (redis #6339).</summary>
-    private static IEnumerable<Diagnostic> OpenAtHandOver(RemovalSituation situation) =>
+    private static IEnumerable<Diagnostic> OpenAtSwitchover(RemovalInput situation) =>
         situation.Leaving.Where(situation.HandsOver).Concat(situation.Changing.Where(situation.OwnsItsOld))
             .Where(view => !view.Self.OpenSlots.IsEmpty)
             .Select(view => ClusterErrors.OpenSlotsBeforeSwitchover.At(
@@ -128,7 +128,7 @@ internal static class RemovalChecks
                 $"This master needs a switchover, and has {Amounts.Count(view.Self.OpenSlots.Length, "open slot")}."));
 
     /// <summary>Waits for the replica of a dead owner to take over.</summary>
-    private static string? FailoverDue(RemovalSituation situation)
+    private static string? FailoverDue(RemovalInput situation)
     {
         var uncovered = SlotSet.All.Except(situation.Covered);
         if (uncovered.IsEmpty)
@@ -145,18 +145,18 @@ internal static class RemovalChecks
     /// <summary>
     /// Waits while staying members still reach a member that doesn't answer here, or haven't marked it as failed yet.
     /// </summary>
-    private static string? SilentButAlive(RemovalSituation situation)
+    private static string? UnreachableButAlive(RemovalInput situation)
     {
         var seen = situation.Strangers.FirstOrDefault(stranger => !stranger.Record.IsFailing);
         if (seen.Record is null)
             return null;
-        var who = situation.Silent.FirstOrDefault()?.Member.Name;
-        var why = situation.Silent.FirstOrDefault()?.Detail ?? "it isn't declared";
+        var who = situation.Unreachable.FirstOrDefault()?.Member.Name;
+        var why = situation.Unreachable.FirstOrDefault()?.Detail ?? "it isn't declared";
         return $"{who ?? seen.Record.Id.Short} doesn't answer here ({why}), but {seen.SeenBy.Member.Name} hasn't "
             + "marked it as failed yet";
     }
 
-    private static string? Meeting(RemovalSituation situation)
+    private static string? Meeting(RemovalInput situation)
     {
         foreach (var view in situation.Staying)
         {
@@ -167,7 +167,7 @@ internal static class RemovalChecks
         return null;
     }
 
-    private static string? Disagreement(RemovalSituation situation)
+    private static string? Disagreement(RemovalInput situation)
     {
         var staying = new ObservedCluster([.. situation.Staying]);
         var found = ClusterHealth.Check(staying, allowsEmptyShards: true)
@@ -191,7 +191,7 @@ internal static class RemovalChecks
     }
 
     /// <summary>Waits for replicas that still follow the old master right after a failover.</summary>
-    private static string? Chained(RemovalSituation situation)
+    private static string? Chained(RemovalInput situation)
     {
         foreach (var view in situation.Leaving.Where(view => view.Self.IsReplica))
         {

@@ -17,7 +17,7 @@ public static class RemovalForecast
     /// <param name="request">The members that stay and leave.</param>
     public static RebalanceRequest Moves(ObservedCluster observed, RemovalRequest request)
     {
-        var situation = RemovalSituation.Of(observed, request);
+        var situation = RemovalInput.Create(observed, request);
         var part = situation.Leaving.Where(situation.IsKnown).Select(view => view.Member.Name)
             .ToHashSet(StringComparer.Ordinal);
         return new RebalanceRequest(request.Staying)
@@ -38,7 +38,7 @@ public static class RemovalForecast
     /// <param name="load">The measured load.</param>
     /// <param name="request">The request for the slot planner.</param>
     /// <param name="steps">The steps of leaving.</param>
-    public static (ObservedCluster Observed, ClusterLoad Load) AfterHandOvers(
+    public static (ObservedCluster Observed, ClusterLoad Load) AfterSwitchovers(
         ObservedCluster observed, ClusterLoad load, RebalanceRequest request, IEnumerable<RemovalStep> steps)
     {
         var memory = load.Memory;
@@ -52,7 +52,7 @@ public static class RemovalForecast
                 views = [.. views.Select(view => view is NodeView.Live some ? Following(
                     some, live[follow.Member.Name].Self.Id, live[follow.Master.Name].Self.Id) : view)];
             }
-            if (step is not RemovalStep.HandOver { Candidates.IsEmpty: false } hand)
+            if (step is not RemovalStep.Switchover { Candidates.IsEmpty: false } hand)
                 continue;
             views = HandedOver(views, hand);
             // A replica holds what its master holds, in a process of the same size.
@@ -62,7 +62,7 @@ public static class RemovalForecast
         return (new ObservedCluster(views), load with { Memory = memory });
     }
 
-    private static ImmutableArray<NodeView> HandedOver(ImmutableArray<NodeView> views, RemovalStep.HandOver step)
+    private static ImmutableArray<NodeView> HandedOver(ImmutableArray<NodeView> views, RemovalStep.Switchover step)
     {
         var live = views.OfType<NodeView.Live>().ToList();
         var from = live.First(view => view.Member.Name == step.From.Name).Self;

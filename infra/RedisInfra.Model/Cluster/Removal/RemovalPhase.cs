@@ -12,7 +12,7 @@ public enum RemovalPhase
     ChangeShard,
 
     /// <summary>A leaving master of a staying shard makes a staying replica the master.</summary>
-    HandOver,
+    Switchover,
 
     /// <summary>Leaving shards move their slots to the staying ones.</summary>
     MoveSlots,

@@ -29,10 +29,10 @@ public static class RemovalPlan
         var denied = FormationChecks.Denied(observed, request.Staying);
         if (denied.Length > 0)
             return new RemovalResult.Refused(denied);
-        var situation = RemovalSituation.Of(observed, request);
+        var situation = RemovalInput.Create(observed, request);
         if (IsUnformed(situation))
-            return new RemovalResult.Gone([.. situation.Silent.Select(view => view.Member)]);
-        if (Silent(situation) is { } silent)
+            return new RemovalResult.Gone([.. situation.Unreachable.Select(view => view.Member)]);
+        if (Unreachable(situation) is { } silent)
             return new RemovalResult.NotReady(silent);
         var refused = RemovalChecks.Refusals(situation);
         if (refused.Length > 0)
@@ -48,7 +48,7 @@ public static class RemovalPlan
 
         var steps = RemovalStepBuilder.Build(situation, cleared ?? ImmutableHashSet<string>.Empty);
         if (steps.IsEmpty)
-            return new RemovalResult.Gone([.. situation.Silent.Select(view => view.Member)]);
+            return new RemovalResult.Gone([.. situation.Unreachable.Select(view => view.Member)]);
         if (RemovalStepBuilder.Waiting(situation, steps) is { } waiting)
             return new RemovalResult.NotReady(waiting);
         return new RemovalResult.Steps(steps);
@@ -58,7 +58,7 @@ public static class RemovalPlan
     /// Whether all nodes that answer, at least one staying member among them, are fresh: there never was a cluster, so
     /// members that never started can be removed.
     /// </summary>
-    private static bool IsUnformed(RemovalSituation situation) => !situation.Staying.IsEmpty
+    private static bool IsUnformed(RemovalInput situation) => !situation.Staying.IsEmpty
         && situation.Observed.Live.All(view => view.Records.Length == 1 && view.KeyCount == 0
             && view.Self is { IsMaster: true, Slots.IsEmpty: true });
 
@@ -66,12 +66,12 @@ public static class RemovalPlan
     /// Returns which members don't answer although they must: the staying ones, and leaving ones that exist but load
     /// their data or refuse the connection.
     /// </summary>
-    private static string? Silent(RemovalSituation situation)
+    private static string? Unreachable(RemovalInput situation)
     {
         var leaving = situation.Request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
-        var silent = situation.Observed.Silent.Where(view =>
-            !leaving.Contains(view.Member.Name) || view.Reason != SilentReason.Unreachable).ToList();
+        var silent = situation.Observed.Unreachable.Where(view =>
+            !leaving.Contains(view.Member.Name) || view.Reason != UnreachableReason.Unreachable).ToList();
         return silent.Count == 0 ? null : string.Join("; ", silent.Select(view =>
-            $"{view.Member.Name} {ClusterHealth.Words(view.Reason)} ({view.Detail})"));
+            $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})"));
     }
 }

@@ -30,7 +30,7 @@ public sealed record RemovalRequest(DesiredCluster Staying, ImmutableArray<Membe
     /// <param name="leaving">The names of the leaving members.</param>
     /// <param name="changing">The new shards of staying members that change their shard; null for none.</param>
     /// <exception cref="ArgumentException">No member stays, or names repeat.</exception>
-    public static RemovalRequest Of(
+    public static RemovalRequest Create(
         string cluster, IEnumerable<Member> members, IReadOnlySet<string> leaving,
         IReadOnlyDictionary<string, int>? changing = null)
     {

@@ -11,8 +11,8 @@ public abstract record RemovalStep(RemovalPhase Phase, string Reason)
     /// <summary><c>CLUSTER FAILOVER</c> at the candidate with the most data.</summary>
     /// <param name="From">The leaving master.</param>
     /// <param name="Candidates">Its staying replicas whose link is up, by name.</param>
-    public sealed record HandOver(Member From, ImmutableArray<Member> Candidates)
-        : RemovalStep(RemovalPhase.HandOver, $"{From.Name} leaves and shard {From.Shard} stays");
+    public sealed record Switchover(Member From, ImmutableArray<Member> Candidates)
+        : RemovalStep(RemovalPhase.Switchover, $"{From.Name} leaves and shard {From.Shard} stays");
 
     /// <summary>Moves slots until no leaving member owns any and the staying masters own even parts.</summary>
     /// <param name="Owners">The leaving members that own slots; none when only open slots must be finished.</param>

@@ -7,18 +7,18 @@ namespace RedisInfra.Model.Cluster.Removal;
 /// <summary>Builds the remaining steps, by phase.</summary>
 internal static class RemovalStepBuilder
 {
-    public static ImmutableArray<RemovalStep> Build(RemovalSituation situation, IReadOnlySet<string> cleared) =>
+    public static ImmutableArray<RemovalStep> Build(RemovalInput situation, IReadOnlySet<string> cleared) =>
     [
-        .. ForgetGone(situation), .. Changes(situation), .. HandOvers(situation), .. MoveSlots(situation),
+        .. ForgetGone(situation), .. Changes(situation), .. Switchovers(situation), .. MoveSlots(situation),
         .. Follows(situation), .. Forgets(situation), .. Resets(situation, cleared),
     ];
 
     /// <summary>Returns why the first step can't be taken yet, or null.</summary>
-    public static string? Waiting(RemovalSituation situation, ImmutableArray<RemovalStep> steps)
+    public static string? Waiting(RemovalInput situation, ImmutableArray<RemovalStep> steps)
     {
-        if (steps[0].Phase is RemovalPhase.ChangeShard or RemovalPhase.HandOver)
+        if (steps[0].Phase is RemovalPhase.ChangeShard or RemovalPhase.Switchover)
         {
-            var stuck = steps.TakeWhile(step => step.Phase == steps[0].Phase).OfType<RemovalStep.HandOver>()
+            var stuck = steps.TakeWhile(step => step.Phase == steps[0].Phase).OfType<RemovalStep.Switchover>()
                 .FirstOrDefault(step => step.Candidates.IsEmpty);
             return stuck is null ? null : $"no staying replica of {stuck.From.Name} is connected to it at the moment";
         }
@@ -27,7 +27,7 @@ internal static class RemovalStepBuilder
             : "the staying members don't own all slots yet";
     }
 
-    private static IEnumerable<RemovalStep> ForgetGone(RemovalSituation situation)
+    private static IEnumerable<RemovalStep> ForgetGone(RemovalInput situation)
     {
         foreach (var group in situation.Strangers.GroupBy(stranger => stranger.SeenBy.Member))
         {
@@ -35,7 +35,7 @@ internal static class RemovalStepBuilder
             [
                 .. group.Select(stranger => stranger.Record)
                     .Where(record => record is { IsFailing: true, Slots.IsEmpty: true }
-                        && situation.MayBeSilent(record))
+                        && situation.MayBeUnreachable(record))
                     .Select(record => record.Id).Order(),
             ];
             if (ids.IsEmpty)
@@ -45,12 +45,12 @@ internal static class RemovalStepBuilder
         }
     }
 
-    private static IEnumerable<RemovalStep> HandOvers(RemovalSituation situation) =>
+    private static IEnumerable<RemovalStep> Switchovers(RemovalInput situation) =>
         situation.Leaving.Where(situation.HandsOver).OrderBy(view => view.Member.Name, StringComparer.Ordinal)
-            .Select(view => new RemovalStep.HandOver(view.Member, Candidates(situation, view)));
+            .Select(view => new RemovalStep.Switchover(view.Member, Candidates(situation, view)));
 
     /// <summary>Staying replicas whose link is up; if there are none, a member that is about to follow.</summary>
-    private static ImmutableArray<Member> Candidates(RemovalSituation situation, NodeView.Live view)
+    private static ImmutableArray<Member> Candidates(RemovalInput situation, NodeView.Live view)
     {
         ImmutableArray<Member> follow =
         [
@@ -69,7 +69,7 @@ internal static class RemovalStepBuilder
     /// Steps for members that change their shard: a replica follows the master of the new shard; a master first hands
     /// over the slots of the old one.
     /// </summary>
-    private static IEnumerable<RemovalStep> Changes(RemovalSituation situation)
+    private static IEnumerable<RemovalStep> Changes(RemovalInput situation)
     {
         foreach (var view in situation.Changing)
         {
@@ -77,7 +77,7 @@ internal static class RemovalStepBuilder
             var reason = $"{view.Member.Name} changes from shard {old} to {view.Member.Shard}";
             if (situation.OwnsItsOld(view))
             {
-                yield return new RemovalStep.HandOver(view.Member with { Shard = old },
+                yield return new RemovalStep.Switchover(view.Member with { Shard = old },
                 [
                     .. situation.StayingReplicasOf(view)
                         .Where(replica => replica.IsMasterLinkUp && replica.Member.Shard == old)
@@ -100,7 +100,7 @@ internal static class RemovalStepBuilder
         }
     }
 
-    private static IEnumerable<RemovalStep> MoveSlots(RemovalSituation situation)
+    private static IEnumerable<RemovalStep> MoveSlots(RemovalInput situation)
     {
         ImmutableArray<Member> owners =
         [
@@ -117,7 +117,7 @@ internal static class RemovalStepBuilder
     /// Steps for staying replicas of a leaving master. They exist in an adopted cluster whose replicas are distributed
     /// differently from the declaration.
     /// </summary>
-    private static IEnumerable<RemovalStep> Follows(RemovalSituation situation)
+    private static IEnumerable<RemovalStep> Follows(RemovalInput situation)
     {
         var followers = situation.Staying.Where(view => view.Self.Master is not null)
             .CountBy(view => view.Self.Master!.Value).ToDictionary();
@@ -137,7 +137,7 @@ internal static class RemovalStepBuilder
         }
     }
 
-    private static IEnumerable<RemovalStep> Forgets(RemovalSituation situation)
+    private static IEnumerable<RemovalStep> Forgets(RemovalInput situation)
     {
         foreach (var view in situation.Staying)
         {
@@ -150,7 +150,7 @@ internal static class RemovalStepBuilder
         }
     }
 
-    private static IEnumerable<RemovalStep> Resets(RemovalSituation situation, IReadOnlySet<string> cleared)
+    private static IEnumerable<RemovalStep> Resets(RemovalInput situation, IReadOnlySet<string> cleared)
     {
         foreach (var view in situation.Leaving)
         {

@@ -8,7 +8,7 @@ namespace RedisInfra.Model.Cluster.Repair;
 /// <summary>Chooses which nodes meet which. It is already known which nodes belong to the cluster.</summary>
 internal static class MeetChoice
 {
-    public static (ImmutableArray<RepairStep.Meet> Steps, ImmutableArray<Diagnostic> Left) Of(
+    public static (ImmutableArray<RepairStep.Meet> Steps, ImmutableArray<Diagnostic> Left) Choose(
         string where, ObservedCluster observed)
     {
         var steps = ImmutableArray.CreateBuilder<RepairStep.Meet>();

@@ -10,13 +10,13 @@ namespace RedisInfra.Model.Cluster.Repair;
 /// </summary>
 internal static class RepairLimits
 {
-    public static IEnumerable<Diagnostic> Of(string where, ObservedCluster observed) =>
+    public static IEnumerable<Diagnostic> Find(string where, ObservedCluster observed) =>
         [.. Silent(where, observed), .. Uncovered(where, observed), .. ClaimedTwice(where, observed)];
 
     private static IEnumerable<Diagnostic> Silent(string where, ObservedCluster observed) =>
-        observed.Silent.Select(view => ServerErrors.Unreachable.At(
+        observed.Unreachable.Select(view => ServerErrors.Unreachable.At(
             $"{where}, member {view.Member.Name}",
-            $"This member {ClusterHealth.Words(view.Reason)} ({view.Detail}).",
+            $"This member {ClusterHealth.Describe(view.Reason)} ({view.Detail}).",
             cause: "Its slots and keys aren't known, so open slots and replicas aren't repaired.",
             remedy: "Start it, or give its new address in --nodes if it has moved. If it is down for good and owns no "
                 + "slots, leave it out with --without."));
@@ -42,7 +42,7 @@ internal static class RepairLimits
             {
                 var both = live[i].Self.Slots.Intersect(live[j].Self.Slots);
                 // A move that is just being announced looks the same; open slots are decided elsewhere.
-                both = both.Except(SlotSet.OfSlots(observed.Live.SelectMany(view => view.Self.OpenSlots)
+                both = both.Except(SlotSet.FromSlots(observed.Live.SelectMany(view => view.Self.OpenSlots)
                     .Select(open => open.Slot)));
                 if (both.IsEmpty)
                     continue;

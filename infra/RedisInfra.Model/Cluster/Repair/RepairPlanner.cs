@@ -27,8 +27,8 @@ public static class RepairPlanner
     /// <param name="counts">The number of keys that every master holds of each open slot.</param>
     public static RepairPlan Plan(string where, ObservedCluster observed, OpenSlotCounts counts)
     {
-        var left = RepairLimits.Of(where, observed).ToList();
-        var (meets, strangers) = MeetChoice.Of(where, observed);
+        var left = RepairLimits.Find(where, observed).ToList();
+        var (meets, strangers) = MeetChoice.Choose(where, observed);
         left.AddRange(strangers);
         if (meets.Length > 0)
             return new RepairPlan([.. meets], [.. left], null);
@@ -41,7 +41,7 @@ public static class RepairPlanner
             return new RepairPlan([], [.. left], settling);
         if (KeptRoles(observed) is { IsEmpty: false } kept)
             return new RepairPlan(kept, [.. left], null);
-        var (moves, alone) = ReplicaChoice.Of(where, observed);
+        var (moves, alone) = ReplicaChoice.Choose(where, observed);
         left.AddRange(alone);
         return new RepairPlan([.. moves], [.. left], moves.IsEmpty && alone.IsEmpty ? settling : null);
     }

@@ -21,7 +21,7 @@ public abstract record RepairStep(string Reason)
     /// <summary>Finishes, closes or announces slots that a stopped move left open.</summary>
     /// <param name="Items">The steps, derived from the nodes' state.</param>
     public sealed record FinishOpenSlots(ImmutableArray<OpenSlotStep> Items)
-        : RepairStep($"a stopped move left slots {SlotSet.OfSlots(Items.Select(item => item.Slot))} open");
+        : RepairStep($"a stopped move left slots {SlotSet.FromSlots(Items.Select(item => item.Slot))} open");
 
     /// <summary><c>CONFIG SET cluster-allow-replica-migration yes</c>, which a run had set to no.</summary>
     /// <param name="Member">The node that has a note about it.</param>

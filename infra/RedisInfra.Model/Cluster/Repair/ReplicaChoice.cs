@@ -12,7 +12,7 @@ internal static class ReplicaChoice
 {
     private const int MaxChain = 10;
 
-    public static (ImmutableArray<RepairStep.Replicate> Steps, ImmutableArray<Diagnostic> Left) Of(
+    public static (ImmutableArray<RepairStep.Replicate> Steps, ImmutableArray<Diagnostic> Left) Choose(
         string where, ObservedCluster observed)
     {
         var steps = new List<RepairStep.Replicate>();

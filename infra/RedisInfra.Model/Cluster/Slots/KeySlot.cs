@@ -13,10 +13,10 @@ public static class KeySlot
     internal static ReadOnlySpan<ushort> Table => s_table;
 
     /// <summary>The slot of a key given as text, encoded as UTF-8.</summary>
-    public static int Of(string key) => Of(Encoding.UTF8.GetBytes(key));
+    public static int Compute(string key) => Compute(Encoding.UTF8.GetBytes(key));
 
     /// <summary>The slot of a key.</summary>
-    public static int Of(ReadOnlySpan<byte> key) => Crc16(HashTag(key)) & (SlotRange.SlotCount - 1);
+    public static int Compute(ReadOnlySpan<byte> key) => Crc16(HashTag(key)) & (SlotRange.SlotCount - 1);
 
     /// <summary>
     /// The part of a key that is hashed: the text between its first <c>{</c> and the next <c>}</c>, or else the whole

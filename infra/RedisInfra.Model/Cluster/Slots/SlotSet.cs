@@ -22,7 +22,7 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
     public static SlotSet Empty { get; } = new([]);
 
     /// <summary>All 16384 slots.</summary>
-    public static SlotSet All { get; } = Of(new SlotRange(0, SlotRange.SlotCount - 1));
+    public static SlotSet All { get; } = FromRanges(new SlotRange(0, SlotRange.SlotCount - 1));
 
     /// <summary>Number of slots in the set.</summary>
     public int Count { get; }
@@ -42,7 +42,7 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
 
     /// <summary>The slots of <paramref name="ranges"/>; they may overlap.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A range isn't valid.</exception>
-    public static SlotSet Of(params IEnumerable<SlotRange> ranges)
+    public static SlotSet FromRanges(params IEnumerable<SlotRange> ranges)
     {
         var edges = new List<int>();
         foreach (var range in ranges)
@@ -55,12 +55,12 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
     }
 
     /// <summary>The given slots.</summary>
-    public static SlotSet OfSlots(params IEnumerable<int> slots) => Of(slots.Select(slot => new SlotRange(slot, slot)));
+    public static SlotSet FromSlots(params IEnumerable<int> slots) => FromRanges(slots.Select(slot => new SlotRange(slot, slot)));
 
     /// <summary>Reads <c>0-5460,10923</c>; spaces separate as commas do; an empty text is the empty set.</summary>
     /// <exception cref="FormatException">A part isn't a slot range.</exception>
     public static SlotSet Parse(string text) =>
-        Of(text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries).Select(SlotRange.Parse));
+        FromRanges(text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries).Select(SlotRange.Parse));
 
     /// <summary>Whether the set contains <paramref name="slot"/>.</summary>
     public bool Contains(int slot) => int.IsOddInteger(EdgesUpTo(Array.BinarySearch(_edges, slot)));

@@ -23,7 +23,7 @@ public sealed record ClusterSpec(string Name, ImmutableArray<Member> Members) : 
     public int? NodeTimeoutMs { get; init; }
 
     /// <summary>The members, grouped into shards.</summary>
-    public DesiredCluster Desired => DesiredCluster.Of(Name, Members, NodeTimeoutMs);
+    public DesiredCluster Desired => DesiredCluster.Create(Name, Members, NodeTimeoutMs);
 
     /// <inheritdoc/>
     public string Where => $"Redis Cluster \"{Name}\"";
@@ -38,11 +38,11 @@ public sealed record ClusterSpec(string Name, ImmutableArray<Member> Members) : 
     /// <summary>The same members, in the shards that they have in <paramref name="old"/> or in free places.</summary>
     public ClusterSpec WithShardsFrom(ClusterSpec old)
     {
-        var places = ShardPlaces.Keep(old.Places(), Places());
+        var places = ShardPositions.Keep(old.Places(), Places());
         var members = Members.Zip(places, (member, place) => member with { Shard = place.Shard, Index = place.Index });
         return this with { Members = [.. members] };
     }
 
-    private List<ShardPlace> Places() =>
-        [.. Members.Select(member => new ShardPlace(member.Name, member.Shard, member.Index))];
+    private List<ShardPosition> Places() =>
+        [.. Members.Select(member => new ShardPosition(member.Name, member.Shard, member.Index))];
 }

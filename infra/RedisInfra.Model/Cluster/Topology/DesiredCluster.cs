@@ -52,7 +52,7 @@ public sealed record DesiredCluster
     /// <summary>Groups members into shards.</summary>
     /// <exception cref="ArgumentException">Shards or indexes have gaps, or names repeat, or there are fewer than 3
     /// shards; callers check users' input first.</exception>
-    public static DesiredCluster Of(string name, IEnumerable<Member> members, int? nodeTimeoutMs = null)
+    public static DesiredCluster Create(string name, IEnumerable<Member> members, int? nodeTimeoutMs = null)
     {
         var shards = members.GroupBy(member => member.Shard).OrderBy(group => group.Key)
             .Select(group => new Shard(group.Key, [.. group.OrderBy(member => member.Index)])).ToImmutableArray();

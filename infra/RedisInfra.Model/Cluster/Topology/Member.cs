@@ -17,7 +17,7 @@ public sealed record Member(string Name, int Shard, int Index, string Host, int 
     public string? GossipIp { get; init; }
 
     /// <summary>The host or zone that it runs in, and may fail with; null if unknown.</summary>
-    public string? Place { get; init; }
+    public string? Location { get; init; }
 
     /// <summary>The address for clients.</summary>
     public ServerAddress Address => new(Host, Port);

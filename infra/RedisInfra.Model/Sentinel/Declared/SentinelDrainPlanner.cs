@@ -119,6 +119,6 @@ public static class SentinelDrainPlanner
         if (!unheard.IsEmpty)
             yield return new SentinelSetStep.Heard(unheard);
         if (view.IsLeaving(master.Endpoint))
-            yield return new SentinelSetStep.HandOver(master.Endpoint);
+            yield return new SentinelSetStep.Switchover(master.Endpoint);
     }
 }

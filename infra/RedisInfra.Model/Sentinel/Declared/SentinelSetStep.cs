@@ -29,7 +29,7 @@ public abstract record SentinelSetStep
 
     /// <summary>Hand the master's role over to a staying replica.</summary>
     /// <param name="Master">The master: "host:port".</param>
-    public sealed record HandOver(string Master) : SentinelSetStep;
+    public sealed record Switchover(string Master) : SentinelSetStep;
 
     /// <summary>
     /// Make a Sentinel forget the replicas that are gone, with SENTINEL RESET. Its agent only does that for Sentinels

@@ -10,13 +10,13 @@ public static class SentinelSetStepText
     /// <summary>Describes a step on one line.</summary>
     /// <param name="step">The step.</param>
     /// <param name="names">Returns the name for an address, or the address if it has none.</param>
-    public static string Of(SentinelSetStep step, Func<string, string> names) => step switch
+    public static string Format(SentinelSetStep step, Func<string, string> names) => step switch
     {
         SentinelSetStep.Set one => $"{names(one.Sentinel)}: {one.Option} {Change(one.Was, one.Value)}",
         SentinelSetStep.Configure one => $"{names(one.Server)}: {one.Option} {Change(one.Was, one.Value)}",
         SentinelSetStep.Heard one => $"all Sentinels learn that {Names(one.Servers.Select(names))} "
             + "must not be promoted",
-        SentinelSetStep.HandOver one =>
+        SentinelSetStep.Switchover one =>
             $"{names(one.Master)} hands its role over to a staying replica, with writes paused",
         SentinelSetStep.ForgetReplicas forget => $"{names(forget.Sentinel)} forgets the replicas that are gone",
         _ => step.ToString(),

@@ -71,7 +71,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>What a server says, without what only its agent knows.</summary>
     /// <param name="host">Its host name.</param>
     /// <param name="info">The sections replication, persistence, memory and keyspace of its INFO.</param>
-    public static MemberReport Of(string host, InfoText info) =>
+    public static MemberReport From(string host, InfoText info) =>
         new(host, info.IsLoading ? MemberPhase.Loading : MemberPhase.Running, Term.None)
         {
             IsMaster = info.Text("role") == "master",

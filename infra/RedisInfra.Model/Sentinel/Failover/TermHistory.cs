@@ -8,7 +8,7 @@ public sealed record TermHistory(IReadOnlyList<Term> Terms)
 
     /// <summary>The term of the data in a server.</summary>
     /// <param name="replicationId">Its replication id. A snapshot has that of the term in which it was saved.</param>
-    public Term Of(string? replicationId) =>
+    public Term TermOf(string? replicationId) =>
         Terms.FirstOrDefault(term => term.ReplicationId == replicationId)
         ?? (Terms is [var last, ..] ? last : Term.None);
 

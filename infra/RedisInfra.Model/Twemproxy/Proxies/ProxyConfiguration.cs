@@ -26,7 +26,7 @@ public sealed record ProxyConfiguration(
     [
         (FrontFile, Head + string.Concat(State.Served().SelectMany(Frontend).Select(line => $"{line}\n"))),
         ("server.pem", $"{Access.Certificates?.Certificate}\n{Access.Certificates?.Key}\n"),
-        ("ca.crt", Access.Certificates?.Authority ?? ""),
+        ("ca.crt", Access.Certificates?.CaCertificate ?? ""),
     ];
 
     /// <inheritdoc cref="ProxyState.Front"/>

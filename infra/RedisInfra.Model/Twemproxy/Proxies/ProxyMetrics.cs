@@ -28,7 +28,7 @@ public static class ProxyMetrics
     ];
 
     /// <summary>The metrics. If the JSON is incomplete, there is only <c>nutcracker_up 0</c>.</summary>
-    public static string Of(string json)
+    public static string Render(string json)
     {
         const string Up = "# HELP nutcracker_up Whether nutcracker returns its metrics.\n# TYPE nutcracker_up gauge\n";
         try

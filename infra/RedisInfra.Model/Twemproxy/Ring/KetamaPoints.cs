@@ -22,7 +22,7 @@ internal static class KetamaPoints
     /// The points of servers in nutcracker's order, sorted. Two servers at the same point stay in order, as with
     /// glibc's qsort, which is stable. musl's isn't, so a proxy on Alpine may choose the other server.
     /// </summary>
-    public static ImmutableArray<RingPoint> Of(ImmutableArray<RingServer> servers)
+    public static ImmutableArray<RingPoint> Compute(ImmutableArray<RingServer> servers)
     {
         uint total = 0;
         foreach (var server in servers)

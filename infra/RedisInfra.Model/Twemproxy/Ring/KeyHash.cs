@@ -16,7 +16,7 @@ public static class KeyHash
     public static uint MaxOf(RingHash hash) => hash == RingHash.Crc32 ? 0x7fff : uint.MaxValue;
 
     /// <summary>A key's hash; 0 for an empty key.</summary>
-    public static uint Of(RingHash hash, ReadOnlySpan<byte> key) => key.IsEmpty ? 0 : hash switch
+    public static uint Compute(RingHash hash, ReadOnlySpan<byte> key) => key.IsEmpty ? 0 : hash switch
     {
         RingHash.OneAtATime => OneAtATime(key),
         RingHash.Md5 => BinaryPrimitives.ReadUInt32LittleEndian(MD5.HashData(key)),

@@ -21,7 +21,7 @@ public sealed class KeyRing
         _tag = Encoding.UTF8.GetBytes(pool.HashTag);
         _points = pool.Distribution switch
         {
-            RingDistribution.Ketama => KetamaPoints.Of(_servers),
+            RingDistribution.Ketama => KetamaPoints.Compute(_servers),
             RingDistribution.Modula => [.. _servers.SelectMany(
                 (server, index) => Enumerable.Repeat(new RingPoint(0, index), server.Weight))],
             _ => [],
@@ -40,7 +40,7 @@ public sealed class KeyRing
     public ImmutableArray<RingPoint> Points => _points;
 
     /// <summary>The server that has a key given as text, encoded as UTF-8.</summary>
-    public RingServer Of(string key) => _servers[IndexOf(Encoding.UTF8.GetBytes(key))];
+    public RingServer ServerFor(string key) => _servers[IndexOf(Encoding.UTF8.GetBytes(key))];
 
     /// <summary>The index in <see cref="Servers"/> of the server that has a key.</summary>
     /// <exception cref="InvalidOperationException">The distribution is random: see
@@ -49,7 +49,7 @@ public sealed class KeyRing
     {
         if (_servers.Length == 1)
             return 0;
-        return AtHash(KeyHash.Of(Pool.Hash, Tagged(key)));
+        return AtHash(KeyHash.Compute(Pool.Hash, Tagged(key)));
     }
 
     /// <summary>The index in <see cref="Servers"/> of the server for a hash.</summary>

@@ -33,7 +33,7 @@ public sealed class RingChange
     public IEnumerable<Member> Staying => _newMembers.Distinct().Select(index => Members[index]);
 
     /// <summary>The change from one pool to another. <see cref="RingChecks"/> must have accepted both.</summary>
-    public static RingChange Of(RingPool from, RingPool to)
+    public static RingChange Between(RingPool from, RingPool to)
     {
         var (old, desired) = (new KeyRing(from), new KeyRing(to));
         var members = new List<Member>();
@@ -62,7 +62,7 @@ public sealed class RingChange
     /// <summary>The shares of all hashes that move, by server: the least possible for this change.</summary>
     public ImmutableArray<RingShare> Shares() =>
     [
-        .. RingShares.Of(Old, New)
+        .. RingShares.Compute(Old, New)
             .GroupBy(share => (From: _oldMembers[share.Old], To: _newMembers[share.Desired]))
             .Where(pair => pair.Key.From != pair.Key.To)
             .OrderBy(pair => pair.Key.From).ThenBy(pair => pair.Key.To)

@@ -18,7 +18,7 @@ public static class RingChangePlanner
     /// <param name="target">The declared ring.</param>
     /// <param name="fingerprint">Computes the fingerprint of a move.</param>
     /// <exception cref="DiagnosticException">The servers have noted an unknown move.</exception>
-    public static ImmutableArray<RingChangeStep> Of(
+    public static ImmutableArray<RingChangeStep> Plan(
         string where, RingFence? fence, string? begun, RingMovePhase phase, RingPool target,
         Func<RingPool, RingPool, string> fingerprint)
     {
@@ -47,7 +47,7 @@ public static class RingChangePlanner
 
     /// <summary>Whether two rings place every key at the server with the same name, whatever its address.</summary>
     public static bool Same(RingPool one, RingPool other) =>
-        RingMoveText.Of(one, other) == RingMoveText.Of(one, one)
+        RingMoveText.Format(one, other) == RingMoveText.Format(one, one)
         && one.Servers.Select(server => server.Endpoint).Order(StringComparer.Ordinal)
             .SequenceEqual(other.Servers.Select(server => server.Endpoint).Order(StringComparer.Ordinal));
 

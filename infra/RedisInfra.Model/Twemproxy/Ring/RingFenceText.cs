@@ -19,10 +19,10 @@ public static class RingFenceText
     public static string Lines(RingPool pool)
     {
         var text = new StringBuilder();
-        text.Append(CultureInfo.InvariantCulture, $"  hash: {RingNames.Of(pool.Hash)}\n");
+        text.Append(CultureInfo.InvariantCulture, $"  hash: {RingNames.NameOf(pool.Hash)}\n");
         if (pool.HashTag.Length > 0)
             text.Append(CultureInfo.InvariantCulture, $"  hash_tag: {Quoted(pool.HashTag)}\n");
-        text.Append(CultureInfo.InvariantCulture, $"  distribution: {RingNames.Of(pool.Distribution)}\n");
+        text.Append(CultureInfo.InvariantCulture, $"  distribution: {RingNames.NameOf(pool.Distribution)}\n");
         text.Append("  servers:\n");
         foreach (var server in pool.Servers)
         {
@@ -35,7 +35,7 @@ public static class RingFenceText
     }
 
     /// <summary>The text of the note.</summary>
-    public static string Of(RingFence fence)
+    public static string Format(RingFence fence)
     {
         var head = string.Create(
             CultureInfo.InvariantCulture, $"{fence.Generation} {(fence.IsClosed ? Closed : Open)}\n");

@@ -6,10 +6,10 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 /// <summary>The keys of all servers, counted one by one.</summary>
 /// <param name="Moves">Number of keys that the new ring places at another server, by (from, to).</param>
 /// <param name="Keys">Number of keys at each server, by its index in <see cref="RingChange.Members"/>.</param>
-/// <param name="Strays">Number of keys at a server where the old ring doesn't place them, by server.</param>
+/// <param name="MisplacedKeys">Number of keys at a server where the old ring doesn't place them, by server.</param>
 /// <param name="Bytes">Memory of each server's keys, in bytes; 0 if unknown.</param>
 public sealed record RingLoad(
-    ImmutableDictionary<(int From, int To), long> Moves, ImmutableArray<long> Keys, ImmutableArray<long> Strays,
+    ImmutableDictionary<(int From, int To), long> Moves, ImmutableArray<long> Keys, ImmutableArray<long> MisplacedKeys,
     ImmutableArray<long> Bytes)
 {
     /// <summary>A refusal for each key that must move, but is too big for its server's memory.</summary>

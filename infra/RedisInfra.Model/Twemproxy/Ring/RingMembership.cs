@@ -34,8 +34,8 @@ public sealed class RingMembership
     public RingFence? Fence { get; }
 
     /// <summary>The most advanced record of a move on the shards that take part; null if there is none.</summary>
-    public RingMoveMark? Mark => _shards.Where(shard => Fence is null || Includes(Fence, shard))
-        .Select(shard => shard.Mark).OfType<RingMoveMark>().MaxBy(mark => mark.Phase);
+    public RingMoveMarker? Mark => _shards.Where(shard => Fence is null || Includes(Fence, shard))
+        .Select(shard => shard.Mark).OfType<RingMoveMarker>().MaxBy(mark => mark.Phase);
 
     /// <summary>
     /// Whether only the places of the keys can show that <see cref="Fence"/> is right, because some shards of its ring

@@ -81,13 +81,13 @@ public static class RingMoveChecks
 
     private static IEnumerable<Diagnostic> Strangers(RingChange change, RingLoad load)
     {
-        if (load.Strays.Sum() == 0)
+        if (load.MisplacedKeys.Sum() == 0)
             yield break;
-        var where = load.Strays.Select((count, i) => (Count: count, change.Members[i].Name))
+        var where = load.MisplacedKeys.Select((count, i) => (Count: count, change.Members[i].Name))
             .Where(one => one.Count > 0).Select(one => $"{one.Name} ({Amounts.Count(one.Count)})");
         yield return TwemproxyErrors.MisplacedKeys.At(
             $"servers {string.Join(", ", where)}",
-            $"These servers have {Amounts.Count(load.Strays.Sum(), "key")} that the old ring places elsewhere.",
+            $"These servers have {Amounts.Count(load.MisplacedKeys.Sum(), "key")} that the old ring places elsewhere.",
             remedy: $"{DestructiveAdvice.DeleteMisplacedKeys()}.");
     }
 

@@ -16,8 +16,8 @@ public static class RingMoveStart
     /// <param name="isUndo">Whether the move should be undone.</param>
     /// <param name="receivers">The indexes in <paramref name="marks"/> of the servers that get keys.</param>
     /// <exception cref="DiagnosticException">The run can't start.</exception>
-    public static RingMoveBegun Of(
-        string fingerprint, ImmutableArray<(Member Server, RingMoveMark? Mark)> marks, bool isUndo,
+    public static RingMoveBegun Decide(
+        string fingerprint, ImmutableArray<(Member Server, RingMoveMarker? Mark)> marks, bool isUndo,
         IEnumerable<int> receivers)
     {
         var others = marks.Where(one => one.Mark is { } mark && mark.Fingerprint != fingerprint).ToList();
@@ -47,7 +47,7 @@ public static class RingMoveStart
     }
 
     /// <summary>The error for notes that disagree, so that a key may be a copy or the only one.</summary>
-    public static Diagnostic Doubt(ImmutableArray<(Member Server, RingMoveMark? Mark)> marks)
+    public static Diagnostic Doubt(ImmutableArray<(Member Server, RingMoveMarker? Mark)> marks)
     {
         var servers = marks.Where(entry => entry.Mark is not null)
             .Select(entry => $"{entry.Server.Name} ({Word(entry.Mark!.Phase)})");

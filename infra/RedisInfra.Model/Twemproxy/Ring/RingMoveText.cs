@@ -10,13 +10,13 @@ public static class RingMoveText
     /// Describes both rings as far as they determine the places of keys: without addresses, because a server may get a
     /// new one.
     /// </summary>
-    public static string Of(RingPool from, RingPool to)
+    public static string Format(RingPool from, RingPool to)
     {
         var text = new StringBuilder();
         foreach (var pool in new[] { from, to })
         {
             text.Append(CultureInfo.InvariantCulture,
-                $"{RingNames.Of(pool.Hash)} {RingNames.Of(pool.Distribution)} \"{pool.HashTag}\"\n");
+                $"{RingNames.NameOf(pool.Hash)} {RingNames.NameOf(pool.Distribution)} \"{pool.HashTag}\"\n");
             foreach (var server in pool.Servers.Order(RingServerOrder.Instance))
                 text.Append(CultureInfo.InvariantCulture, $" {server.Name} {server.Weight}\n");
         }

@@ -14,9 +14,9 @@ public static class RingPlanner
         var refusals = RingChecks.Refusals(from, to);
         if (!refusals.IsEmpty)
             return new RingResult.Refused(refusals);
-        var change = RingChange.Of(from, to);
+        var change = RingChange.Between(from, to);
         var moves = change.Shares().Select(share => Move(change, share, load)).ToImmutableArray();
-        var warnings = RingWarnings.Of(from, to, change, moves, load);
+        var warnings = RingWarnings.Find(from, to, change, moves, load);
         return moves.IsEmpty
             ? new RingResult.Same(warnings)
             : new RingResult.Steps(new RingPlan(moves, load.TotalKeys, warnings));

@@ -12,7 +12,7 @@ public static class RingShares
     /// </summary>
     /// <param name="old">The first ring.</param>
     /// <param name="desired">The second ring.</param>
-    public static ImmutableArray<RingShare> Of(KeyRing old, KeyRing desired)
+    public static ImmutableArray<RingShare> Compute(KeyRing old, KeyRing desired)
     {
         var parts = new double[old.Servers.Length, desired.Servers.Length];
         var isAlike = old.Pool.Hash == desired.Pool.Hash && old.Pool.HashTag == desired.Pool.HashTag
@@ -22,7 +22,7 @@ public static class RingShares
         else if (isAlike && old.Pool.Distribution == RingDistribution.Modula)
             Residues(old, desired, parts);
         else
-            Independent(Of(old), Of(desired), parts);
+            Independent(Compute(old), Compute(desired), parts);
         var found = ImmutableArray.CreateBuilder<RingShare>();
         for (var i = 0; i < old.Servers.Length; i++)
         {
@@ -36,7 +36,7 @@ public static class RingShares
     }
 
     /// <summary>The share of each server of a ring, in order.</summary>
-    public static ImmutableArray<double> Of(KeyRing ring)
+    public static ImmutableArray<double> Compute(KeyRing ring)
     {
         var count = ring.Servers.Length;
         if (ring.Pool.Distribution == RingDistribution.Random)

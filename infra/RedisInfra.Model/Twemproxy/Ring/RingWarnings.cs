@@ -8,7 +8,7 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 public static class RingWarnings
 {
     /// <summary>Lists all warnings.</summary>
-    public static ImmutableArray<Diagnostic> Of(
+    public static ImmutableArray<Diagnostic> Find(
         RingPool from, RingPool to, RingChange change, ImmutableArray<RingMove> moves, RingLoad load)
     {
         var found = ImmutableArray.CreateBuilder<Diagnostic>();
@@ -36,11 +36,11 @@ public static class RingWarnings
     {
         var changes = new List<string>();
         if (from.Hash != to.Hash)
-            changes.Add($"hash was {RingNames.Of(from.Hash)}, is {RingNames.Of(to.Hash)}");
+            changes.Add($"hash was {RingNames.NameOf(from.Hash)}, is {RingNames.NameOf(to.Hash)}");
         if (from.HashTag != to.HashTag)
             changes.Add($"hash_tag was \"{from.HashTag}\", is \"{to.HashTag}\"");
         if (from.Distribution != to.Distribution)
-            changes.Add($"distribution was {RingNames.Of(from.Distribution)}, is {RingNames.Of(to.Distribution)}");
+            changes.Add($"distribution was {RingNames.NameOf(from.Distribution)}, is {RingNames.NameOf(to.Distribution)}");
         changes.AddRange(from.Servers.Join(to.Servers, server => server.Name, server => server.Name,
             (old, desired) => (old, desired)).Where(pair => pair.old.Weight != pair.desired.Weight)
             .Select(pair => $"the weight of {pair.old.Name} was {pair.old.Weight}, is {pair.desired.Weight}"));
@@ -56,7 +56,7 @@ public static class RingWarnings
     private static void AddStrays(
         ImmutableArray<Diagnostic>.Builder found, string where, RingChange change, RingLoad load)
     {
-        var strays = load.Strays.Select((count, i) => (count, change.Members[i].Name)).Where(one => one.count > 0)
+        var strays = load.MisplacedKeys.Select((count, i) => (count, change.Members[i].Name)).Where(one => one.count > 0)
             .Select(one => $"{Amounts.Count(one.count)} at {one.Name}").ToList();
         if (strays.Count == 0)
             return;

@@ -5,4 +5,4 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 /// <param name="Fence">Its record of the ring; null if it has none.</param>
 /// <param name="Mark">Its record of an unfinished move; null if it has none.</param>
 /// <param name="Keys">The number of its keys in all databases.</param>
-public sealed record ShardState(string Name, RingFence? Fence, RingMoveMark? Mark, long Keys);
+public sealed record ShardState(string Name, RingFence? Fence, RingMoveMarker? Mark, long Keys);

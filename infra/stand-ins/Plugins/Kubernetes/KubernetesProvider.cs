@@ -34,7 +34,7 @@ internal sealed class KubernetesProvider(
     private int _warned;
 
     public override Task<GetSchemaResponse> GetSchema(GetSchemaRequest request, CancellationToken cancellationToken) =>
-        Task.FromResult(ImportSchema.Of(
+        Task.FromResult(ImportSchema.For(
             "kubernetes", s_kinds.Select(kind => $"kubernetes:{kind}"), ["metadata", "spec", "type"]));
 
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken) =>
@@ -61,7 +61,7 @@ internal sealed class KubernetesProvider(
     public override async Task<ConfigureResponse> Configure(
         ConfigureRequest request, CancellationToken cancellationToken)
     {
-        _settings = KubernetesSettings.Of(request.Args, variable);
+        _settings = KubernetesSettings.From(request.Args, variable);
         _namespace = await source.NamespaceAsync(_settings, cancellationToken);
         _access = new ClusterAccess(_settings, source);
         return new ConfigureResponse { AcceptSecrets = true, SupportsPreview = true };
@@ -181,8 +181,8 @@ internal sealed class KubernetesProvider(
             return was != given;
         if (now.HasUnknown())
             return true;
-        var before = await source.ServerAsync(KubernetesSettings.Of(old, variable), cancellationToken);
-        var after = await source.ServerAsync(KubernetesSettings.Of(now, variable), cancellationToken);
+        var before = await source.ServerAsync(KubernetesSettings.From(old, variable), cancellationToken);
+        var after = await source.ServerAsync(KubernetesSettings.From(now, variable), cancellationToken);
         return before is not null && after is not null && before != after;
     }
 

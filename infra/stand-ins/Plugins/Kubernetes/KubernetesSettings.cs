@@ -29,7 +29,7 @@ internal sealed record KubernetesSettings
 
     public KubeTarget Target => new(Kubeconfig, Context, Namespace);
 
-    public static KubernetesSettings Of(
+    public static KubernetesSettings From(
         ImmutableDictionary<string, PropertyValue> config, Func<string, string?> variable)
     {
         return new()

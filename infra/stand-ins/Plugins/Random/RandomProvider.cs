@@ -9,7 +9,7 @@ namespace RedisInfra.StandIns.Plugins.Random;
 internal sealed class RandomProvider : Provider
 {
     public override Task<GetSchemaResponse> GetSchema(GetSchemaRequest request, CancellationToken cancellationToken) =>
-        Task.FromResult(ImportSchema.Of("random", [Passwords.Type], ["length"]));
+        Task.FromResult(ImportSchema.For("random", [Passwords.Type], ["length"]));
 
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken) =>
         Task.FromResult(new CheckResponse { Inputs = request.NewInputs });

@@ -119,7 +119,7 @@ public sealed class NutcrackerFileTests
         var refused = Assert.Throws<DiagnosticException>(() => NutcrackerFile.Read(text, "n.yml"));
 
         Assert.StartsWith($"RI3420 n.yml:{line}: ", refused.Message);
-        Assert.Contains(fact, refused.Diagnostics[0].What);
+        Assert.Contains(fact, refused.Diagnostics[0].Text);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ internal static class MigrateSlotsCommands
     public static RespValue? Execute(SimulatedNode node, CommandWords words)
     {
         if (words.Is(1, "GETSLOTMIGRATIONS"))
-            return RespValue.Of([.. node.Jobs.All.Select(job => Describe(node, job))]);
+            return RespValue.Create([.. node.Jobs.All.Select(job => Describe(node, job))]);
         if (words.Is(1, "CANCELSLOTMIGRATIONS"))
             return Cancel(node);
         return words.Is(1, "MIGRATESLOTS") ? Start(node, words) : null;
@@ -30,9 +30,9 @@ internal static class MigrateSlotsCommands
             return null;
         var jobs = node.Jobs.All.Where(job => IsExporting(node, job)).ToList();
         if (jobs.Count == 0 || jobs.Any(job => !words.Is(3, job.Id) || AtSource(job) == "failover-granted"))
-            return RespValue.Of(0);
+            return RespValue.Create(0);
         Cancel(node);
-        return RespValue.Of(1);
+        return RespValue.Create(1);
     }
 
     private static RespValue Start(SimulatedNode node, CommandWords words)
@@ -81,7 +81,7 @@ internal static class MigrateSlotsCommands
 
     private static RespValue Describe(SimulatedNode node, SlotJob job) => Replies.Texts(
         "name", job.Id, "operation", job.Source == node ? "EXPORT" : "IMPORT", "slot_ranges",
-        string.Join(' ', SlotSet.OfSlots(job.Slots).Ranges.Select(range => $"{range.First}-{range.Last}")),
+        string.Join(' ', SlotSet.FromSlots(job.Slots).Ranges.Select(range => $"{range.First}-{range.Last}")),
         "target_node", job.Destination.Id.Text, "source_node", job.Source.Id.Text,
         "state", job.Source == node ? AtSource(job) : AtDestination(job), "message", job.Error);
 

@@ -17,7 +17,7 @@ internal static class SlotJobCommands
         if (words.Is(2, "IMPORT"))
             return Import(node, words);
         if (words.Is(2, "STATUS"))
-            return RespValue.Of([.. node.Jobs.All.Where(job => IsAsked(job, words)).Select(Describe)]);
+            return RespValue.Create([.. node.Jobs.All.Where(job => IsAsked(job, words)).Select(Describe)]);
         if (!words.Is(2, "CANCEL"))
             return CommandTable.Unknown(node, words);
         var count = 0;
@@ -26,7 +26,7 @@ internal static class SlotJobCommands
             job.End("canceled", "user request");
             count++;
         }
-        return RespValue.Of(count);
+        return RespValue.Create(count);
     }
 
     /// <summary>Pairs of first and last slots; null when they are wrong.</summary>
@@ -72,6 +72,6 @@ internal static class SlotJobCommands
     }
 
     private static RespValue Describe(SlotJob job) => Replies.Texts(
-        "id", job.Id, "slots", string.Join(' ', SlotSet.OfSlots(job.Slots).Ranges), "source", job.Source.Id.Text,
+        "id", job.Id, "slots", string.Join(' ', SlotSet.FromSlots(job.Slots).Ranges), "source", job.Source.Id.Text,
         "dest", job.Destination.Id.Text, "state", job.State, "last_error", job.Error);
 }

@@ -15,6 +15,6 @@ internal sealed class CommitsWithoutLooking(SimulatedProcess process) : BrokenNo
         if (!Has(commands, "CLUSTER NODES"))
             return replies;
         return [.. replies.Select((reply, i) =>
-            commands[i].Name == "CLUSTER GETKEYSINSLOT" ? RespValue.Of([]) : reply)];
+            commands[i].Name == "CLUSTER GETKEYSINSLOT" ? RespValue.Create([]) : reply)];
     }
 }

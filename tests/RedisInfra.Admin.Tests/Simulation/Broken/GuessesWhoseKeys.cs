@@ -16,6 +16,6 @@ internal sealed class GuessesWhoseKeys(SimulatedProcess process) : BrokenNodes(p
         if (Process.World.Find(member) is not { } node)
             return replies;
         return [.. replies.Select((reply, i) => commands[i].Name == "CLUSTER COUNTKEYSINSLOT" && !reply.IsError
-            && !node.View.IsMine(ClusterCommands.Slot(Words(commands[i]), 2)) ? RespValue.Of(0) : reply)];
+            && !node.View.IsMine(ClusterCommands.Slot(Words(commands[i]), 2)) ? RespValue.Create(0) : reply)];
     }
 }

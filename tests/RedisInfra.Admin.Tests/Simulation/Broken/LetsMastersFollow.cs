@@ -12,7 +12,7 @@ internal sealed class LetsMastersFollow(SimulatedProcess process) : BrokenNodes(
     public override async Task<RespValue[]> SendAsync(
         Member member, IReadOnlyList<RespCommand> commands, SendOptions options, CancellationToken cancellationToken)
     {
-        var ping = RespCommand.Of("PING");
+        var ping = RespCommand.Create("PING");
         bool[] held = [.. commands.Select(IsGuard)];
         var replies = await base.SendAsync(
             member, [.. commands.Select((command, i) => held[i] ? ping : command)], options, cancellationToken);

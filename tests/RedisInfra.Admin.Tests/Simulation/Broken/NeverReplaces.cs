@@ -17,7 +17,7 @@ internal sealed class NeverReplaces(SimulatedProcess process) : BrokenNodes(proc
         if (command.Name != "MIGRATE")
             return command;
         var words = Words(command);
-        return RespCommand.Of([.. Enumerable.Range(0, words.Count).Where(i => !words.Is(i, "REPLACE"))
+        return RespCommand.Create([.. Enumerable.Range(0, words.Count).Where(i => !words.Is(i, "REPLACE"))
             .Select(words.Text)]);
     }
 }

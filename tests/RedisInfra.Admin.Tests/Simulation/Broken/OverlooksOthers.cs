@@ -17,6 +17,6 @@ internal sealed class OverlooksOthers(SimulatedProcess process) : BrokenNodes(pr
         // Nobody is overlooked where nobody was shown: then it isn't this rule that a failure is about.
         if (replies[0].IsError || !replies[0].Text.Contains(" name=", StringComparison.Ordinal))
             Process.World.Oracle.Violations.Add($"{Unbroken}no answer to CLIENT LIST");
-        return [RespValue.Bulk(""), .. commands.Skip(1).Select(_ => RespValue.Of(0))];
+        return [RespValue.Bulk(""), .. commands.Skip(1).Select(_ => RespValue.Create(0))];
     }
 }

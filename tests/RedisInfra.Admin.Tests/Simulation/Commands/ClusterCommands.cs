@@ -15,7 +15,7 @@ internal static class ClusterCommands
     public static RespValue? Execute(SimulatedNode node, CommandWords words, Action<RespValue> later)
     {
         if (words.Is(1, "COUNTKEYSINSLOT"))
-            return Slot(words, 2) is var slot and >= 0 ? RespValue.Of(node.Data.CountIn(slot)) : BadSlot;
+            return Slot(words, 2) is var slot and >= 0 ? RespValue.Create(node.Data.CountIn(slot)) : BadSlot;
         if (words.Is(1, "GETKEYSINSLOT"))
             return KeysIn(node, words);
         if (words.Is(1, "SETSLOT"))
@@ -49,7 +49,7 @@ internal static class ClusterCommands
             return error is null ? Replies.Ok : Replies.Error(error);
         }
         if (words.Is(1, "COUNT-FAILURE-REPORTS"))
-            return Known(node, words, 2) is { } peer ? RespValue.Of(peer.Reports?.Count ?? 0) : NoSuchNode(words, 2);
+            return Known(node, words, 2) is { } peer ? RespValue.Create(peer.Reports?.Count ?? 0) : NoSuchNode(words, 2);
         return SlotJobCommands.Execute(node, words)
             ?? CommandTable.Forbidden(node, words)
             ?? (IsOfOthers(words) ? Replies.Error($"ERR unknown subcommand '{words.Text(1)}'. Try CLUSTER HELP.")
@@ -85,15 +85,15 @@ internal static class ClusterCommands
             return Replies.Error("ERR Invalid slot or number of keys");
         var count = Math.Min(most, node.Data.CountIn(slot));
         if (count == 0)
-            return RespValue.Of([]);
+            return RespValue.Create([]);
         var names = new List<RespValue>(count);
         foreach (var key in node.Data.KeysIn(slot))
         {
             if (names.Count == count)
                 break;
-            names.Add(RespValue.Of(RespKind.Bulk, SimulatedKeys.Name(key)));
+            names.Add(RespValue.Create(RespKind.Bulk, SimulatedKeys.Name(key)));
         }
-        return RespValue.Of([.. names]);
+        return RespValue.Create([.. names]);
     }
 
     private static RespValue AddSlots(SimulatedNode node, CommandWords words)

@@ -38,14 +38,14 @@ internal static class CommandTable
         if (words.Is(0, "PING"))
             return Replies.Simple("PONG");
         if (words.Is(0, "DBSIZE"))
-            return RespValue.Of(node.Data.Count);
+            return RespValue.Create(node.Data.Count);
         if (words.Is(0, "ROLE"))
             return Role(node);
         if (words.Is(0, "EXISTS"))
         {
             var asked = SimulatedKeys.Parse(words[1]);
             return Redirections.OfClient(node, asked, isWrite: false, isAsking: false) is { } error
-                ? Replies.Error(error) : RespValue.Of(node.Look(asked) is null ? 0 : 1);
+                ? Replies.Error(error) : RespValue.Create(node.Look(asked) is null ? 0 : 1);
         }
         if (words.Is(0, "TIME"))
         {
@@ -56,12 +56,12 @@ internal static class CommandTable
         {
             const int KeyBytes = 96;
             var key = SimulatedKeys.Parse(words[2]);
-            return key >= 0 && node.Look(key) is not null ? RespValue.Of(KeyBytes) : RespValue.Null;
+            return key >= 0 && node.Look(key) is not null ? RespValue.Create(KeyBytes) : RespValue.Null;
         }
         if (words.Is(0, "ASKING"))
             return Replies.Ok;
         if (words.Is(0, "UNLINK") && Strays.TryDrop(node, SimulatedKeys.Parse(words[1])))
-            return RespValue.Of(1);
+            return RespValue.Create(1);
         if (words.Is(0, "EVAL") && MigrateSlotsCommands.Cancel(node, words) is { } given)
             return given;
         return Forbidden(node, words) ?? Unknown(node, words);
@@ -106,10 +106,10 @@ internal static class CommandTable
     private static RespValue Role(SimulatedNode node)
     {
         if (node.IsMaster)
-            return RespValue.Of([RespValue.Bulk("master"), RespValue.Of(node.LogEnd), RespValue.Of([])]);
+            return RespValue.Create([RespValue.Bulk("master"), RespValue.Create(node.LogEnd), RespValue.Create([])]);
         var master = node.View.Myself.Master!.Node;
         var link = node.Following is { IsOnline: true } ? "connected" : "connect";
-        return RespValue.Of([RespValue.Bulk("slave"), RespValue.Bulk(master.Ip), RespValue.Of(master.Member.Port),
-            RespValue.Bulk(link), RespValue.Of(node.LogEnd)]);
+        return RespValue.Create([RespValue.Bulk("slave"), RespValue.Bulk(master.Ip), RespValue.Create(master.Member.Port),
+            RespValue.Bulk(link), RespValue.Create(node.LogEnd)]);
     }
 }

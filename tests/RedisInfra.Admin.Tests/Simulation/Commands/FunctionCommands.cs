@@ -10,7 +10,7 @@ internal static class FunctionCommands
     {
         if (words.Is(1, "LIST"))
         {
-            return RespValue.Of(node.Functions.Length == 0
+            return RespValue.Create(node.Functions.Length == 0
                 ? []
                 : [Library(Convert.ToHexStringLower(node.Functions), words.Is(2, "WITHCODE"))]);
         }

@@ -28,7 +28,7 @@ internal static class SimulatedKeys
         var close = name.IndexOf((byte)'}');
         if (close < 0 || !Utf8Parser.TryParse(name[(close + 1)..], out int index, out _))
             return -1;
-        var key = Of(KeySlot.Of(name), index);
+        var key = Of(KeySlot.Compute(name), index);
         return index < PerSlot && name.SequenceEqual(s_names[key]) ? key : -1;
     }
 
@@ -38,7 +38,7 @@ internal static class SimulatedKeys
         var missing = SlotRange.SlotCount;
         for (var tag = 0; missing > 0; tag++)
         {
-            var slot = KeySlot.Of($"{{{tag}}}");
+            var slot = KeySlot.Compute($"{{{tag}}}");
             if (names[Of(slot, 0)] is not null)
                 continue;
             for (var i = 0; i < PerSlot; i++)

@@ -199,7 +199,7 @@ internal sealed class SimulatedConnection(SimulatedProcess process, SimulatedNod
         }
         node.Connections.RemoveAll(other => other.IsForgotten);
         if (_words.Is(1, "ID"))
-            return RespValue.Of(IdAtNode);
+            return RespValue.Create(IdAtNode);
         if (_words.Is(1, "KILL"))
         {
             var killed = node.Connections.FirstOrDefault(other => $"{other.IdAtNode}" == _words.Text(3));
@@ -207,7 +207,7 @@ internal sealed class SimulatedConnection(SimulatedProcess process, SimulatedNod
                 return Replies.Error("ERR No such client");
             killed.Break();
             node.Connections.Remove(killed);
-            return RespValue.Of(1);
+            return RespValue.Create(1);
         }
         if (!_words.Is(1, "LIST"))
             return CommandTable.Unknown(node, _words);
@@ -234,7 +234,7 @@ internal sealed class SimulatedConnection(SimulatedProcess process, SimulatedNod
             return Replies.Simple("QUEUED");
         }
         _queued = null;
-        return RespValue.Of([.. queued.Select(each =>
+        return RespValue.Create([.. queued.Select(each =>
         {
             _words.Read(each);
             if (_world.Trace.IsOn && process.IsAlive)

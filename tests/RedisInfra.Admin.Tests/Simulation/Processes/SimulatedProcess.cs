@@ -123,7 +123,7 @@ internal sealed class SimulatedProcess : INodes, IDisposable
         return connection;
     }
 
-    private static RespCommand Naming(string name) => RespCommand.Of("CLIENT", "SETNAME", name);
+    private static RespCommand Naming(string name) => RespCommand.Create("CLIENT", "SETNAME", name);
 
     private static RedisConnectionException NoSuchHost(Member member) =>
         new(ConnectionFailure.Connect, $"no connection to {member.Name}: no such host");

@@ -47,7 +47,7 @@ internal sealed class ScenarioSource(SeededRandom random)
         {
             Profile = new ServerProfile { Version = version, IsValkey = isValkey, NodeTimeoutMs = 15_000 },
             Members = members,
-            Desired = DesiredCluster.Of("sim", members),
+            Desired = DesiredCluster.Create("sim", members),
             Leaving = [],
             Masters = members.ToImmutableDictionary(member => member.Shard, _ => 0),
             Owners = [.. SlotSet.All.Select(slot => (short)(slot * (shards - 1) / SlotRange.SlotCount))],
@@ -82,7 +82,7 @@ internal sealed class ScenarioSource(SeededRandom random)
         }
         var slots = new SlotShares(random);
         var weights = isMoving ? slots.Weights(standing, added) : [.. Enumerable.Repeat(1, standing + added)];
-        var desired = DesiredCluster.Of("sim", members.Where(member => member.Shard < standing + added))
+        var desired = DesiredCluster.Create("sim", members.Where(member => member.Shard < standing + added))
             .WithWeights(weights);
         ImmutableArray<Member> gone = [.. members.Where(member => member.Shard >= standing + added)];
         return new Scenario
@@ -127,7 +127,7 @@ internal sealed class ScenarioSource(SeededRandom random)
                 break;
             leaving.Add(random.Pick(shard.Members).Name);
         }
-        var request = RemovalRequest.Of("sim", scenario.Members, leaving);
+        var request = RemovalRequest.Create("sim", scenario.Members, leaving);
         return scenario with { Desired = request.Staying, Leaving = request.Leaving };
     }
 
@@ -142,7 +142,7 @@ internal sealed class ScenarioSource(SeededRandom random)
             Occupied = occupied,
             Profile = kept,
             FillPercent = 0,
-            Desired = DesiredCluster.Of("sim", scenario.Members, timeoutMs),
+            Desired = DesiredCluster.Create("sim", scenario.Members, timeoutMs),
         };
     }
 

@@ -149,7 +149,7 @@ internal sealed class SimulationRun
             }
             Strays.Flush(node);
             var words = new CommandWords();
-            words.Read(RespCommand.Of("CLUSTER", "RESET", "HARD"));
+            words.Read(RespCommand.Create("CLUSTER", "RESET", "HARD"));
             CommandTable.Execute(node, words, _ => { });
         }
     }

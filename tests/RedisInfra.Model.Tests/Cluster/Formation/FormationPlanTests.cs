@@ -34,7 +34,7 @@ public sealed class FormationPlanTests
             && cluster.Observe().Live.All(view => view.NodeTimeoutMs == (scenario.TimeoutMs ?? 15000))
             && cluster.Observe().Live.All(view => view.SyncDelaySec == 5)
             && cluster.Observe().Live.Where(view => view.Member.Index == 0)
-                .All(view => view.Self.Slots.Equals(SlotSet.Of(layout[view.Member.Shard])))
+                .All(view => view.Self.Slots.Equals(SlotSet.FromRanges(layout[view.Member.Shard])))
             && cluster.Observe().Live
                 .Select(view => view.Self.ConfigEpoch).Distinct().Count() == cluster.Desired.Members.Count();
     }).QuickCheckThrowOnFailure();
@@ -173,16 +173,16 @@ public sealed class FormationPlanTests
     }
 
     [Theory]
-    [InlineData(SilentReason.Unreachable, false)]
-    [InlineData(SilentReason.Loading, false)]
-    [InlineData(SilentReason.AccessDenied, true)]
-    [InlineData(SilentReason.NotClustered, true)]
-    [InlineData(SilentReason.TlsFailed, true)]
-    public void Plan_ASilentMember_WaitsOrRefuses(SilentReason reason, bool isRefused)
+    [InlineData(UnreachableReason.Unreachable, false)]
+    [InlineData(UnreachableReason.Loading, false)]
+    [InlineData(UnreachableReason.AccessDenied, true)]
+    [InlineData(UnreachableReason.NotClustered, true)]
+    [InlineData(UnreachableReason.TlsFailed, true)]
+    public void Plan_ASilentMember_WaitsOrRefuses(UnreachableReason reason, bool isRefused)
     {
         var cluster = new SimulatedCluster(Desired(3, 0));
         var observed = cluster.Observe();
-        var silent = new NodeView.Silent(observed.Views[1].Member, reason, "why");
+        var silent = new NodeView.Unreachable(observed.Views[1].Member, reason, "why");
 
         var plan = FormationPlan.Plan(new ObservedCluster(observed.Views.SetItem(1, silent)), cluster.Desired);
 
@@ -228,6 +228,6 @@ public sealed class FormationPlanTests
     {
         var members = Enumerable.Range(0, shards).SelectMany(shard => Enumerable.Range(0, replicas + 1)
             .Select(index => new Member($"m-{shard}-{index}", shard, index, "127.0.0.1", 7000 + (shard * 10) + index)));
-        return DesiredCluster.Of("cache", members, timeoutMs);
+        return DesiredCluster.Create("cache", members, timeoutMs);
     }
 }

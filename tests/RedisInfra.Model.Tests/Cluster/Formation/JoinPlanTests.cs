@@ -97,14 +97,14 @@ public sealed class JoinPlanTests
     {
         var four = Formed(4, 0);
         // The fourth owner is declared in a shard that has one.
-        var desired = DesiredCluster.Of("cache", [.. Desired(3, 0).Members,
+        var desired = DesiredCluster.Create("cache", [.. Desired(3, 0).Members,
             new Member("m-0-1", 0, 1, "127.0.0.1", 7001)], 15000);
         var cluster = new SimulatedCluster(desired);
         foreach (var (name, from) in new[] { ("m-0-0", 0), ("m-1-0", 1), ("m-2-0", 2), ("m-0-1", 3) })
             (cluster[name].Slots, cluster[name].Epoch) = (four[$"m-{from}-0"].Slots, from + 1);
 
         var found = AssertRefused(cluster, "RI3014");
-        Assert.Contains("drain the surplus ones first", found.Fix);
+        Assert.Contains("drain the surplus ones first", found.Remedy);
     }
 
     [Fact]
@@ -117,7 +117,7 @@ public sealed class JoinPlanTests
         cluster["m-3-0"].Master = cluster["m-0-0"].Id;
 
         var found = AssertRefused(cluster, "RI3014");
-        Assert.Contains("shard 3 replicate others", found.Why);
+        Assert.Contains("shard 3 replicate others", found.Cause);
     }
 
     /// <summary>A claim that was kept, of a member whose pod went before it was drained.</summary>
@@ -242,7 +242,7 @@ public sealed class JoinPlanTests
             cluster.Apply(step);
     }
 
-    private static DesiredCluster Desired(int shards, int replicas) => DesiredCluster.Of("cache",
+    private static DesiredCluster Desired(int shards, int replicas) => DesiredCluster.Create("cache",
         Enumerable.Range(0, shards).SelectMany(shard => Enumerable.Range(0, replicas + 1).Select(index =>
             new Member($"m-{shard}-{index}", shard, index, "127.0.0.1", 7000 + (shard * 10) + index))), 15000);
 }

@@ -101,7 +101,7 @@ public sealed class LostDiskPlanTests
 
         var found = Assert.Single(refused.Diagnostics);
         Assert.Equal("RI3203", found.Code);
-        Assert.Contains("5461-10921", found.What);
+        Assert.Contains("5461-10921", found.Text);
     }
 
     private static (SimulatedCluster Cluster, SlotSet Slots) WithoutMaster()
@@ -136,7 +136,7 @@ public sealed class LostDiskPlanTests
     {
         var members = Enumerable.Range(0, 3).SelectMany(shard => Enumerable.Range(0, 2).Select(index =>
             new Member($"m-{shard}-{index}", shard, index, $"m-{shard}-{index}.nodes.prod.svc", 6379)));
-        var cluster = new SimulatedCluster(DesiredCluster.Of("cache", members, 15000));
+        var cluster = new SimulatedCluster(DesiredCluster.Create("cache", members, 15000));
         var plan = (FormationResult.Steps)FormationPlan.Plan(cluster.Observe(), cluster.Desired);
         foreach (var step in plan.Items)
             cluster.Apply(step);

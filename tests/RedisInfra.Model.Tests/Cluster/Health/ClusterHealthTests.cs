@@ -18,7 +18,7 @@ public sealed class ClusterHealthTests
     [Fact]
     public void Check_SilentMemberMayOwnTheMissingSlots_OnlySpeaksOfThoseThatAnswer()
     {
-        var silent = new NodeView.Silent(s_members[2], SilentReason.Unreachable, "timeout");
+        var silent = new NodeView.Unreachable(s_members[2], UnreachableReason.Unreachable, "timeout");
         var observed = new ObservedCluster(ObservePartlyCovered().Views.SetItem(2, silent));
 
         Assert.Equal("no member that answers owns slots 10001-16383", DescribeUncoveredSlots(observed));
@@ -26,7 +26,7 @@ public sealed class ClusterHealthTests
 
     private static ObservedCluster ObservePartlyCovered()
     {
-        var cluster = new SimulatedCluster(DesiredCluster.Of("cache", s_members, 15000));
+        var cluster = new SimulatedCluster(DesiredCluster.Create("cache", s_members, 15000));
         cluster["m-0"].Slots = SlotSet.Parse("0-5000");
         cluster["m-1"].Slots = SlotSet.Parse("5001-10000");
         return cluster.Observe();

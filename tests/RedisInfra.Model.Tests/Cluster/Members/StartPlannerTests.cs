@@ -132,10 +132,10 @@ public sealed partial class StartPlannerTests
     [InlineData(0, "FA01")]
     public void SnapshotHead_HasItsOffset_OrNoKeys(long offset, string hex) => Assert.Equal(
         offset,
-        SavedData.Of(SnapshotHead.Read(new MemoryStream([.. "REDIS0010"u8, .. Convert.FromHexString(hex)]))).Offset);
+        SavedData.From(SnapshotHead.Read(new MemoryStream([.. "REDIS0010"u8, .. Convert.FromHexString(hex)]))).Offset);
 
     private static NodeReport Report(string id, string info, string nodes = Nodes) =>
-        NodeReport.Of(InfoText.Parse(info), As(id, nodes));
+        NodeReport.From(InfoText.Parse(info), As(id, nodes));
 
     private static string As(string id, string nodes) => WithIds(string.Join('\n', nodes.Split('\n').Select(
         line => line.Split(' ', 3) is [var own, var address, var rest] && own == id

@@ -148,7 +148,7 @@ public sealed class OpenSlotPlanTests
     {
         var table = new OpenSlotTable().Keys("a");
         table.Cluster["a-0"].Open.Add(new OpenSlot(OpenSlotTable.Slot, OpenSlotDirection.Migrating, Gone));
-        table.Cluster["d-0"].Silence = SilentReason.Loading;
+        table.Cluster["d-0"].Silence = UnreachableReason.Loading;
 
         Assert.Equal("wait: the node at the other end may be one that doesn't answer: slots 7",
             OpenSlotTable.Text(table.Resolve()));
@@ -182,9 +182,9 @@ public sealed class OpenSlotPlanTests
         var table = new OpenSlotTable().Open("a>b b<a").Keys("a");
         foreach (var node in table.Cluster.Nodes)
             node.AllowsMigration = true;
-        var rest = table.Cluster["a-0"].Slots.Except(SlotSet.OfSlots(OpenSlotTable.Slot));
+        var rest = table.Cluster["a-0"].Slots.Except(SlotSet.FromSlots(OpenSlotTable.Slot));
         Assert.Empty(Assert.IsType<RebalanceResult.Resume>(table.Plan()).KeepRole);
-        table.Cluster["a-0"].Slots = SlotSet.OfSlots(OpenSlotTable.Slot);
+        table.Cluster["a-0"].Slots = SlotSet.FromSlots(OpenSlotTable.Slot);
         table.Cluster["c-0"].Slots = table.Cluster["c-0"].Slots.Union(rest);
 
         var resume = Assert.IsType<RebalanceResult.Resume>(table.Plan());

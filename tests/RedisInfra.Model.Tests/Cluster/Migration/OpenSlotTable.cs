@@ -38,7 +38,7 @@ internal sealed class OpenSlotTable
     /// <summary>Such as "ab": a and b claim it, b with the higher epoch.</summary>
     public OpenSlotTable Claim(string claimants)
     {
-        var slot = SlotSet.OfSlots(Slot);
+        var slot = SlotSet.FromSlots(Slot);
         foreach (var node in Cluster.Nodes)
             node.Slots = node.Slots.Except(slot);
         foreach (var claimant in claimants)

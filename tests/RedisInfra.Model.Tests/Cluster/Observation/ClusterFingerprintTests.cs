@@ -16,8 +16,8 @@ public sealed class ClusterFingerprintTests
         var cluster = StandingCluster.Even(3, replicas: 1);
         var views = cluster.Observe(cluster.Request()).Views;
 
-        Assert.Equal(ClusterFingerprint.Of(new ObservedCluster(views)),
-            ClusterFingerprint.Of(new ObservedCluster([.. views.Reverse()])));
+        Assert.Equal(ClusterFingerprint.Compute(new ObservedCluster(views)),
+            ClusterFingerprint.Compute(new ObservedCluster([.. views.Reverse()])));
     }
 
     [Fact]
@@ -53,5 +53,5 @@ public sealed class ClusterFingerprintTests
         Assert.Equal(all.Count, all.Distinct().Count());
     }
 
-    private static string Of(StandingCluster cluster) => ClusterFingerprint.Of(cluster.Observe(cluster.Request()));
+    private static string Of(StandingCluster cluster) => ClusterFingerprint.Compute(cluster.Observe(cluster.Request()));
 }

@@ -37,7 +37,7 @@ internal sealed record RandomCluster(int Shards, int New, int Leaving, int Range
         var nodes = cluster.Nodes.ToList();
         for (var shard = 0; shard < Shards; shard++)
         {
-            nodes[shard].Slots = SlotSet.OfSlots(
+            nodes[shard].Slots = SlotSet.FromSlots(
                 Enumerable.Range(0, SlotRange.SlotCount).Where(slot => owners[slot] == shard));
         }
         for (var shard = 0; shard < New; shard++)

@@ -31,11 +31,11 @@ public sealed class RebalanceInvariantsTests
     public void CheckExit_ASlotMore_Throws()
     {
         var move = _draft.Moves.Single(move => move.From.Name == "a-0");
-        var another = _draft.Situation.PlannedMasters[0].Owned.Except(move.Slots).First();
+        var another = _draft.Input.PlannedMasters[0].Owned.Except(move.Slots).First();
 
         AssertBug("would own", Changed("a-0", move => move with
         {
-            Slots = move.Slots.Union(SlotSet.OfSlots(another)),
+            Slots = move.Slots.Union(SlotSet.FromSlots(another)),
         }));
     }
 
@@ -44,15 +44,15 @@ public sealed class RebalanceInvariantsTests
         var cluster = StandingCluster.Even(3);
         cluster.AddShard();
         var request = cluster.Request();
-        var situation = RebalanceSituation.Of(cluster.Observe(request), request);
-        return RebalanceDraft.Of(situation, ViewScan.Of(situation), ClusterLoad.Empty);
+        var situation = RebalanceInput.Create(cluster.Observe(request), request);
+        return RebalanceDraft.Create(situation, ViewScan.From(situation), ClusterLoad.Empty);
     }
 
     private ImmutableArray<SlotMove> Changed(string from, Func<SlotMove, SlotMove> change) =>
         [.. _draft.Moves.Select(move => move.From.Name == from ? change(move) : move)];
 
     private void Check(IEnumerable<SlotMove> moves) =>
-        RebalanceInvariants.CheckExit(_draft.Situation.PlannedMasters, _draft.Quotas, moves);
+        RebalanceInvariants.CheckExit(_draft.Input.PlannedMasters, _draft.Quotas, moves);
 
     private void AssertBug(string what, IEnumerable<SlotMove> moves)
     {

@@ -348,9 +348,9 @@ public sealed class RebalanceLimitsTests
         var cluster = StandingCluster.Even(3, replicas: 1);
         cluster.AddShard(replicas: 1);
         foreach (var node in cluster.Nodes)
-            node.Member = node.Member with { Place = $"zone-{node.Member.Index}" };
+            node.Member = node.Member with { Location = $"zone-{node.Member.Index}" };
         Assert.Empty(Warnings(cluster, ClusterLoad.Empty));
-        cluster["b-1"].Member = cluster["b-1"].Member with { Place = "zone-0" };
+        cluster["b-1"].Member = cluster["b-1"].Member with { Location = "zone-0" };
 
         Assert.Equal(["RI3033"], Warnings(cluster, ClusterLoad.Empty));
     }

@@ -42,7 +42,7 @@ public sealed class RebalanceOrderTests
         SlotMove[] moves = [Move("a", "d", 21), Move("b", "d", 9), Move("c", "e", 8), Move("f", "e", 5)];
 
         Assert.Equal(["a d", "c e", "f e", "b d"],
-            MoveOrder.Of(moves).Select(move => $"{move.From.Name} {move.To.Name}"));
+            MoveOrder.Sort(moves).Select(move => $"{move.From.Name} {move.To.Name}"));
     }
 
     [Fact]
@@ -84,9 +84,9 @@ public sealed class RebalanceOrderTests
         for (var i = 0; i < added; i++)
             cluster.AddShard();
         var request = cluster.Request([.. cluster.Nodes.Skip(1).Take(leaving).Select(node => node.Member.Name)]);
-        var situation = RebalanceSituation.Of(cluster.Observe(request), request);
+        var situation = RebalanceInput.Create(cluster.Observe(request), request);
 
-        var draft = RebalanceDraft.Of(situation, ViewScan.Of(situation), Model.Cluster.Observation.ClusterLoad.Empty);
+        var draft = RebalanceDraft.Create(situation, ViewScan.From(situation), Model.Cluster.Observation.ClusterLoad.Empty);
 
         var runs = draft.Moves.Sum(move => move.Slots.Ranges.Count());
         Assert.InRange(draft.Looks, 1, 4 * runs + 2 * shards);
@@ -97,5 +97,5 @@ public sealed class RebalanceOrderTests
 
     private static SlotMove Move(string from, string to, int slots) => new(
         new Member(from, 0, 0, "127.0.0.1", 7000), new Member(to, 1, 0, "127.0.0.1", 7001),
-        SlotSet.Of(new SlotRange(0, slots - 1)), 0, 0, "");
+        SlotSet.FromRanges(new SlotRange(0, slots - 1)), 0, 0, "");
 }

@@ -50,7 +50,7 @@ public sealed class RebalancePropertyTests
         {
             cluster.Apply(steps.Plan with { Moves = [move] });
             Assert.Equal(SlotRange.SlotCount, cluster.Nodes.Sum(node => node.Slots.Count));
-            Assert.Equal(SlotSet.All, SlotSet.Of(cluster.Nodes.SelectMany(node => node.Slots.Ranges)));
+            Assert.Equal(SlotSet.All, SlotSet.FromRanges(cluster.Nodes.SelectMany(node => node.Slots.Ranges)));
         }
         Assert.IsType<RebalanceResult.Balanced>(cluster.Plan(request, scenario.Load()));
     });
@@ -64,7 +64,7 @@ public sealed class RebalancePropertyTests
         var moves = steps.Plan.Moves;
         Assert.Empty(moves.Select(move => move.From.Name).Intersect(moves.Select(move => move.To.Name)));
         Assert.Equal(moves.Length, moves.DistinctBy(move => (move.From.Name, move.To.Name)).Count());
-        Assert.All(moves, move => Assert.Equal(scenario.Load().Of(move.Slots), new SlotLoad(move.Keys, move.Bytes)));
+        Assert.All(moves, move => Assert.Equal(scenario.Load().LoadOf(move.Slots), new SlotLoad(move.Keys, move.Bytes)));
     });
 
     [Fact]
@@ -99,8 +99,8 @@ public sealed class RebalancePropertyTests
         {
             var owned = cluster[source.Key].Slots;
             var count = source.Sum(move => move.Slots.Count);
-            var theirs = load.Of(SlotSet.OfSlots(owned.Take(count))).Bytes;
-            var average = load.Of(owned).Bytes / owned.Count * count;
+            var theirs = load.LoadOf(SlotSet.FromSlots(owned.Take(count))).Bytes;
+            var average = load.LoadOf(owned).Bytes / owned.Count * count;
             var price = Math.Max(RebalanceDefaults.RangePriceBytes, average / RebalanceDefaults.RangePriceParts);
             // At most: both ends of each range join a neighbour, and nothing is cut.
             var most = theirs + price * (2 * owned.Ranges.Count() + 2);

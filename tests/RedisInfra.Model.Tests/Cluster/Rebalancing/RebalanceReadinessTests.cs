@@ -11,9 +11,9 @@ public sealed class RebalanceReadinessTests
     private static readonly NodeId s_stranger = NodeId.Parse(new string('e', NodeId.Length));
 
     [Theory]
-    [InlineData(SilentReason.Unreachable, "d-0 can't be reached (no answer)")]
-    [InlineData(SilentReason.Loading, "d-0 is still loading its data (no answer)")]
-    public void Plan_AMemberThatMayAnswerLater_NotReady(SilentReason reason, string expected)
+    [InlineData(UnreachableReason.Unreachable, "d-0 can't be reached (no answer)")]
+    [InlineData(UnreachableReason.Loading, "d-0 is still loading its data (no answer)")]
+    public void Plan_AMemberThatMayAnswerLater_NotReady(UnreachableReason reason, string expected)
     {
         var cluster = Growing();
         cluster["d-0"].Silence = reason;
@@ -22,10 +22,10 @@ public sealed class RebalanceReadinessTests
     }
 
     [Theory]
-    [InlineData(SilentReason.AccessDenied, "RI3002")]
-    [InlineData(SilentReason.NotClustered, "RI3003")]
-    [InlineData(SilentReason.TlsFailed, "RI3004")]
-    public void Plan_AMemberThatNeverAnswers_Refused(SilentReason reason, string code)
+    [InlineData(UnreachableReason.AccessDenied, "RI3002")]
+    [InlineData(UnreachableReason.NotClustered, "RI3003")]
+    [InlineData(UnreachableReason.TlsFailed, "RI3004")]
+    public void Plan_AMemberThatNeverAnswers_Refused(UnreachableReason reason, string code)
     {
         var cluster = Growing();
         cluster["d-0"].Silence = reason;
@@ -238,8 +238,8 @@ public sealed class RebalanceReadinessTests
     public void Preview_TwoOfThreeMastersAreUnreachable_NamesThemAndRefusesNothing()
     {
         var cluster = StandingCluster.Even(3, replicas: 1);
-        cluster["a-0"].Silence = SilentReason.Unreachable;
-        cluster["b-0"].Silence = SilentReason.Unreachable;
+        cluster["a-0"].Silence = UnreachableReason.Unreachable;
+        cluster["b-0"].Silence = UnreachableReason.Unreachable;
         var declared = cluster.Request();
 
         var members = ForecastMembers.Select(declared.Desired, cluster.Observe(declared));
@@ -312,7 +312,7 @@ public sealed class RebalanceReadinessTests
         var cluster = StandingCluster.Even(3, replicas: 1);
         cluster.AddShard(replicas: 1);
         foreach (var name in new[] { "d-0", "d-1" })
-            (cluster[name].Silence, cluster[name].IsForgotten) = (SilentReason.Unreachable, true);
+            (cluster[name].Silence, cluster[name].IsForgotten) = (UnreachableReason.Unreachable, true);
         var request = cluster.Request();
 
         Assert.IsType<RebalanceResult.NotReady>(cluster.Plan(request));
@@ -351,7 +351,7 @@ public sealed class RebalanceReadinessTests
     public void Plan_AnOldShardThatIsDown_IsNotTakenForANewOne()
     {
         var cluster = StandingCluster.Even(4);
-        cluster["d-0"].Silence = SilentReason.Unreachable;
+        cluster["d-0"].Silence = UnreachableReason.Unreachable;
         foreach (var node in cluster.Nodes)
             node.Beliefs["d-0"] = line => line with { Flags = line.Flags | NodeFlags.Failed, IsConnected = false };
 

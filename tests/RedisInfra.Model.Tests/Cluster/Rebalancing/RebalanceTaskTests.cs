@@ -33,7 +33,7 @@ public sealed class RebalanceTaskTests
 
         var found = Assert.Single(refused.Diagnostics);
         Assert.Equal("RI3252", found.Code);
-        Assert.Contains($"{from} is moving slots {slots} to {to} (sending)", found.What);
+        Assert.Contains($"{from} is moving slots {slots} to {to} (sending)", found.Text);
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public sealed class RebalanceTaskTests
 
         var refused = Assert.IsType<RebalanceResult.Refused>(cluster.Plan(cluster.Request()));
 
-        Assert.Contains("slots 1000-1999", Assert.Single(refused.Diagnostics).What);
+        Assert.Contains("slots 1000-1999", Assert.Single(refused.Diagnostics).Text);
     }
 
     /// <summary>The slots are the destination's, and the servers clean up.</summary>

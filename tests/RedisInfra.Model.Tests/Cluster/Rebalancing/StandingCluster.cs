@@ -24,7 +24,7 @@ internal sealed class StandingCluster
         var cluster = new StandingCluster();
         var layout = SlotLayout.Even(shards);
         for (var shard = 0; shard < shards; shard++)
-            cluster.AddShard(replicas, SlotSet.Of(layout[shard]));
+            cluster.AddShard(replicas, SlotSet.FromRanges(layout[shard]));
         return cluster;
     }
 
@@ -108,7 +108,7 @@ internal sealed class StandingCluster
     private NodeView View(Node node, Dictionary<string, NodeRecord> lines)
     {
         if (node.Silence is { } silence)
-            return new NodeView.Silent(node.Member, silence, "no answer");
+            return new NodeView.Unreachable(node.Member, silence, "no answer");
         var records = ImmutableArray.CreateBuilder<NodeRecord>();
         foreach (var other in Nodes)
         {
@@ -152,7 +152,7 @@ internal sealed class StandingCluster
 
         public List<NodeRecord> Foreign { get; } = [];
 
-        public SilentReason? Silence { get; set; }
+        public UnreachableReason? Silence { get; set; }
 
         /// <summary>Nobody knows it.</summary>
         public bool IsForgotten { get; set; }

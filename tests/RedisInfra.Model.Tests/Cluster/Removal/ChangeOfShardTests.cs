@@ -24,14 +24,14 @@ public sealed class ChangeOfShardTests
         Assert.Equal([("a-2", "c-0"), ("b-2", "c-0")], first.Next.Cast<RemovalStep.Follow>()
             .Select(step => (step.Member.Name, step.Master.Name)));
         Assert.DoesNotContain(first.Items, step => step is RemovalStep.MoveSlots);
-        Assert.Equal("a-2", first.Items.OfType<RemovalStep.HandOver>().Single().Candidates.Single().Name);
+        Assert.Equal("a-2", first.Items.OfType<RemovalStep.Switchover>().Single().Candidates.Single().Name);
 
         foreach (var name in changing.Keys)
             (cluster[name].Master, cluster[name].IsLinkUp) = (cluster["c-0"].Id, false);
         Assert.IsType<RemovalResult.NotReady>(Plan(cluster, changing, s_leaving));
 
         cluster["b-2"].IsLinkUp = true;
-        var hand = Assert.IsType<RemovalStep.HandOver>(Steps(cluster, changing, s_leaving).Next.Single());
+        var hand = Assert.IsType<RemovalStep.Switchover>(Steps(cluster, changing, s_leaving).Next.Single());
         Assert.Equal(("c-0", "b-2"), (hand.From.Name, hand.Candidates.Single().Name));
 
         HandOver(cluster, "c-0", "b-2");
@@ -46,7 +46,7 @@ public sealed class ChangeOfShardTests
         HandOver(cluster, "a-0", "a-2");
         Dictionary<string, int> changing = new() { ["a-2"] = 2 };
 
-        var hand = Assert.IsType<RemovalStep.HandOver>(Steps(cluster, changing, s_leaving).Next.Single());
+        var hand = Assert.IsType<RemovalStep.Switchover>(Steps(cluster, changing, s_leaving).Next.Single());
         Assert.Equal(("a-2", 0), (hand.From.Name, hand.From.Shard));
         Assert.Equal(["a-0", "a-1"], hand.Candidates.Select(member => member.Name));
 
@@ -92,7 +92,7 @@ public sealed class ChangeOfShardTests
         var steps = Assert.IsType<RemovalResult.Steps>(RemovalPlan.Plan(observed, request));
         var moves = RemovalForecast.Moves(observed, request);
 
-        var (after, load) = RemovalForecast.AfterHandOvers(observed, ClusterLoad.Empty, moves, steps.Items);
+        var (after, load) = RemovalForecast.AfterSwitchovers(observed, ClusterLoad.Empty, moves, steps.Items);
         var plan = RebalancePlanner.Plan(after, load, OpenSlotCounts.None, moves);
 
         Assert.Equal("balanced", StandingCluster.Text(plan));
@@ -120,7 +120,7 @@ public sealed class ChangeOfShardTests
 
     private static RemovalRequest Request(
         StandingCluster cluster, Dictionary<string, int> changing, params string[] leaving) =>
-        RemovalRequest.Of("test", cluster.Nodes.Select(node => node.Member), leaving.ToHashSet(), changing);
+        RemovalRequest.Create("test", cluster.Nodes.Select(node => node.Member), leaving.ToHashSet(), changing);
 
     private static ObservedCluster Observe(StandingCluster cluster, RemovalRequest request)
     {

@@ -32,7 +32,7 @@ public sealed class RemovalPlanTests
         var cluster = StandingCluster.Even(3, 3);
         cluster["b-1"].IsLinkUp = false;
 
-        var hand = Assert.IsType<RemovalStep.HandOver>(Steps(cluster, "b-0", "b-3").Next.Single());
+        var hand = Assert.IsType<RemovalStep.Switchover>(Steps(cluster, "b-0", "b-3").Next.Single());
 
         Assert.Equal(("b-0", "b-2"), (hand.From.Name, Assert.Single(hand.Candidates).Name));
     }
@@ -42,7 +42,7 @@ public sealed class RemovalPlanTests
     {
         var steps = Steps(StandingCluster.Even(3, 1), "c-1");
 
-        Assert.DoesNotContain(steps.Items, step => step is RemovalStep.MoveSlots or RemovalStep.HandOver);
+        Assert.DoesNotContain(steps.Items, step => step is RemovalStep.MoveSlots or RemovalStep.Switchover);
         Assert.Equal(5, steps.Items.OfType<RemovalStep.Forget>().Count());
     }
 
@@ -74,7 +74,7 @@ public sealed class RemovalPlanTests
     {
         var cluster = Emptied();
         foreach (var node in cluster.Nodes.Where(node => node.Member.Shard == 3))
-            (node.IsForgotten, node.Silence) = (true, SilentReason.Unreachable);
+            (node.IsForgotten, node.Silence) = (true, UnreachableReason.Unreachable);
 
         var gone = Assert.IsType<RemovalResult.Gone>(Plan(cluster, "d-0", "d-1"));
 
@@ -98,7 +98,7 @@ public sealed class RemovalPlanTests
     public void Plan_AMemberThatLeavesIsSilentAndTheOthersSeeIt_NotReady()
     {
         var cluster = StandingCluster.Even(3, 1);
-        cluster["c-1"].Silence = SilentReason.Unreachable;
+        cluster["c-1"].Silence = UnreachableReason.Unreachable;
 
         Assert.Contains("c-1 doesn't answer here", NotReady(Plan(cluster, "c-1")), StringComparison.Ordinal);
     }
@@ -107,7 +107,7 @@ public sealed class RemovalPlanTests
     public void Plan_AMemberThatStaysIsSilent_NotReady()
     {
         var cluster = StandingCluster.Even(4);
-        cluster["a-0"].Silence = SilentReason.Unreachable;
+        cluster["a-0"].Silence = UnreachableReason.Unreachable;
 
         Assert.Contains("a-0 can't be reached", NotReady(Plan(cluster, "d-0")), StringComparison.Ordinal);
     }
@@ -129,7 +129,7 @@ public sealed class RemovalPlanTests
     public void Plan_ANodeThatNeitherStaysNorLeaves_Refused()
     {
         var cluster = StandingCluster.Even(5);
-        var request = RemovalRequest.Of("test", cluster.Nodes.Take(4).Select(node => node.Member),
+        var request = RemovalRequest.Create("test", cluster.Nodes.Take(4).Select(node => node.Member),
             new HashSet<string> { "d-0" });
 
         AssertRefused("RI3011", RemovalPlan.Plan(Observe(cluster, request), request));
@@ -255,7 +255,7 @@ public sealed class RemovalPlanTests
         var steps = Assert.IsType<RemovalResult.Steps>(RemovalPlan.Plan(observed, request));
         var moves = RemovalForecast.Moves(observed, request);
 
-        var (after, load) = RemovalForecast.AfterHandOvers(observed, ClusterLoad.Empty, moves, steps.Items);
+        var (after, load) = RemovalForecast.AfterSwitchovers(observed, ClusterLoad.Empty, moves, steps.Items);
         var plan = RebalancePlanner.Plan(after, load, OpenSlotCounts.None, moves);
 
         Assert.IsType<RebalanceResult.Balanced>(plan);
@@ -284,13 +284,13 @@ public sealed class RemovalPlanTests
 
     private static void Down(StandingCluster cluster, string name, NodeFlags flag)
     {
-        cluster[name].Silence = SilentReason.Unreachable;
+        cluster[name].Silence = UnreachableReason.Unreachable;
         foreach (var node in cluster.Nodes)
             node.Beliefs[name] = record => record with { Flags = record.Flags | flag, IsConnected = false };
     }
 
     private static RemovalRequest Request(StandingCluster cluster, params string[] leaving) =>
-        RemovalRequest.Of("test", cluster.Nodes.Select(node => node.Member), leaving.ToHashSet());
+        RemovalRequest.Create("test", cluster.Nodes.Select(node => node.Member), leaving.ToHashSet());
 
     private static ObservedCluster Observe(StandingCluster cluster, RemovalRequest request) =>
         cluster.Observe(new RebalanceRequest(request.Staying) { Leaving = request.Leaving });

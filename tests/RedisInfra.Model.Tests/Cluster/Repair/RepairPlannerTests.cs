@@ -41,11 +41,11 @@ public class RepairPlannerTests
     {
         var cluster = StandingCluster.Even(3);
         cluster["a-0"].Unknown.Add("b-0");
-        cluster["c-0"].Slots = cluster["c-0"].Slots.Union(SlotSet.OfSlots(cluster["b-0"].Slots.First()));
+        cluster["c-0"].Slots = cluster["c-0"].Slots.Union(SlotSet.FromSlots(cluster["b-0"].Slots.First()));
 
         AssertLeft(cluster, "RI3403");
         Assert.Contains(Plan(cluster).Left, found => found.Where.EndsWith("member b-0", StringComparison.Ordinal));
-        Assert.Contains(Plan(cluster).Left, found => found.What.Contains("b-0 and c-0", StringComparison.Ordinal));
+        Assert.Contains(Plan(cluster).Left, found => found.Text.Contains("b-0 and c-0", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public class RepairPlannerTests
         var cluster = StandingCluster.Even(3);
         cluster["a-0"].Unknown.Add("b-0");
         cluster["c-0"].Foreign.Add(new NodeRecord(s_gone, "10.0.0.9", 7999, 17999, null,
-            NodeFlags.Master | NodeFlags.Failed, null, 9, false, SlotSet.OfSlots(cluster["b-0"].Slots.First()), []));
+            NodeFlags.Master | NodeFlags.Failed, null, 9, false, SlotSet.FromSlots(cluster["b-0"].Slots.First()), []));
 
         AssertLeft(cluster, "RI3403");
     }
@@ -63,7 +63,7 @@ public class RepairPlannerTests
     public void Plan_ASilentNode_OpenSlotsAndReplicasStay()
     {
         var cluster = StandingCluster.Even(3, 1);
-        cluster["a-1"].Silence = SilentReason.Unreachable;
+        cluster["a-1"].Silence = UnreachableReason.Unreachable;
         Open(cluster, 7);
         cluster["c-1"].Master = s_gone;
 
@@ -74,7 +74,7 @@ public class RepairPlannerTests
     public void Plan_SlotsThatNobodyOwns_AreNotAssigned()
     {
         var cluster = StandingCluster.Even(3, 1);
-        cluster["a-0"].Slots = cluster["a-0"].Slots.Except(SlotSet.OfSlots(5));
+        cluster["a-0"].Slots = cluster["a-0"].Slots.Except(SlotSet.FromSlots(5));
         cluster["b-1"].Master = s_gone;
 
         AssertLeft(cluster, "RI3203");
@@ -84,7 +84,7 @@ public class RepairPlannerTests
     public void Plan_TwoClaimASlot_NobodyLosesIt()
     {
         var cluster = StandingCluster.Even(3);
-        cluster["b-0"].Slots = cluster["b-0"].Slots.Union(SlotSet.OfSlots(5));
+        cluster["b-0"].Slots = cluster["b-0"].Slots.Union(SlotSet.FromSlots(5));
 
         AssertLeft(cluster, "RI3403");
     }
@@ -122,7 +122,7 @@ public class RepairPlannerTests
     {
         var cluster = StandingCluster.Even(3);
         cluster["b-0"].IsRoleKept = true;
-        cluster["b-0"].Tasks.Add(new SlotTask("1", SlotSet.OfSlots(1), null, null, "snapshotting"));
+        cluster["b-0"].Tasks.Add(new SlotTask("1", SlotSet.FromSlots(1), null, null, "snapshotting"));
 
         Assert.Empty(Plan(cluster).Steps);
     }

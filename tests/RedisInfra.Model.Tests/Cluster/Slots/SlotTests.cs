@@ -32,7 +32,7 @@ public sealed class SlotTests
     [Fact]
     public void SlotSet_Algebra_IsThatOfSets() => Prop.ForAll(s_slots, s_slots, (a, b) =>
     {
-        var (x, y) = (SlotSet.OfSlots(a), SlotSet.OfSlots(b));
+        var (x, y) = (SlotSet.FromSlots(a), SlotSet.FromSlots(b));
         return x.Union(y).SequenceEqual(a.Union(b).Order())
             && x.Intersect(y).SequenceEqual(a.Intersect(b).Order())
             && x.Except(y).SequenceEqual(a.Except(b).Order())
@@ -45,15 +45,15 @@ public sealed class SlotTests
     {
         var ranges = numbers.Select(number => new SlotRange(number % 200, (number % 200) + (number % 7))).ToList();
         var slots = ranges.SelectMany(range => Enumerable.Range(range.First, range.Count)).ToHashSet();
-        var set = SlotSet.Of(ranges);
-        return set.Equals(SlotSet.OfSlots(slots)) && SlotSet.All.Except(set).Union(set).Equals(SlotSet.All)
+        var set = SlotSet.FromRanges(ranges);
+        return set.Equals(SlotSet.FromSlots(slots)) && SlotSet.All.Except(set).Union(set).Equals(SlotSet.All)
             && Enumerable.Range(0, 210).All(slot => set.Contains(slot) == slots.Contains(slot));
     }).QuickCheckThrowOnFailure();
 
     [Fact]
     public void SlotSet_TextForm_RoundTripsWithFewestRanges() => Prop.ForAll(s_slots, slots =>
     {
-        var set = SlotSet.OfSlots(slots);
+        var set = SlotSet.FromSlots(slots);
         var ranges = set.Ranges.ToList();
         return SlotSet.Parse(set.ToString()).Equals(set)
             && ranges.Zip(ranges.Skip(1)).All(pair => pair.First.Last + 1 < pair.Second.First);
@@ -65,7 +65,7 @@ public sealed class SlotTests
         {
             var layout = SlotLayout.Even(shards);
             var counts = layout.Select(range => range.Count).ToList();
-            return SlotSet.Of(layout).Equals(SlotSet.All) && counts.Sum() == SlotRange.SlotCount
+            return SlotSet.FromRanges(layout).Equals(SlotSet.All) && counts.Sum() == SlotRange.SlotCount
                 && counts.Max() - counts.Min() <= 1;
         }).QuickCheckThrowOnFailure();
 
@@ -74,7 +74,7 @@ public sealed class SlotTests
     [InlineData("bar", 5061)]
     [InlineData("123456789", 12739)]
     [InlineData("", 0)]
-    public void KeySlot_KnownKeys_AsRedisSays(string key, int slot) => Assert.Equal(slot, KeySlot.Of(key));
+    public void KeySlot_KnownKeys_AsRedisSays(string key, int slot) => Assert.Equal(slot, KeySlot.Compute(key));
 
     [Theory]
     [InlineData("{user1000}.following", "user1000")]

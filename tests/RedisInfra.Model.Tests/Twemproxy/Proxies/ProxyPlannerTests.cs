@@ -63,5 +63,5 @@ public sealed class ProxyPlannerTests
     [InlineData("")]
     [InlineData("{\"service\":\"nutcracker\", \"alpha\": {\"client_eof\":0, \"a\": {\"requ")]
     public void Metrics_IncompleteAnswer_OnlySaysThat(string json) =>
-        Assert.EndsWith("gauge\nnutcracker_up 0\n", ProxyMetrics.Of(json));
+        Assert.EndsWith("gauge\nnutcracker_up 0\n", ProxyMetrics.Render(json));
 }

@@ -21,13 +21,13 @@ public sealed class KeyHashTests
     [InlineData(RingHash.Jenkins, 1442444624)]
     [InlineData(RingHash.Murmur, 4142305122)]
     public void Of_Apple_IsNutcrackersValue(RingHash hash, uint expected) =>
-        Assert.Equal(expected, KeyHash.Of(hash, "apple"u8));
+        Assert.Equal(expected, KeyHash.Compute(hash, "apple"u8));
 
     [Fact]
     public void Ketama_PointsOfAServer_AreNutcrackersValues()
     {
         // "server1-8" gives four points, the first and the last of which these are.
-        var points = KetamaPoints.Of([new RingServer("server1", "server1", 6379, 1)]).Select(point => point.Value);
+        var points = KetamaPoints.Compute([new RingServer("server1", "server1", 6379, 1)]).Select(point => point.Value);
 
         Assert.Equal([2667054752, 3853726576], points.Where(value => value is 3853726576 or 2667054752));
     }
@@ -37,11 +37,11 @@ public sealed class KeyHashTests
     {
         foreach (var hash in Enum.GetValues<RingHash>())
         {
-            Assert.Equal(0u, KeyHash.Of(hash, []));
+            Assert.Equal(0u, KeyHash.Compute(hash, []));
             for (var i = 0; i < 200; i++)
             {
                 var key = Encoding.UTF8.GetBytes($"{new string('é', i % 30)}{i}");
-                Assert.InRange(KeyHash.Of(hash, key), 0u, KeyHash.MaxOf(hash));
+                Assert.InRange(KeyHash.Compute(hash, key), 0u, KeyHash.MaxOf(hash));
             }
         }
     }

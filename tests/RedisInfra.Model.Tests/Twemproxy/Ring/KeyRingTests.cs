@@ -66,7 +66,7 @@ public sealed class KeyRingTests
     [InlineData("x{user}{other}", "user")]
     [InlineData("}{user}", "user")]
     public void Of_ATagInAKey_IsAllThatCounts(string one, string other) => Assert.All(Tagged, ring =>
-        Assert.Equal(ring.Of(one), ring.Of(other)));
+        Assert.Equal(ring.ServerFor(one), ring.ServerFor(other)));
 
     /// <summary>An empty tag, and one that doesn't end, are none.</summary>
     [Theory]
@@ -78,7 +78,7 @@ public sealed class KeyRingTests
         var plain = new KeyRing(Pools.Numbered(100));
         var tagged = new KeyRing(Pools.Numbered(100) with { HashTag = "{}" });
 
-        Assert.Equal(plain.Of(key), tagged.Of(key));
+        Assert.Equal(plain.ServerFor(key), tagged.ServerFor(key));
     }
 
     [Fact]
@@ -87,7 +87,7 @@ public sealed class KeyRingTests
         var pool = Pools.Numbered(1) with { Distribution = RingDistribution.Random };
 
         Assert.True(pool.IsCertain);
-        Assert.Equal("cache-0", new KeyRing(pool).Of("any").Name);
+        Assert.Equal("cache-0", new KeyRing(pool).ServerFor("any").Name);
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public sealed class KeyRingTests
         var pool = Pools.Numbered(2) with { Distribution = RingDistribution.Random };
 
         Assert.False(pool.IsCertain);
-        Assert.Throws<InvalidOperationException>(() => new KeyRing(pool).Of("any"));
+        Assert.Throws<InvalidOperationException>(() => new KeyRing(pool).ServerFor("any"));
     }
 
     private static IEnumerable<KeyRing> Tagged => Enum.GetValues<RingHash>().Select(

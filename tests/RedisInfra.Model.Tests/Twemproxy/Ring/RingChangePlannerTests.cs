@@ -32,7 +32,7 @@ public sealed class RingChangePlannerTests
     public void Of_WhatServersSay_IsContinuedGivenUpOrBegun(
         string fence, string begun, RingMovePhase phase, int target, string steps) => Assert.Equal(
         steps,
-        string.Join(' ', RingChangePlanner.Of(
+        string.Join(' ', RingChangePlanner.Plan(
             "pool", Fence(fence), begun.Length == 0 ? null : begun, phase, Ring(target), Name).Select(Text)));
 
     private static string Text(RingChangeStep step) => step switch
@@ -47,7 +47,7 @@ public sealed class RingChangePlannerTests
     [InlineData("open 4")]
     [InlineData("open 4 5")]
     public void Of_AMoveThatNobodyKnows_Refused(string fence) => Assert.Equal("RI3444",
-        Assert.Single(Assert.Throws<DiagnosticException>(() => RingChangePlanner.Of(
+        Assert.Single(Assert.Throws<DiagnosticException>(() => RingChangePlanner.Plan(
             "pool", Fence(fence), "4>6", RingMovePhase.Copying, Ring(6), Name)).Diagnostics).Code);
 
     private static string Name(RingPool from, RingPool to) => $"{from.Servers.Length}>{to.Servers.Length}";

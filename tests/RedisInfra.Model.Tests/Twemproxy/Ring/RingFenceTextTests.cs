@@ -23,7 +23,7 @@ public sealed class RingFenceTextTests
            - h-1.:6379:2 cache-1
 
         """,
-        RingFenceText.Of(new RingFence(7, true,
+        RingFenceText.Format(new RingFence(7, true,
             Ring(1) with { Hash = RingHash.Murmur, HashTag = "\"\\", Distribution = RingDistribution.Modula },
             Ring(2))));
 
@@ -34,10 +34,10 @@ public sealed class RingFenceTextTests
     {
         var fence = new RingFence(long.MaxValue, isMoving, s_four with { HashTag = "\\\"" }, isMoving ? Ring(6) : null);
 
-        var read = RingFenceText.Read("cache", RingFenceText.Of(fence));
+        var read = RingFenceText.Read("cache", RingFenceText.Format(fence));
 
         Assert.NotNull(read);
-        Assert.Equal(RingFenceText.Of(fence), RingFenceText.Of(read));
+        Assert.Equal(RingFenceText.Format(fence), RingFenceText.Format(read));
         Assert.Equal("\\\"", read.Ring.HashTag);
         Assert.Equal(4, read.Ring.Servers.Length);
     }

@@ -8,7 +8,7 @@ public sealed class RingMembershipTests
     private static readonly RingPool s_three = Pools.Numbered(3);
     private static readonly RingFence s_serving = new(10, false, s_two, null);
     private static readonly RingFence s_foreign = new(19, false, s_three, null);
-    private static readonly RingMoveMark s_mark = new("move", RingMovePhase.Switched, "run");
+    private static readonly RingMoveMarker s_mark = new("move", RingMovePhase.Switched, "run");
 
     [Theory]
     [InlineData(true, 5, "RI3472")]

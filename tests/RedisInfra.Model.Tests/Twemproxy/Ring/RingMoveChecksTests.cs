@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Tests.Twemproxy.Ring;
 
 public sealed class RingMoveChecksTests
 {
-    private static readonly RingChange s_change = RingChange.Of(Pool(2), Pool(3));
+    private static readonly RingChange s_change = RingChange.Between(Pool(2), Pool(3));
 
     [Fact]
     public void Refusals_ServersThatCan_None() => Assert.Empty(Codes(Servers("7.0.15", "7.0.15", "7.2.0"), Load()));
@@ -24,7 +24,7 @@ public sealed class RingMoveChecksTests
         var servers = Servers("7.0.1", "7.0.1", "7.0.1");
         servers = servers.SetItem(0, servers[0] with { OtherDatabase = 3 })
             .SetItem(2, servers[2] with { MaxMemory = 1000, UsedMemory = 950 });
-        var load = Load() with { Strays = [1, 0, 0] };
+        var load = Load() with { MisplacedKeys = [1, 0, 0] };
 
         Assert.Equal(["RI3433", "RI3206", "RI3442"], Codes(servers, load));
         Assert.Equal(["RI3433"], Codes(servers, load: null));
@@ -36,8 +36,8 @@ public sealed class RingMoveChecksTests
         var pool = Pool(3);
         var moved = pool with { Servers = pool.Servers.Replace(Server(2), Server(2) with { Host = "elsewhere" }) };
 
-        Assert.Equal(RingMoveText.Of(Pool(2), Pool(3)), RingMoveText.Of(Pool(2), moved));
-        Assert.NotEqual(RingMoveText.Of(Pool(2), Pool(3)), RingMoveText.Of(Pool(3), Pool(2)));
+        Assert.Equal(RingMoveText.Format(Pool(2), Pool(3)), RingMoveText.Format(Pool(2), moved));
+        Assert.NotEqual(RingMoveText.Format(Pool(2), Pool(3)), RingMoveText.Format(Pool(3), Pool(2)));
     }
 
     private static IEnumerable<string> Codes(ImmutableArray<RingMoveServer> servers, RingLoad? load) =>

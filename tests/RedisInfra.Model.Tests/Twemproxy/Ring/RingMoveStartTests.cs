@@ -15,7 +15,7 @@ public sealed class RingMoveStartTests
     [InlineData("copying", "stopping", RingMovePhase.Stopping)]
     [InlineData("switched", "stopping", RingMovePhase.Switched)]
     public void Of_Marks_TheHighestCounts(string? one, string? two, RingMovePhase expected) =>
-        Assert.Equal(expected, RingMoveStart.Of(Ours, Marks(Ours, one, two), isUndo: false, []).Phase);
+        Assert.Equal(expected, RingMoveStart.Decide(Ours, Marks(Ours, one, two), isUndo: false, []).Phase);
 
     [Theory]
     [InlineData(null, null, false)]
@@ -24,7 +24,7 @@ public sealed class RingMoveStartTests
     [InlineData("copying:1", "switched:2", true)]
     public void Of_NotesThatDoNotAgree_AreDoubtful(string? one, string? two, bool expected)
     {
-        var begun = RingMoveStart.Of(Ours, Marks(Ours, one, two), isUndo: false, []);
+        var begun = RingMoveStart.Decide(Ours, Marks(Ours, one, two), isUndo: false, []);
 
         Assert.Equal(expected, begun.IsDoubtful);
     }
@@ -35,13 +35,13 @@ public sealed class RingMoveStartTests
     [InlineData("stopping:1", 1, false)]
     public void Of_AReceiverIsBackBeforeTheEndOfTheCopy_IsDoubtful(string second, int receiver, bool expected) =>
         Assert.Equal(
-            expected, RingMoveStart.Of(Ours, Marks(Ours, "switched:1", second), isUndo: false, [receiver]).IsDoubtful);
+            expected, RingMoveStart.Decide(Ours, Marks(Ours, "switched:1", second), isUndo: false, [receiver]).IsDoubtful);
 
     [Fact]
     public void Of_AnotherMove_RefusesAndNamesIt()
     {
         var refused = Assert.Throws<DiagnosticException>(
-            () => RingMoveStart.Of(Ours, Marks("other", "copying", null), isUndo: false, []));
+            () => RingMoveStart.Decide(Ours, Marks("other", "copying", null), isUndo: false, []));
 
         Assert.StartsWith("RI3444 servers s0: ", refused.Message);
         Assert.Contains("(other, copying)", refused.Message);
@@ -51,7 +51,7 @@ public sealed class RingMoveStartTests
     public void Of_UndoOfWhatIsSwitched_Refuses()
     {
         var refused = Assert.Throws<DiagnosticException>(
-            () => RingMoveStart.Of(Ours, Marks(Ours, "copying", "switched"), isUndo: true, []));
+            () => RingMoveStart.Decide(Ours, Marks(Ours, "copying", "switched"), isUndo: true, []));
 
         Assert.StartsWith("RI3446 servers s1: ", refused.Message);
     }
@@ -63,11 +63,11 @@ public sealed class RingMoveStartTests
     public void Read_AWord_IsThePhase(RingMovePhase phase) =>
         Assert.Equal(phase, RingMoveStart.Read(RingMoveStart.Word(phase)));
 
-    private static ImmutableArray<(Member Server, RingMoveMark? Mark)> Marks(
+    private static ImmutableArray<(Member Server, RingMoveMarker? Mark)> Marks(
         string fingerprint, params string?[] phases) =>
     [
         .. phases.Select((phase, i) => (new Member($"s{i}", i, 0, "h", 1 + i),
-            phase is null ? null : new RingMoveMark(fingerprint, RingMoveStart.Read(phase.Split(':')[0]),
+            phase is null ? null : new RingMoveMarker(fingerprint, RingMoveStart.Read(phase.Split(':')[0]),
                 phase.Split(':')[^1]))),
     ];
 }

@@ -62,7 +62,7 @@ public sealed class RingPlannerTests
     public void Plan_CountedKeys_AreTheMovesOwn()
     {
         var (from, to) = (Pools.Numbered(2), Pools.Numbered(3));
-        var change = RingChange.Of(from, to);
+        var change = RingChange.Between(from, to);
         var moves = ImmutableDictionary<(int From, int To), long>.Empty.Add((0, 2), 10).Add((1, 2), 20);
         var load = new RingLoad(moves, [50, 40, 1], [0, 0, 1], [5000, 8000, 100]);
 
@@ -72,8 +72,8 @@ public sealed class RingPlannerTests
         Assert.Equal((91, 30, 1000 + 4000), (plan.TotalKeys, plan.Keys, plan.Bytes));
         var warning = Assert.Single(plan.Warnings);
         Assert.Equal("RI3437", warning.Code);
-        Assert.Contains("1 at cache-2", warning.What);
-        Assert.Contains(DestructiveAdvice.DeleteMisplacedKeys(), warning.Fix);
+        Assert.Contains("1 at cache-2", warning.Text);
+        Assert.Contains(DestructiveAdvice.DeleteMisplacedKeys(), warning.Remedy);
     }
 
     [Fact]
@@ -89,8 +89,8 @@ public sealed class RingPlannerTests
 
         Assert.Equal(["RI3434", "RI3434"], plan.Warnings.Select(warning => warning.Code));
         Assert.All(plan.Warnings, warning => Assert.Equal(Severity.Warning, warning.Severity));
-        Assert.Contains("hash was fnv1a_64, is crc32, hash_tag was \"\", is \"{}\"", plan.Warnings[0].What);
-        Assert.Contains("crc32 with ketama", plan.Warnings[1].What);
+        Assert.Contains("hash was fnv1a_64, is crc32, hash_tag was \"\", is \"{}\"", plan.Warnings[0].Text);
+        Assert.Contains("crc32 with ketama", plan.Warnings[1].Text);
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class RingPlannerTests
 
         Assert.Equal(["RI3428", "RI3210"], refused.Diagnostics.Select(found => found.Code));
         Assert.Equal("the declared ring of pool \"cache\"", refused.Diagnostics[1].Where);
-        Assert.Contains("1,000,001", refused.Diagnostics[1].What);
+        Assert.Contains("1,000,001", refused.Diagnostics[1].Text);
     }
 
     [Fact]
@@ -118,7 +118,7 @@ public sealed class RingPlannerTests
     private static RingResult PlanWithoutKeys(RingPool from, RingPool to)
     {
         // RingChange needs pools that the planner accepts, and some tests pass others.
-        var servers = RingChecks.Refusals(from, to).IsEmpty ? RingChange.Of(from, to).Members.Length : 0;
+        var servers = RingChecks.Refusals(from, to).IsEmpty ? RingChange.Between(from, to).Members.Length : 0;
         ImmutableArray<long> zeros = [.. new long[servers]];
         var load = new RingLoad(ImmutableDictionary<(int From, int To), long>.Empty, zeros, zeros, zeros);
         return RingPlanner.Plan(from, to, load);

@@ -13,8 +13,8 @@ public sealed class RingSharesTests
         var (old, desired) = (new KeyRing(Pools.Of("h:1:1 a", "h:2:1 b", "h:3:1 c")),
             new KeyRing(Pools.Of("h:1:1 a", "h:2:1 b", "h:3:1 c", "h:4:1 d")));
 
-        double[] parts = [.. RingShares.Of(old)];
-        var moved = RingShares.Of(old, desired).Where(share => share.Old != share.Desired).ToList();
+        double[] parts = [.. RingShares.Compute(old)];
+        var moved = RingShares.Compute(old, desired).Where(share => share.Old != share.Desired).ToList();
 
         Assert.Equal(0.3586910986341536, parts[0], Rounding);
         Assert.Equal(0.31986107397824526, parts[1], Rounding);
@@ -32,7 +32,7 @@ public sealed class RingSharesTests
         var counted = Enumerable.Range(0, 12).CountBy(hash => (old.AtHash((uint)hash), desired.AtHash((uint)hash)))
             .ToDictionary(pair => pair.Key, pair => pair.Value / 12.0);
 
-        var shares = RingShares.Of(old, desired);
+        var shares = RingShares.Compute(old, desired);
 
         Assert.Equal(counted.Count, shares.Length);
         Assert.All(shares, share => Assert.Equal(counted[(share.Old, share.Desired)], share.Part, Rounding));
@@ -49,8 +49,8 @@ public sealed class RingSharesTests
         var desired = new KeyRing(Pools.Numbered(after) with { Hash = hash });
         const int keys = 100_000;
 
-        var moved = Enumerable.Range(0, keys).Count(i => old.Of($"user:{i}").Name != desired.Of($"user:{i}").Name);
-        var share = RingShares.Of(old, desired)
+        var moved = Enumerable.Range(0, keys).Count(i => old.ServerFor($"user:{i}").Name != desired.ServerFor($"user:{i}").Name);
+        var share = RingShares.Compute(old, desired)
             .Where(one => old.Servers[one.Old].Name != desired.Servers[one.Desired].Name).Sum(one => one.Part);
 
         Assert.Equal(share, (double)moved / keys, 0.01);
@@ -68,7 +68,7 @@ public sealed class RingSharesTests
         var desired = new KeyRing(
             Pools.Numbered(3) with { Hash = hash, Distribution = distribution, HashTag = tag });
 
-        Assert.Equal(1, RingShares.Of(old, desired).Sum(share => share.Part), Rounding);
-        Assert.Equal(1, RingShares.Of(desired).Sum(), Rounding);
+        Assert.Equal(1, RingShares.Compute(old, desired).Sum(share => share.Part), Rounding);
+        Assert.Equal(1, RingShares.Compute(desired).Sum(), Rounding);
     }
 }

@@ -12,6 +12,6 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 public sealed record FindingItem(string Code, string Severity, string Where, string What, string Why, string Fix)
 {
     /// <summary>Converts a finding.</summary>
-    public static FindingItem Of(Diagnostic found) => new(found.Code, found.Severity.ToString().ToLowerInvariant(),
-        found.Where, found.What, found.Why, found.Fix);
+    public static FindingItem From(Diagnostic found) => new(found.Code, found.Severity.ToString().ToLowerInvariant(),
+        found.Where, found.Text, found.Cause, found.Remedy);
 }

@@ -7,13 +7,13 @@ public static class MoveEstimate
     /// The longer of two times: that of the busiest master, which takes part in one move at a time, and that of all
     /// moves divided by the number that run in parallel.
     /// </summary>
-    public static TimeSpan Of(IReadOnlyCollection<SlotMove> moves, MoveSpeed speed)
+    public static TimeSpan Duration(IReadOnlyCollection<SlotMove> moves, MoveSpeed speed)
     {
         var busy = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
         var all = TimeSpan.Zero;
         foreach (var move in moves)
         {
-            var time = Of(move, speed);
+            var time = Duration(move, speed);
             all += time;
             busy[move.From.Name] = busy.GetValueOrDefault(move.From.Name) + time;
             busy[move.To.Name] = busy.GetValueOrDefault(move.To.Name) + time;
@@ -23,7 +23,7 @@ public static class MoveEstimate
         return longest > shared ? longest : shared;
     }
 
-    private static TimeSpan Of(SlotMove move, MoveSpeed speed) =>
+    private static TimeSpan Duration(SlotMove move, MoveSpeed speed) =>
         speed.PerMove + speed.PerSlot * move.Slots.Count + Part(move.Keys, speed.KeysPerSecond)
             + Part(move.Bytes, speed.BytesPerSecond);
 

@@ -12,6 +12,6 @@ public sealed record MoveItem(
     string From, string To, string Slots, int SlotCount, long Keys, long Bytes, string Reason)
 {
     /// <summary>Converts a move.</summary>
-    public static MoveItem Of(SlotMove move) => new(move.From.Name, move.To.Name, move.Slots.ToString(),
+    public static MoveItem Create(SlotMove move) => new(move.From.Name, move.To.Name, move.Slots.ToString(),
         move.Slots.Count, move.Keys, move.Bytes, move.Reason);
 }

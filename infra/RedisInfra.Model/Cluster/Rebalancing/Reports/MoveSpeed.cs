@@ -20,7 +20,7 @@ public sealed record MoveSpeed(
     /// <summary>The speed of a method.</summary>
     /// <param name="method">The method.</param>
     /// <param name="isGentle">Whether a move with SETSLOT and MIGRATE pauses after each batch of keys.</param>
-    public static MoveSpeed Of(MigrationMethod method, bool isGentle = false) => method switch
+    public static MoveSpeed For(MigrationMethod method, bool isGentle = false) => method switch
     {
         MigrationMethod.Windows when isGentle => s_windows with
         {

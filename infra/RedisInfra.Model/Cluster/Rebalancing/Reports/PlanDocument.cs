@@ -63,9 +63,9 @@ public sealed record PlanDocument(string Kind)
     /// <summary>Converts a result.</summary>
     /// <param name="result">The result of planning.</param>
     /// <param name="isGentle">Whether the moves will pause in between; used for the estimated time.</param>
-    public static PlanDocument Of(RebalanceResult result, bool isGentle = false) => result switch
+    public static PlanDocument From(RebalanceResult result, bool isGentle = false) => result switch
     {
-        RebalanceResult.Steps { Plan: var plan } => Of(plan, MoveSpeed.Of(plan.Method, isGentle)),
+        RebalanceResult.Steps { Plan: var plan } => From(plan, MoveSpeed.For(plan.Method, isGentle)),
         RebalanceResult.Resume resume => new PlanDocument("resume")
         {
             OpenSlots = [.. PlanFormatter.OpenSlots(resume.Items)
@@ -75,24 +75,24 @@ public sealed record PlanDocument(string Kind)
         RebalanceResult.NotReady wait => new PlanDocument("notReady") { Waiting = wait.Reason },
         RebalanceResult.Refused refused => new PlanDocument("refused")
         {
-            Refusals = [.. refused.Diagnostics.Select(FindingItem.Of)],
+            Refusals = [.. refused.Diagnostics.Select(FindingItem.From)],
         },
         _ => new PlanDocument("balanced"),
     };
 
     /// <summary>Converts a plan, with the estimated time for a certain speed.</summary>
-    public static PlanDocument Of(RebalancePlan plan, MoveSpeed speed) => new("steps")
+    public static PlanDocument From(RebalancePlan plan, MoveSpeed speed) => new("steps")
     {
         Fingerprint = plan.Fingerprint,
         Method = JsonNamingPolicy.CamelCase.ConvertName(plan.Method.ToString()),
         Slots = plan.Slots,
         Keys = plan.Keys,
         Bytes = plan.Bytes,
-        EstimateSeconds = Math.Round(MoveEstimate.Of(plan.Moves, speed).TotalSeconds, 1),
-        Moves = [.. plan.Moves.Select(MoveItem.Of)],
+        EstimateSeconds = Math.Round(MoveEstimate.Duration(plan.Moves, speed).TotalSeconds, 1),
+        Moves = [.. plan.Moves.Select(MoveItem.Create)],
         FunctionCopies = [.. plan.FunctionCopies.Select(copy => new CopyItem(copy.From.Name, copy.To.Name))],
         KeepRole = [.. plan.KeepRole.Select(member => member.Name)],
-        Warnings = [.. plan.Warnings.Select(FindingItem.Of)],
+        Warnings = [.. plan.Warnings.Select(FindingItem.From)],
     };
 
     /// <summary>The document as indented JSON.</summary>

@@ -19,7 +19,7 @@ public static class PlanFormatter
     /// <summary>A plan on one line, with its time and method.</summary>
     public static string Summary(RebalancePlan plan, MoveSpeed speed) =>
         $"{Amount(plan.Slots, plan.Keys, plan.Bytes)}, in {Amounts.Count(plan.Moves.Length, "move")}, about "
-            + $"{Amounts.About(MoveEstimate.Of(plan.Moves, speed))} ({Method(plan.Method)})";
+            + $"{Amounts.About(MoveEstimate.Duration(plan.Moves, speed))} ({Method(plan.Method)})";
 
     /// <summary>The commands that a method uses.</summary>
     public static string Method(MigrationMethod method) => method switch
@@ -36,8 +36,8 @@ public static class PlanFormatter
     /// <summary>The steps for open slots; slots with the same step are listed together.</summary>
     public static IReadOnlyList<(SlotSet Slots, string Words)> OpenSlots(IEnumerable<OpenSlotStep> steps) =>
     [
-        .. steps.GroupBy(Words, StringComparer.Ordinal)
-            .Select(group => (SlotSet.OfSlots(group.Select(step => step.Slot)), group.Key)),
+        .. steps.GroupBy(Describe, StringComparer.Ordinal)
+            .Select(group => (SlotSet.FromSlots(group.Select(step => step.Slot)), group.Key)),
     ];
 
     /// <summary>The functions that are copied before slots move.</summary>
@@ -49,7 +49,7 @@ public static class PlanFormatter
         "cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: "
             + Amounts.List(members.Select(member => member.Name));
 
-    private static string Words(OpenSlotStep step) => step switch
+    private static string Describe(OpenSlotStep step) => step switch
     {
         OpenSlotStep.Finish finish => $"continue moving from {finish.From.Name} to {finish.To.Name}: {step.Reason}",
         OpenSlotStep.Close close => $"are closed at {close.At.Name}: {step.Reason}",

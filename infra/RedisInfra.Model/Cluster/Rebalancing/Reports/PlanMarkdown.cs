@@ -13,9 +13,9 @@ public static class PlanMarkdown
     /// <summary>The text. Names and keys are escaped, so that they can't become a link, a tag or a column.</summary>
     /// <param name="result">The result of planning.</param>
     /// <param name="isGentle">Whether the moves will pause in between; used for the estimated time.</param>
-    public static string Of(RebalanceResult result, bool isGentle = false) => string.Join('\n', result switch
+    public static string Format(RebalanceResult result, bool isGentle = false) => string.Join('\n', result switch
     {
-        RebalanceResult.Steps { Plan: var plan } => Lines(plan, MoveSpeed.Of(plan.Method, isGentle)),
+        RebalanceResult.Steps { Plan: var plan } => Lines(plan, MoveSpeed.For(plan.Method, isGentle)),
         RebalanceResult.Resume resume =>
         [
             "**A stopped move left slots open.** They are finished first, then the rest is planned.", "",

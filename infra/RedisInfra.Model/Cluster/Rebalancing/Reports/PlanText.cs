@@ -13,7 +13,7 @@ public static class PlanText
     /// <param name="isGentle">Whether the moves will pause in between; used for the estimated time.</param>
     public static ImmutableArray<string> Lines(RebalanceResult result, bool isGentle = false) => result switch
     {
-        RebalanceResult.Steps { Plan: var plan } => Lines(plan, MoveSpeed.Of(plan.Method, isGentle)),
+        RebalanceResult.Steps { Plan: var plan } => Lines(plan, MoveSpeed.For(plan.Method, isGentle)),
         RebalanceResult.Resume resume =>
         [
             "a stopped move left slots open; they are finished first, then the rest is planned",

@@ -12,24 +12,24 @@ public sealed class MoveEstimateTests
         TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1), KeysPerSecond: 10, BytesPerSecond: 1000, AtOnce: 2);
 
     [Fact]
-    public void Of_NoMoves_IsNothing() => Assert.Equal(TimeSpan.Zero, MoveEstimate.Of([], s_speed));
+    public void Of_NoMoves_IsNothing() => Assert.Equal(TimeSpan.Zero, MoveEstimate.Duration([], s_speed));
 
     [Fact]
     public void Of_AMove_AddsMoveSlotsKeysAndBytes() =>
-        Assert.Equal(TimeSpan.FromSeconds(1 + 2 + 3 + 4), MoveEstimate.Of([Move("a", "b", 2, 30, 4000)], s_speed));
+        Assert.Equal(TimeSpan.FromSeconds(1 + 2 + 3 + 4), MoveEstimate.Duration([Move("a", "b", 2, 30, 4000)], s_speed));
 
     [Fact]
     public void Of_MovesToOneDestination_AddUpThere() => Assert.Equal(
         TimeSpan.FromSeconds(6),
-        MoveEstimate.Of([Move("a", "d", 1), Move("b", "d", 1), Move("c", "d", 1)], s_speed));
+        MoveEstimate.Duration([Move("a", "d", 1), Move("b", "d", 1), Move("c", "d", 1)], s_speed));
 
     [Fact]
     public void Of_MovesBetweenOthers_RunSideBySideAsFarAsAllowed()
     {
         SlotMove[] moves = [Move("a", "d", 1), Move("b", "e", 1), Move("c", "f", 1)];
 
-        Assert.Equal(TimeSpan.FromSeconds(3), MoveEstimate.Of(moves, s_speed));
-        Assert.Equal(TimeSpan.FromSeconds(2), MoveEstimate.Of(moves, s_speed with { AtOnce = 3 }));
+        Assert.Equal(TimeSpan.FromSeconds(3), MoveEstimate.Duration(moves, s_speed));
+        Assert.Equal(TimeSpan.FromSeconds(2), MoveEstimate.Duration(moves, s_speed with { AtOnce = 3 }));
     }
 
     [Theory]
@@ -39,9 +39,9 @@ public sealed class MoveEstimateTests
     {
         SlotMove[] moves = [Move("a", "d", 4096, 250_000, 25_000_000)];
 
-        var atomic = MoveEstimate.Of(moves, MoveSpeed.Of(method));
-        var windows = MoveEstimate.Of(moves, MoveSpeed.Of(MigrationMethod.Windows));
-        var gentle = MoveEstimate.Of(moves, MoveSpeed.Of(MigrationMethod.Windows, isGentle: true));
+        var atomic = MoveEstimate.Duration(moves, MoveSpeed.For(method));
+        var windows = MoveEstimate.Duration(moves, MoveSpeed.For(MigrationMethod.Windows));
+        var gentle = MoveEstimate.Duration(moves, MoveSpeed.For(MigrationMethod.Windows, isGentle: true));
 
         Assert.True(atomic < windows, $"{atomic} {windows}");
         Assert.True(windows < gentle, $"{windows} {gentle}");
@@ -49,5 +49,5 @@ public sealed class MoveEstimateTests
 
     private static SlotMove Move(string from, string to, int slots, long keys = 0, long bytes = 0) => new(
         new Member(from, 0, 0, "127.0.0.1", 7000), new Member(to, 1, 0, "127.0.0.1", 7001),
-        SlotSet.Of(new SlotRange(0, slots - 1)), keys, bytes, "");
+        SlotSet.FromRanges(new SlotRange(0, slots - 1)), keys, bytes, "");
 }

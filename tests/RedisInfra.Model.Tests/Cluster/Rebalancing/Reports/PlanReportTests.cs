@@ -39,12 +39,12 @@ public sealed class PlanReportTests
 
         Fingerprint `0123456789abcdef`
 
-        """, PlanMarkdown.Of(Plan()));
+        """, PlanMarkdown.Format(Plan()));
 
     [Fact]
     public void Json_APlan_HasEverythingThatIsInThePlan()
     {
-        var json = JsonDocument.Parse(PlanDocument.Of(Plan()).ToJson()).RootElement;
+        var json = JsonDocument.Parse(PlanDocument.From(Plan()).ToJson()).RootElement;
 
         Assert.Equal("steps", json.GetProperty("kind").GetString());
         Assert.Equal("0123456789abcdef", json.GetProperty("fingerprint").GetString());
@@ -72,7 +72,7 @@ public sealed class PlanReportTests
     [Fact]
     public void Json_OpenSlots_AreRanges() => Assert.Equal(
         [("100", 1), ("7-9", 3)],
-        PlanDocument.Of(Resume()).OpenSlots.Select(open => (open.Slots, open.SlotCount)));
+        PlanDocument.From(Resume()).OpenSlots.Select(open => (open.Slots, open.SlotCount)));
 
     [Fact]
     public void Reports_Refused_NameEveryReason()
@@ -80,8 +80,8 @@ public sealed class PlanReportTests
         var refused = new RebalanceResult.Refused([Finding("RI3201"), Finding("RI3011")]);
 
         Assert.Equal(3, PlanText.Lines(refused).Length);
-        Assert.Equal(["RI3201", "RI3011"], PlanDocument.Of(refused).Refusals.Select(found => found.Code));
-        Assert.Contains("- RI3011 here:", PlanMarkdown.Of(refused));
+        Assert.Equal(["RI3201", "RI3011"], PlanDocument.From(refused).Refusals.Select(found => found.Code));
+        Assert.Contains("- RI3011 here:", PlanMarkdown.Format(refused));
     }
 
     [Fact]
@@ -90,8 +90,8 @@ public sealed class PlanReportTests
         var wait = new RebalanceResult.NotReady("a-0 loads its data");
 
         Assert.Equal("no plan yet: a-0 loads its data", Assert.Single(PlanText.Lines(wait)));
-        Assert.Equal("a-0 loads its data", PlanDocument.Of(wait).Waiting);
-        Assert.Equal("**No plan yet**: a-0 loads its data\n", PlanMarkdown.Of(wait));
+        Assert.Equal("a-0 loads its data", PlanDocument.From(wait).Waiting);
+        Assert.Equal("**No plan yet**: a-0 loads its data\n", PlanMarkdown.Format(wait));
     }
 
     [Fact]
@@ -100,8 +100,8 @@ public sealed class PlanReportTests
         var balanced = new RebalanceResult.Balanced();
 
         Assert.Equal(PlanFormatter.Balanced, Assert.Single(PlanText.Lines(balanced)));
-        Assert.Equal("balanced", PlanDocument.Of(balanced).Kind);
-        Assert.StartsWith("**Balanced**", PlanMarkdown.Of(balanced), StringComparison.Ordinal);
+        Assert.Equal("balanced", PlanDocument.From(balanced).Kind);
+        Assert.StartsWith("**Balanced**", PlanMarkdown.Format(balanced), StringComparison.Ordinal);
     }
 
     private static RebalanceResult.Steps Plan()

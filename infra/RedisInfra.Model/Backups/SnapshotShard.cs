@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Backups;
 /// <summary>A shard in a cut.</summary>
 /// <param name="Master">Its master, which is paused.</param>
 /// <param name="Source">The server that writes the snapshot: a replica, or the master if it has none.</param>
-public sealed record CutShard(ServerReading Master, ServerReading Source)
+public sealed record SnapshotShard(ServerReading Master, ServerReading Source)
 {
     /// <summary>Describes the snapshot of this shard.</summary>
     public BackupFile Describe(string name, Stream snapshot) =>

@@ -6,7 +6,7 @@ using RedisInfra.Admin.Sentinel;
 namespace Redis.Tests.Sentinel;
 
 /// <summary>The switchover with which a drain gets the master off a member.</summary>
-public sealed class SentinelHandoverTests : IAsyncLifetime
+public sealed class SentinelSwitchoverTests : IAsyncLifetime
 {
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(240));
     private SentinelServers _set = null!;
@@ -27,7 +27,7 @@ public sealed class SentinelHandoverTests : IAsyncLifetime
         var writing = WriteAsync(old, end.Token);
         var set = await _set.UntilAsync(_ => true, _deadline.Token);
 
-        var done = await new SentinelHandover(_set.Nodes).RunAsync(set, _deadline.Token);
+        var done = await new SentinelSwitchover(_set.Nodes).RunAsync(set, _deadline.Token);
         await end.CancelAsync();
         var acknowledged = await writing;
 
@@ -47,7 +47,7 @@ public sealed class SentinelHandoverTests : IAsyncLifetime
         _set.Servers[1].Suspend();
 
         var stopped = await Assert.ThrowsAsync<SentinelStoppedException>(
-            () => new SentinelHandover(_set.Nodes).RunAsync(set, _deadline.Token));
+            () => new SentinelSwitchover(_set.Nodes).RunAsync(set, _deadline.Token));
         var written = await _set.Nodes.AskServerAsync(old, _deadline.Token, "SET", "key", "value");
         _set.Servers[1].Continue();
 

@@ -14,21 +14,21 @@ namespace RedisInfra.Admin.Sentinel;
 /// paused first, every replica that Sentinel may choose receives all of them, and the old master becomes a replica as
 /// soon as another is promoted.
 /// </summary>
-public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? options = null)
+public sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions? options = null)
 {
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(50);
-    private readonly HandoverOptions _options = options ?? new HandoverOptions();
+    private readonly SwitchoverOptions _options = options ?? new SwitchoverOptions();
 
     /// <summary>Hands the master's role over.</summary>
     /// <exception cref="DiagnosticException">It isn't safe now; nothing was changed.</exception>
     /// <exception cref="SentinelStoppedException">It stopped before its end.</exception>
-    public async Task<HandoverOutcome> RunAsync(ObservedSet set, CancellationToken cancellationToken)
+    public async Task<SwitchoverOutcome> RunAsync(ObservedSet set, CancellationToken cancellationToken)
     {
-        var refusals = HandoverRules.Refusals(set);
+        var refusals = SwitchoverRules.Refusals(set);
         if (!refusals.IsEmpty)
             throw new DiagnosticException(refusals);
         var old = set.Master!;
-        var candidates = HandoverRules.Candidates(set);
+        var candidates = SwitchoverRules.Candidates(set);
         var began = nodes.Time.GetTimestamp();
         var isAsked = false;
         string? promoted = null;
@@ -53,7 +53,7 @@ public sealed class SentinelHandover(SentinelNodes nodes, HandoverOptions? optio
         await TryResumeAsync(old);
         var paused = nodes.Time.GetElapsedTime(began);
         await SettleAsync(set, old, promoted, cancellationToken);
-        return new HandoverOutcome(old.Endpoint, promoted, paused);
+        return new SwitchoverOutcome(old.Endpoint, promoted, paused);
     }
 
     private static SentinelStoppedException Stopped(ObservedSet set, Exception failed, string state)

@@ -5,7 +5,7 @@ using RedisInfra.Model.Cluster.Topology;
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>The combined views: the cluster's members, its masters, and members that don't exist yet.</summary>
-internal sealed record RebalanceSituation(ObservedCluster Observed, RebalanceRequest Request)
+internal sealed record RebalanceInput(ObservedCluster Observed, RebalanceRequest Request)
 {
     /// <summary>The views of members that are part of the cluster.</summary>
     public required ImmutableArray<NodeView.Live> Live { get; init; }
@@ -21,7 +21,7 @@ internal sealed record RebalanceSituation(ObservedCluster Observed, RebalanceReq
 
     public string Where => $"Redis Cluster \"{Request.Desired.Name}\"";
 
-    public static RebalanceSituation Of(ObservedCluster observed, RebalanceRequest request)
+    public static RebalanceInput Create(ObservedCluster observed, RebalanceRequest request)
     {
         var assumed = request.AssumesNewShards ? NotThereYet(observed, request) : [];
         var live = observed.Live.Where(view => !assumed.Contains(view.Member.Name)).ToImmutableArray();
@@ -29,7 +29,7 @@ internal sealed record RebalanceSituation(ObservedCluster Observed, RebalanceReq
         foreach (var view in live)
             byId.TryAdd(view.Self.Id, view);
         var byName = live.ToDictionary(view => view.Member.Name, StringComparer.Ordinal);
-        return new RebalanceSituation(observed, request)
+        return new RebalanceInput(observed, request)
         {
             Live = live,
             ById = byId,
@@ -54,7 +54,7 @@ internal sealed record RebalanceSituation(ObservedCluster Observed, RebalanceReq
 
     private static bool IsAbsent(NodeView view) => view switch
     {
-        NodeView.Silent silent => silent.Reason == SilentReason.Unreachable,
+        NodeView.Unreachable silent => silent.Reason == UnreachableReason.Unreachable,
         NodeView.Live live => live.Records.Length == 1 && live.Self.Slots.IsEmpty && live.KeyCount == 0,
         _ => false,
     };

@@ -6,7 +6,7 @@ using RedisInfra.Model.Cluster.Topology;
 namespace RedisInfra.Model.Cluster.Removal;
 
 /// <summary>The combined views of all members, when every staying member has answered.</summary>
-internal sealed record RemovalSituation(ObservedCluster Observed, RemovalRequest Request)
+internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Request)
 {
     /// <summary>The views of the staying members.</summary>
     public required ImmutableArray<NodeView.Live> Staying { get; init; }
@@ -15,7 +15,7 @@ internal sealed record RemovalSituation(ObservedCluster Observed, RemovalRequest
     public required ImmutableArray<NodeView.Live> Leaving { get; init; }
 
     /// <summary>Leaving members that don't answer.</summary>
-    public required ImmutableArray<NodeView.Silent> Silent { get; init; }
+    public required ImmutableArray<NodeView.Unreachable> Unreachable { get; init; }
 
     /// <summary>Nodes that a staying member knows but that aren't among those that answered.</summary>
     public required ImmutableArray<(NodeView.Live SeenBy, NodeRecord Record)> Strangers { get; init; }
@@ -29,16 +29,16 @@ internal sealed record RemovalSituation(ObservedCluster Observed, RemovalRequest
     public bool IsCarriedByStaying => Staying.Aggregate(SlotSet.Empty, (sum, view) => sum.Union(view.Self.Slots))
         .Equals(SlotSet.All);
 
-    public static RemovalSituation Of(ObservedCluster observed, RemovalRequest request)
+    public static RemovalInput Create(ObservedCluster observed, RemovalRequest request)
     {
         var names = request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
         var staying = observed.Live.Where(view => !names.Contains(view.Member.Name)).ToImmutableArray();
         var known = observed.Live.Select(view => view.Self.Id).ToHashSet();
-        return new RemovalSituation(observed, request)
+        return new RemovalInput(observed, request)
         {
             Staying = staying,
             Leaving = [.. observed.Live.Where(view => names.Contains(view.Member.Name))],
-            Silent = [.. observed.Silent.Where(view => names.Contains(view.Member.Name))],
+            Unreachable = [.. observed.Unreachable.Where(view => names.Contains(view.Member.Name))],
             Strangers =
             [
                 .. staying.SelectMany(view => view.Peers.Where(record => !known.Contains(record.Id))
@@ -96,7 +96,7 @@ internal sealed record RemovalSituation(ObservedCluster Observed, RemovalRequest
         && !HasStayingOwner(view.Member.Shard);
 
     /// <summary>Whether a record may belong to a leaving member that doesn't answer.</summary>
-    public bool MayBeSilent(NodeRecord record) => Silent.Any(
+    public bool MayBeUnreachable(NodeRecord record) => Unreachable.Any(
         view => string.IsNullOrEmpty(record.Hostname) || ReportsOthers || IsNameOf(record.Hostname, view.Member));
 
     /// <summary>

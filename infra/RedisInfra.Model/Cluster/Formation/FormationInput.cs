@@ -6,7 +6,7 @@ using RedisInfra.Model.Cluster.Topology;
 namespace RedisInfra.Model.Cluster.Formation;
 
 /// <summary>The combined views of all members, when every member has answered.</summary>
-internal sealed record FormationSituation(ObservedCluster Observed, DesiredCluster Desired)
+internal sealed record FormationInput(ObservedCluster Observed, DesiredCluster Desired)
 {
     /// <summary>Whether every slot is claimed: in an existing cluster, or by masters that are about to meet.</summary>
     public required bool IsCovered { get; init; }
@@ -14,7 +14,7 @@ internal sealed record FormationSituation(ObservedCluster Observed, DesiredClust
     /// <summary>
     /// Whether the cluster exists: every slot is claimed and all owners know each other. It may hold data from then on.
     /// </summary>
-    public required bool IsStanding { get; init; }
+    public required bool Exists { get; init; }
 
     /// <summary>Whether an earlier run was interrupted: some nodes aren't in the state of newly started ones.</summary>
     public required bool IsResumed { get; init; }
@@ -31,18 +31,18 @@ internal sealed record FormationSituation(ObservedCluster Observed, DesiredClust
     public IEnumerable<NodeView.Live> Owners => Observed.Live.Where(view => !view.Self.Slots.IsEmpty);
 
     public NodeView.Live View(Member member) =>
-        Observed.Of(member) ?? throw new InvalidOperationException($"bug in RedisInfra: no view of {member.Name}");
+        Observed.ViewOf(member) ?? throw new InvalidOperationException($"bug in RedisInfra: no view of {member.Name}");
 
-    public static FormationSituation Of(ObservedCluster observed, DesiredCluster desired)
+    public static FormationInput Create(ObservedCluster observed, DesiredCluster desired)
     {
         var owners = observed.Live.Where(view => !view.Self.Slots.IsEmpty).ToList();
         var covered = observed.ClaimedSlots.Equals(SlotSet.All);
         var masters = desired.Shards.Select(shard => (shard.Index, View: MasterOf(observed, shard)))
             .Where(pair => pair.View is not null).ToImmutableDictionary(pair => pair.Index, pair => pair.View!);
-        return new FormationSituation(observed, desired)
+        return new FormationInput(observed, desired)
         {
             IsCovered = covered,
-            IsStanding = covered && owners.All(view => owners.All(other => view.Knows(other.Self.Id))),
+            Exists = covered && owners.All(view => owners.All(other => view.Knows(other.Self.Id))),
             IsResumed = observed.Live
                 .Any(view => view.Records.Length > 1 || !view.Self.Slots.IsEmpty || view.Self.ConfigEpoch > 0),
             Masters = masters,
@@ -63,7 +63,7 @@ internal sealed record FormationSituation(ObservedCluster Observed, DesiredClust
     /// </summary>
     private static NodeView.Live? MasterOf(ObservedCluster observed, Shard shard)
     {
-        var views = shard.Members.Select(observed.Of).OfType<NodeView.Live>().ToList();
+        var views = shard.Members.Select(observed.ViewOf).OfType<NodeView.Live>().ToList();
         return views.FirstOrDefault(view => !view.Self.Slots.IsEmpty)
             ?? views.FirstOrDefault(view => view.Self.IsMaster
                 && views.Any(other => other.Self.Master == view.Self.Id))
@@ -84,6 +84,6 @@ internal sealed record FormationSituation(ObservedCluster Observed, DesiredClust
     }
 
     private static int FollowersOfOthers(ObservedCluster observed, Shard shard, NodeView.Live master) =>
-        shard.Members.Select(observed.Of).OfType<NodeView.Live>()
+        shard.Members.Select(observed.ViewOf).OfType<NodeView.Live>()
             .Count(view => view.Self.IsReplica && view.Self.Master != master.Self.Id);
 }

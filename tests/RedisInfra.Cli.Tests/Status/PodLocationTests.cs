@@ -6,18 +6,18 @@ using RedisInfra.Model.Diagnostics;
 namespace RedisInfra.Cli.Tests.Status;
 
 /// <summary>status and repair connect in no other way.</summary>
-public sealed class PodPlaceTests
+public sealed class PodLocationTests
 {
     [Fact]
     public async Task Connect_AnotherClusterThanTheRecordedOne_Refused()
     {
         using var server = new ApiServer();
         using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        PodPlace Recorded(string identity)
+        PodLocation Recorded(string identity)
         {
             var kubernetes = new JsonObject { ["namespace"] = "default", ["kubeconfig"] = server.Kubeconfig };
             var resource = new StateResource("urn", "type", "", new JsonObject { ["kubernetes"] = kubernetes });
-            return PodPlace.Read(resource.In(identity).Inputs["kubernetes"])!;
+            return PodLocation.Read(resource.In(identity).Inputs["kubernetes"])!;
         }
 
         await using var client = await Recorded("the-identity").ConnectAsync(deadline.Token);

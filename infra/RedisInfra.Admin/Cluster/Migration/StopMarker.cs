@@ -8,7 +8,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// The note with which the agent marks a master whose pod stops. No new window is opened there, and the agent waits
 /// until the open ones are closed before it hands over: its replica wouldn't know of them (hazard 7).
 /// </summary>
-internal static class StopNote
+internal static class StopMarker
 {
     private const string Note = "redisinfra:stopping";
 

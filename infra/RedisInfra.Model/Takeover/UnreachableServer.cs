@@ -1,11 +1,11 @@
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>A server that couldn't be asked.</summary>
-/// <param name="Place">Where it should be.</param>
+/// <param name="Location">Where it should be.</param>
 /// <param name="Why">The reason.</param>
 /// <param name="IsNeeded">Whether it may be a master.</param>
-public sealed record SilentServer(ServerPlace Place, string Why, bool IsNeeded)
+public sealed record UnreachableServer(ServerLocation Location, string Why, bool IsNeeded)
 {
     /// <summary>A clause for messages.</summary>
-    public override string ToString() => $"{Place} can't be asked ({Why.TrimEnd('.')})";
+    public override string ToString() => $"{Location} can't be asked ({Why.TrimEnd('.')})";
 }

@@ -5,13 +5,13 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Kubernetes;
 
 /// <summary>The certificate authorities that an entry of the kubeconfig trusts.</summary>
-internal static class Authorities
+internal static class CaCertificates
 {
     /// <summary>
     /// The policy for a server's certificate; null for the system's. The library's SslCaCerts isn't used: with it,
     /// certificates for other servers are accepted.
     /// </summary>
-    public static X509ChainPolicy? Of(JsonObject entry, string prefix = "")
+    public static X509ChainPolicy? ReadPolicy(JsonObject entry, string prefix = "")
     {
         var found = new X509Certificate2Collection();
         if (entry.Text(prefix + "certificate-authority-data") is { } data)

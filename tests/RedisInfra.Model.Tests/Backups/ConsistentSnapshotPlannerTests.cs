@@ -3,7 +3,7 @@ using RedisInfra.Model.Cluster.Observation;
 
 namespace RedisInfra.Model.Tests.Backups;
 
-public class CutPlannerTests
+public class ConsistentSnapshotPlannerTests
 {
     private const string Master = "role:master master_replid:x";
     private const string Replica = "role:slave master_link_status:up master_replid:x";
@@ -52,6 +52,6 @@ public class CutPlannerTests
 
     private static ServerReading Reading(string info, int port) => new(new("a", "s", port), info.Replace(' ', '\n'));
 
-    private static CutPlan Plan(BackupTopology topology, ServerReading[] readings) => CutPlanner.Plan(
+    private static ConsistentSnapshotPlan Plan(BackupTopology topology, ServerReading[] readings) => ConsistentSnapshotPlanner.Plan(
         new("", topology, [.. readings.Select(reading => reading.Server)], "", "", new(1)), readings);
 }

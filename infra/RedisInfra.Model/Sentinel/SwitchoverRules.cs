@@ -4,7 +4,7 @@ using RedisInfra.Model.Diagnostics;
 namespace RedisInfra.Model.Sentinel;
 
 /// <summary>Decides whether a master may hand over, and to which replicas.</summary>
-public static class HandoverRules
+public static class SwitchoverRules
 {
     /// <summary>
     /// The replicas that Sentinel may choose: it takes the lowest priority above 0, then the one with the most data,

@@ -1,7 +1,7 @@
 namespace RedisInfra.Model.Cluster.Observation;
 
 /// <summary>The reason why a member didn't answer usefully.</summary>
-public enum SilentReason
+public enum UnreachableReason
 {
     /// <summary>No connection, or no answer in time. May be temporary.</summary>
     Unreachable,

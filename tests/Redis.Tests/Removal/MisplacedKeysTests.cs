@@ -12,7 +12,7 @@ namespace Redis.Tests.Removal;
 /// A member that leaves owns nothing and holds keys, as a replica does that took over before it had heard that its
 /// master's keys were gone.
 /// </summary>
-public sealed class StrayKeysTests : IAsyncLifetime
+public sealed class MisplacedKeysTests : IAsyncLifetime
 {
     private static readonly DrainOptions s_options = new() { TrimTimeout = TimeSpan.FromMilliseconds(200) };
     private MoveCluster _cluster = null!;
@@ -59,8 +59,8 @@ public sealed class StrayKeysTests : IAsyncLifetime
 
         var found = Assert.Single(refused.Diagnostics);
         Assert.Equal("RI3256", found.Code);
-        Assert.Contains("2 keys, of which the slots' owners lack 1", found.What);
-        Assert.Contains(only, found.What);
+        Assert.Contains("2 keys, of which the slots' owners lack 1", found.Text);
+        Assert.Contains(only, found.Text);
         Assert.Equal(2, (await _cluster.ViewAsync(Leaving)).KeyCount);
         // As the refusal says: by hand, when they were deleted on purpose.
         await _cluster.SendAsync(Leaving, "FLUSHALL");
@@ -77,7 +77,7 @@ public sealed class StrayKeysTests : IAsyncLifetime
         await _cluster.LeaveBehindAsync(Leaving, only, "the last copy");
         await Assert.ThrowsAsync<DiagnosticException>(DrainAsync);
 
-        var slot = $"{KeySlot.Of(only)}";
+        var slot = $"{KeySlot.Compute(only)}";
         var id = (await _cluster.IdAsync(owner)).Value;
         await _cluster.SendAsync(Leaving, "CLUSTER", "SETSLOT", slot, "IMPORTING", id);
         await _cluster.SendAsync(Leaving, "MIGRATE", "127.0.0.1", $"{owner.Port}", only, "0", "5000");
@@ -89,7 +89,7 @@ public sealed class StrayKeysTests : IAsyncLifetime
     }
 
     private Task<DrainOutcome> DrainAsync() => new ClusterDrainer(_cluster.Nodes,
-        RemovalRequest.Of("cache", _cluster.Members, new HashSet<string> { Leaving.Name }), s_options)
+        RemovalRequest.Create("cache", _cluster.Members, new HashSet<string> { Leaving.Name }), s_options)
         .RunAsync(_cluster.Token);
 
     private async Task AssertStayingAsync(int keys)

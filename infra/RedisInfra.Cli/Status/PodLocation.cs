@@ -6,7 +6,7 @@ using RedisInfra.Model.Agents;
 namespace RedisInfra.Cli.Status;
 
 /// <summary>The namespace of a cluster's pods and the Kubernetes it is in.</summary>
-internal sealed record PodPlace(string Namespace, string? Context, string? Kubeconfig)
+internal sealed record PodLocation(string Namespace, string? Context, string? Kubeconfig)
 {
     /// <summary>The Secret with the servers' certificate authority; null without TLS.</summary>
     public string? CaSecret { get; init; }
@@ -15,8 +15,8 @@ internal sealed record PodPlace(string Namespace, string? Context, string? Kubec
     public string? Identity { get; init; }
 
     /// <summary>Reads the input <c>kubernetes</c> of a resource; null without a namespace.</summary>
-    public static PodPlace? Read(JsonNode? kubernetes) => Text(kubernetes, "namespace") is not { } place ? null
-        : new PodPlace(place, Text(kubernetes, "context"), Text(kubernetes, "kubeconfig"))
+    public static PodLocation? Read(JsonNode? kubernetes) => Text(kubernetes, "namespace") is not { } place ? null
+        : new PodLocation(place, Text(kubernetes, "context"), Text(kubernetes, "kubeconfig"))
         {
             CaSecret = Text(kubernetes, "caSecret"),
             Identity = Text(kubernetes, StateResource.IdentityName),

@@ -4,12 +4,12 @@ using System.Text;
 namespace RedisInfra.Admin.Twemproxy;
 
 /// <summary>Formats keys for messages.</summary>
-internal static class RingKeyText
+internal static class KeyText
 {
     private const int MaxBytes = 80;
 
     /// <summary>A key, shortened, with all bytes except plain text as \xHH.</summary>
-    public static string Of(ReadOnlySpan<byte> key)
+    public static string Format(ReadOnlySpan<byte> key)
     {
         var text = new StringBuilder();
         foreach (var value in key[..Math.Min(key.Length, MaxBytes)])

@@ -7,10 +7,10 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Host">The name of its pod, or its host.</param>
 /// <param name="Port">Its port.</param>
 /// <param name="IsPod">Whether it is reached by a tunnel to that pod.</param>
-public sealed record ServerPlace(string Host, int Port, bool IsPod = false)
+public sealed record ServerLocation(string Host, int Port, bool IsPod = false)
 {
     /// <summary>Reads "host:port", "[address]:port" or "host"; null if it is none of them.</summary>
-    public static ServerPlace? Parse(string text)
+    public static ServerLocation? Parse(string text)
     {
         var isAddress = ServerAddress.TryParse(text, out var address)
             || ServerAddress.TryParse($"{text}:{PodLayout.ServerPort}", out address);

@@ -2,7 +2,7 @@ using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Model.Tests.Cluster.Topology;
 
-public sealed class ShardPlacesTests
+public sealed class ShardPositionsTests
 {
     [Theory]
     [InlineData(3, 2, 3, 3, "001122012")] // a replica more for each shard
@@ -76,10 +76,10 @@ public sealed class ShardPlacesTests
         }
     }
 
-    private static List<ShardPlace> Keep(List<ShardPlace> stood, List<ShardPlace> declared) =>
-        [.. ShardPlaces.Keep(stood, declared)];
+    private static List<ShardPosition> Keep(List<ShardPosition> stood, List<ShardPosition> declared) =>
+        [.. ShardPositions.Keep(stood, declared)];
 
-    private static void AssertWhole(List<ShardPlace> places, int shards, int members)
+    private static void AssertWhole(List<ShardPosition> places, int shards, int members)
     {
         var groups = places.GroupBy(place => place.Shard).OrderBy(group => group.Key).ToList();
         Assert.Equal(Enumerable.Range(0, shards), groups.Select(group => group.Key));
@@ -88,12 +88,12 @@ public sealed class ShardPlacesTests
     }
 
     /// <summary>As a first deployment declares them: the members of a shard beside one another.</summary>
-    private static List<ShardPlace> Numbered(int shards, int members) =>
+    private static List<ShardPosition> Numbered(int shards, int members) =>
     [
         .. Enumerable.Range(0, shards * members)
-            .Select(pod => new ShardPlace($"orders-{pod}", pod / members, pod % members)),
+            .Select(pod => new ShardPosition($"orders-{pod}", pod / members, pod % members)),
     ];
 
-    private static string Shards(IEnumerable<ShardPlace> places) =>
+    private static string Shards(IEnumerable<ShardPosition> places) =>
         string.Concat(places.Select(place => place.Shard));
 }

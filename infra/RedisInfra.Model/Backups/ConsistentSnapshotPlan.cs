@@ -3,4 +3,4 @@ namespace RedisInfra.Model.Backups;
 /// <summary>The servers of a cut, or why none can be made now.</summary>
 /// <param name="Shards">All shards; not to be used if there are obstacles.</param>
 /// <param name="Obstacles">Each is a clause, such as "shard-1 has no master that answers".</param>
-public sealed record CutPlan(IReadOnlyList<CutShard> Shards, IReadOnlyList<string> Obstacles);
+public sealed record ConsistentSnapshotPlan(IReadOnlyList<SnapshotShard> Shards, IReadOnlyList<string> Obstacles);

@@ -5,7 +5,7 @@ using RedisInfra.Model.Servers;
 namespace RedisInfra.Model.Cluster.Observation;
 
 /// <summary>What a running server holds, as far as it decides whether another configuration can hold it too.</summary>
-public sealed record Holdings
+public sealed record DataSummary
 {
     /// <summary>Its version; null if it doesn't say.</summary>
     public ServerVersion? Version { get; init; }
@@ -44,13 +44,13 @@ public sealed record Holdings
     public ImmutableArray<string> Modules { get; init; } = [];
 
     /// <summary>Reads what a server has reported.</summary>
-    public static Holdings Of(ServerReport report)
+    public static DataSummary From(ServerReport report)
     {
         const string Module = "module:name=";
         var (info, lines) = (InfoText.Parse(report.Info), report.Info.Split('\n', StringSplitOptions.TrimEntries));
-        return new Holdings
+        return new DataSummary
         {
-            Version = ServerVersion.TextOf(info) is { Length: > 0 } version ? ServerVersion.Of(version) : null,
+            Version = ServerVersion.TextOf(info) is { Length: > 0 } version ? ServerVersion.Parse(version) : null,
             Keys = info.KeyCount,
             ExpiringKeys = info.ExpiringKeyCount,
             Bytes = info.Number("used_memory") - info.Number("mem_clients_normal")

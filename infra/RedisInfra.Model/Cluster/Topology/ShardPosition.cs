@@ -4,4 +4,4 @@ namespace RedisInfra.Model.Cluster.Topology;
 /// <param name="Name">Its name.</param>
 /// <param name="Shard">Its shard, from 0.</param>
 /// <param name="Index">Its number in the shard, from 0.</param>
-public sealed record ShardPlace(string Name, int Shard, int Index);
+public sealed record ShardPosition(string Name, int Shard, int Index);

@@ -10,7 +10,7 @@ namespace RedisInfra.Model.Backups;
 /// snapshots begin. No clock is trusted: the readings prove that there was a moment without writes, and the offset in
 /// each snapshot proves that it is from that moment. See docs/adr/0028-backups.md.
 /// </summary>
-public static class CutPlanner
+public static class ConsistentSnapshotPlanner
 {
     /// <summary>A paused master still sends PING to its replicas. Every write is longer.</summary>
     private const int PingBytes = 14;
@@ -25,14 +25,14 @@ public static class CutPlanner
     /// <summary>Chooses the master and the source of each shard.</summary>
     /// <param name="settings">The declared servers.</param>
     /// <param name="readings">Those that answer.</param>
-    public static CutPlan Plan(BackupSettings settings, IReadOnlyList<ServerReading> readings)
+    public static ConsistentSnapshotPlan Plan(BackupSettings settings, IReadOnlyList<ServerReading> readings)
     {
-        List<CutShard> shards =
+        List<SnapshotShard> shards =
         [
             .. from master in readings
                where master.IsMaster
                let replicas = readings.Where(one => one.IsLinked && one.ReplicationId == master.ReplicationId)
-               select new CutShard(
+               select new SnapshotShard(
                    master, replicas.OrderBy(one => one.IsSaving).ThenByDescending(one => one.Offset)
                        .FirstOrDefault(master)),
         ];
@@ -62,7 +62,7 @@ public static class CutPlanner
     ];
 
     /// <summary>Whether the source has exactly the data of its paused master.</summary>
-    public static bool HasCaughtUp(CutShard shard) =>
+    public static bool HasCaughtUp(SnapshotShard shard) =>
         shard.Source.ReplicationId == shard.Master.ReplicationId && HasNoWrite(shard.Master, shard.Source.Offset);
 
     /// <summary>Whether a snapshot has exactly the data of the paused master.</summary>

@@ -14,7 +14,7 @@ namespace RedisInfra.Admin.Cluster.Removal;
 /// Deletes <see cref="Leftovers"/> at a leaving member that owns no slots, if the owners of these slots have all of
 /// them.
 /// </summary>
-internal sealed class StrayKeys(INodes nodes, RemovalRequest request)
+internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
 {
     private const int Shown = 5;
 
@@ -24,7 +24,7 @@ internal sealed class StrayKeys(INodes nodes, RemovalRequest request)
     public async Task<Diagnostic?> DropAsync(Member member, CancellationToken cancellationToken)
     {
         var observed = await nodes.ObserveAsync(request.Staying.Members, cancellationToken);
-        if (observed.Silent.Any() || observed.Live.Any(view => !view.Self.OpenSlots.IsEmpty))
+        if (observed.Unreachable.Any() || observed.Live.Any(view => !view.Self.OpenSlots.IsEmpty))
             return null;
         if (!await IsAsideAsync(member, cancellationToken))
             return null;
@@ -47,7 +47,7 @@ internal sealed class StrayKeys(INodes nodes, RemovalRequest request)
         }
         // The check ensures that no new keys could arrive: that needs a slot that is open or owned.
         if (await IsAsideAsync(member, cancellationToken))
-            await nodes.ExecuteAsync(member, [RespCommand.Of("FLUSHALL")], cancellationToken);
+            await nodes.ExecuteAsync(member, [RespCommand.Create("FLUSHALL")], cancellationToken);
         return null;
     }
 

@@ -1,7 +1,7 @@
 namespace RedisInfra.Admin.Sentinel;
 
 /// <summary>The time limits of a handover.</summary>
-public sealed record HandoverOptions
+public sealed record SwitchoverOptions
 {
     /// <summary>The time for replicas to receive the writes before the pause. 5 s by default.</summary>
     public TimeSpan CatchUp { get; init; } = TimeSpan.FromSeconds(5);

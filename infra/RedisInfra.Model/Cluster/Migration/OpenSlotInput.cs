@@ -5,11 +5,11 @@ using RedisInfra.Model.Cluster.Topology;
 namespace RedisInfra.Model.Cluster.Migration;
 
 /// <summary>All open slots of a cluster, with the nodes at both ends.</summary>
-internal sealed class OpenSlotScene
+internal sealed class OpenSlotInput
 {
     private readonly Dictionary<NodeId, NodeView.Live> _byId;
 
-    private OpenSlotScene(ObservedCluster observed)
+    private OpenSlotInput(ObservedCluster observed)
     {
         Observed = observed;
         _byId = observed.Live.GroupBy(view => view.Self.Id).ToDictionary(group => group.Key, group => group.First());
@@ -28,7 +28,7 @@ internal sealed class OpenSlotScene
 
     public ImmutableArray<OpenSlotCase> Cases { get; }
 
-    public static OpenSlotScene Of(ObservedCluster observed) => new(observed);
+    public static OpenSlotInput Create(ObservedCluster observed) => new(observed);
 
     private IEnumerable<OpenSlotCase> CasesOf()
     {

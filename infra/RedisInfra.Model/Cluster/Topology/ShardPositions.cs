@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Cluster.Topology;
 /// no rule based on the number keeps every pod in its shard when the number of shards or of replicas changes. So
 /// existing members keep their shards, and new ones fill the free places. Pure.
 /// </summary>
-public static class ShardPlaces
+public static class ShardPositions
 {
     /// <summary>
     /// Assigns the declared members: as many shards of the same sizes as declared. A member changes its shard only if
@@ -16,8 +16,8 @@ public static class ShardPlaces
     /// <param name="existing">The existing members with their shards.</param>
     /// <param name="declared">The declared members, in the order in which they are added and kept.</param>
     /// <returns>The declared members, in order.</returns>
-    public static ImmutableArray<ShardPlace> Keep(
-        IReadOnlyCollection<ShardPlace> existing, IReadOnlyCollection<ShardPlace> declared)
+    public static ImmutableArray<ShardPosition> Keep(
+        IReadOnlyCollection<ShardPosition> existing, IReadOnlyCollection<ShardPosition> declared)
     {
         var before = existing.ToDictionary(place => place.Name, StringComparer.Ordinal);
         var free = declared.CountBy(place => place.Shard).ToDictionary();
@@ -42,8 +42,8 @@ public static class ShardPlaces
         }
 
         // Members that were in the shard come first, in their old order; then the others as declared.
-        IEnumerable<ShardPlace> Numbered(IGrouping<int, string> shard) => shard
+        IEnumerable<ShardPosition> Numbered(IGrouping<int, string> shard) => shard
             .OrderBy(name => before.TryGetValue(name, out var was) && was.Shard == shard.Key ? was.Index : int.MaxValue)
-            .Select((name, index) => new ShardPlace(name, shard.Key, index));
+            .Select((name, index) => new ShardPosition(name, shard.Key, index));
     }
 }

@@ -7,8 +7,8 @@ using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Agent;
 
-/// <summary>One attempt to get a snapshot of every shard from the same moment: see <see cref="CutPlanner"/>.</summary>
-internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
+/// <summary>One attempt to get a snapshot of every shard from the same moment: see <see cref="ConsistentSnapshotPlanner"/>.</summary>
+internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposable
 {
     /// <summary>Enough for the fields at the start of a snapshot.</summary>
     private const int HeadBytes = 1024;
@@ -19,7 +19,7 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
     private readonly ConcurrentBag<IAsyncDisposable> _open = [];
 
     /// <summary>Reads all servers. The reasons of those that don't answer come after the obstacles, if any.</summary>
-    public async Task<CutPlan> PlanAsync()
+    public async Task<ConsistentSnapshotPlan> PlanAsync()
     {
         ConcurrentBag<string> silent = [];
         var readings = await Task.WhenAll(settings.Servers.Select(async server =>
@@ -37,14 +37,14 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
                 return null;
             }
         }));
-        var plan = CutPlanner.Plan(settings, [.. readings.OfType<ServerReading>()]);
+        var plan = ConsistentSnapshotPlanner.Plan(settings, [.. readings.OfType<ServerReading>()]);
         return plan.Obstacles is [] ? plan
             : plan with { Obstacles = [.. plan.Obstacles, .. silent.Distinct().Order(StringComparer.Ordinal)] };
     }
 
     /// <summary>Pauses the masters, and writes the snapshots into the folder.</summary>
     /// <exception cref="IOException">Among others: they wouldn't be from the same moment.</exception>
-    public async Task<BackupManifest> TakeAsync(IReadOnlyList<CutShard> planned, TimeSpan pause, string folder)
+    public async Task<BackupManifest> TakeAsync(IReadOnlyList<SnapshotShard> planned, TimeSpan pause, string folder)
     {
         var streams = await Task.WhenAll(planned.Select(async shard => Keep(
             await SnapshotStream.OpenAsync(BackupConnection.OptionsOf(shard.Source.Server, settings), shard.Source))));
@@ -54,7 +54,7 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
         var first = await Task.WhenAll(planned.Select(shard => _servers[shard.Master.Server].PauseAndReadAsync(pause)));
         var time = TimeProvider.System.GetUtcNow();
         var masters = await Task.WhenAll(first.Select(AgainAsync));
-        if (CutPlanner.Check(settings, first, masters) is [_, ..] obstacles)
+        if (ConsistentSnapshotPlanner.Check(settings, first, masters) is [_, ..] obstacles)
             throw new IOException(string.Join("; ", obstacles));
         var shards = await Task.WhenAll(planned.Select((shard, i) => CatchUpAsync(shard with { Master = masters[i] })));
         await Task.WhenAll(shards.Select((shard, i) => BeginAsync(shard, streams[i], files[i])));
@@ -64,12 +64,12 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
             BackupManifest.CurrentFormat, time, settings.Deployment, settings.Topology, settings.Image,
             settings.IsEncrypted, described)
         {
-            Ring = CutPlanner.RingOf(masters) is { } ring ? RingFenceText.Lines(ring) : null,
+            Ring = ConsistentSnapshotPlanner.RingOf(masters) is { } ring ? RingFenceText.Lines(ring) : null,
         };
 
-        async Task<CutShard> CatchUpAsync(CutShard shard)
+        async Task<SnapshotShard> CatchUpAsync(SnapshotShard shard)
         {
-            while (!CutPlanner.HasCaughtUp(shard = shard with { Source = await AgainAsync(shard.Source) }))
+            while (!ConsistentSnapshotPlanner.HasCaughtUp(shard = shard with { Source = await AgainAsync(shard.Source) }))
             {
                 if (!await catchUp.TryPauseAsync(CancellationToken.None))
                     throw new IOException($"{shard.Source.Server} didn't catch up with its master during the pause");
@@ -85,7 +85,7 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
             await open.DisposeAsync();
     }
 
-    private static async Task<BackupFile> FinishAsync(CutShard shard, SnapshotStream stream, FileStream file)
+    private static async Task<BackupFile> FinishAsync(SnapshotShard shard, SnapshotStream stream, FileStream file)
     {
         await stream.CopyAsync(file);
         await file.FlushAsync();
@@ -93,7 +93,7 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
             : throw new IOException($"the snapshot of {shard.Source.Server} has a wrong checksum");
     }
 
-    private async Task BeginAsync(CutShard shard, SnapshotStream stream, FileStream file)
+    private async Task BeginAsync(SnapshotShard shard, SnapshotStream stream, FileStream file)
     {
         await stream.BeginAsync();
         var after = await AgainAsync(shard.Master);
@@ -101,7 +101,7 @@ internal sealed class CutAttempt(BackupSettings settings) : IAsyncDisposable
         var head = SnapshotHead.Read(file);
         if (head.ImportsSlots)
             throw new IOException($"slots move to {shard.Master.Server}");
-        if (!CutPlanner.IsOfCut(shard.Master, head, after))
+        if (!ConsistentSnapshotPlanner.IsOfCut(shard.Master, head, after))
         {
             throw new IOException(
                 $"the snapshot of {shard.Source.Server} began after the pause (repl-diskless-sync-delay must be 0)");
