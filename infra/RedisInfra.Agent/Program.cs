@@ -1,7 +1,7 @@
 using RedisInfra.Agent;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
 
 var pod = CurrentPod.Instance;
 switch (args)

@@ -1,6 +1,7 @@
 using System.Globalization;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;
 

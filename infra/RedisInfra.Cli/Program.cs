@@ -1,7 +1,7 @@
 using System.Runtime;
 using RedisInfra.Cli;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 // The runtime notes which code a command has needed, and compiles that on another core when it runs again. That saves a
 // sixth of a short move. Without the folder, it does neither.

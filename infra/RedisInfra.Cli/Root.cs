@@ -5,9 +5,9 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Completion;
 using RedisInfra.Cli.Connect;
 using RedisInfra.Cli.Deploy;
-using RedisInfra.Cli.Inspect;
-using RedisInfra.Cli.Repairs;
 using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Storage;
+using RedisInfra.Cli.Takeover;
 using Spectre.Console;
 
 namespace RedisInfra.Cli;

@@ -15,7 +15,7 @@ ZOOKEEPER_VERSION=3.9 # in Debian 13
 
 # default CONSTANT: the name of a default image
 default() {
-  tr -d '\n' < "$HERE/../../components/RedisInfra.Components/Common/Images.cs" | grep -oP "string $1 =\s*\"\K[^\"]+"
+  tr -d '\n' < "$HERE/../../components/RedisInfra.Components/Shared/Images.cs" | grep -oP "string $1 =\s*\"\K[^\"]+"
 }
 
 has_conda() { command -v micromamba > /dev/null; }

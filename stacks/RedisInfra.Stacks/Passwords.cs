@@ -3,7 +3,8 @@ using System.Text;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using RedisInfra.Components;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Stacks;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Pulumi;
 using RedisInfra.Components;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Stacks;
 

@@ -3,7 +3,8 @@ using System.Globalization;
 using System.Text.Json;
 using Pulumi;
 using RedisInfra.Components;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Stacks.Reading;
 
 namespace RedisInfra.Stacks;

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Health;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Bench;
 

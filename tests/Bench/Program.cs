@@ -1,7 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Bench.Commands;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 return await Invocation.RunAsync(
     console => new RootCommand { ProjectFolder.Option, BenchCommand.Create(console) }, args,

@@ -3,10 +3,9 @@ using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
 using RedisInfra.Components.Tests.Twemproxy;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Files;
-using RedisInfra.Provider.Changes;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Rollout;
 
 namespace RedisInfra.Components.Tests;
 

@@ -2,11 +2,11 @@ using System.Net;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
 using RedisInfra.Provider.Tests.Storage;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Kubernetes.Agents;
-using RedisInfra.Model.Agents;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Tests;
 
 namespace RedisInfra.Stacks.Tests;

@@ -1,5 +1,5 @@
 using RedisInfra.Components;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Stacks.Tests;
 

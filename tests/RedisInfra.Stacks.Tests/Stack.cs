@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Pulumi;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 using YamlDotNet.Serialization;
 
 namespace RedisInfra.Stacks.Tests;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using RedisInfra.Components;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Stacks.Tests;
 

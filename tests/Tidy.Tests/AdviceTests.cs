@@ -8,7 +8,7 @@ namespace Tidy.Tests;
 /// <summary>Advice that can destroy data comes from DestructiveAdvice, which asks for the evidence.</summary>
 public partial class AdviceTests
 {
-    private const string Source = "infra/RedisInfra.Model/Diagnostics/DestructiveAdvice.cs";
+    private const string Source = "infra/RedisInfra.Model/Errors/DestructiveAdvice.cs";
     private const string Guide = "docs/how-to/delete-data.md";
 
     private static IEnumerable<SourceFile> Product => SourceTree.CSharp.In("components", "infra", "stacks")

@@ -17,7 +17,7 @@ public class ComponentTests
     public void Component_Always_LeavesConfigurationToTheProgram() =>
         Findings.None(
             from file in SourceTree.CSharp.In("components")
-            where file.Path != "components/RedisInfra.Components/Common/StackCluster.cs"
+            where file.Path != "components/RedisInfra.Components/Shared/StackCluster.cs"
             from creation in file.Syntax.DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>()
             where creation is ObjectCreationExpressionSyntax { Type: var type }
                 && type.ToString() is "Config" or "Pulumi.Config"
@@ -38,12 +38,12 @@ public class ComponentTests
             select file.At(node, name));
 
     [Fact]
-    public void ComponentsProject_Always_DependsOnModelOnly()
+    public void ComponentsProject_Always_DependsOnModelAndRedisOnly()
     {
         var project = SourceTree.Files.Single(f =>
             f.Path == "components/RedisInfra.Components/RedisInfra.Components.csproj");
         var references = Regex.Matches(project.Text, "ProjectReference Include=\"([^\"]+)\"")
             .Select(m => Path.GetFileNameWithoutExtension(m.Groups[1].Value));
-        Assert.Equal(["RedisInfra.Model"], references);
+        Assert.Equal(["RedisInfra.Model", "RedisInfra.Redis"], references);
     }
 }

@@ -1,7 +1,8 @@
 using System.Reflection;
 using System.Text;
 using System.Text.RegularExpressions;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace Tidy.Tests;
 
@@ -27,7 +28,7 @@ internal static partial class ErrorPage
     /// <summary>All declared errors, in the order of their codes. A name is like <c>LabErrors.StartFailed</c>.</summary>
     public static IReadOnlyList<(string Name, DiagnosticDescriptor Descriptor)> Errors { get; } =
     [
-        .. typeof(DiagnosticDescriptor).Assembly.GetTypes()
+        .. typeof(LabErrors).Assembly.GetTypes()
             .SelectMany(type => type.GetFields(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static))
             .Where(member => member.FieldType == typeof(DiagnosticDescriptor))
             .Select(member => (
@@ -37,7 +38,7 @@ internal static partial class ErrorPage
     ];
 
     public static bool IsDeclaration(SourceFile file) =>
-        file.Path.Contains("/Diagnostics/", StringComparison.Ordinal)
+        file.Path.Contains("/RedisInfra.Model/Errors/", StringComparison.Ordinal)
         && file.Path.EndsWith("Errors.cs", StringComparison.Ordinal);
 
     /// <summary>Keeps the introduction of the page, and generates the rest.</summary>

@@ -1,11 +1,11 @@
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 
 namespace Tidy.Tests;
 
 /// <summary>
-/// Model is pure: nothing but the framework, and of that no socket, file, clock, randomness or process.
+/// Model is pure: it uses the framework and RedisInfra.Redis, but no socket, file, clock, randomness or process.
 /// </summary>
 public class ModelTests
 {
@@ -14,8 +14,11 @@ public class ModelTests
         "System.Collections", "System.Collections.Immutable", "System.Linq", "System.Memory", "System.Numerics",
         "System.ObjectModel", "System.Runtime", "System.Runtime.Numerics", "System.Text.Encodings.Web",
         "System.Text.Json", "System.Text.RegularExpressions", "System.Runtime.Extensions",
-        "System.Security.Cryptography",
+        "System.Security.Cryptography", "RedisInfra.Redis",
     ];
+
+    private static readonly string[] s_impureNamespaces =
+        ["RedisInfra.Redis.Resp.", "RedisInfra.Redis.Copying.", "RedisInfra.Redis.Waiting."];
 
     private static readonly string[] s_impureTypes =
     [
@@ -34,13 +37,13 @@ public class ModelTests
 
     [Fact]
     public void Model_Always_ReferencesPureFrameworkAssembliesOnly() =>
-        Findings.None(typeof(Diagnostic).Assembly.GetReferencedAssemblies()
+        Findings.None(typeof(LabErrors).Assembly.GetReferencedAssemblies()
             .Select(a => a.Name).Except(s_pureAssemblies));
 
     [Fact]
     public void Model_Always_CallsNothingImpure()
     {
-        using var file = new PEReader(File.OpenRead(typeof(Diagnostic).Assembly.Location));
+        using var file = new PEReader(File.OpenRead(typeof(LabErrors).Assembly.Location));
         var metadata = file.GetMetadataReader();
         var types = metadata.TypeReferences.Select(metadata.GetTypeReference)
             .Select(t => $"{metadata.GetString(t.Namespace)}.{metadata.GetString(t.Name)}");
@@ -48,15 +51,16 @@ public class ModelTests
             .Where(m => m.Parent.Kind == HandleKind.TypeReference)
             .Select(m => $"{TypeName(m)}.{metadata.GetString(m.Name)}");
         Findings.None(types.Intersect(s_impureTypes).Concat(members.Intersect(s_impureMembers)));
+        Findings.None(types.Where(type => s_impureNamespaces.Any(type.StartsWith)));
 
         string TypeName(MemberReference m) =>
             metadata.GetString(metadata.GetTypeReference((TypeReferenceHandle)m.Parent).Name);
     }
 
     [Fact]
-    public void ModelProject_Always_StandsAlone()
+    public void RedisProject_Always_StandsAlone()
     {
-        var project = SourceTree.Files.Single(f => f.Path == "infra/RedisInfra.Model/RedisInfra.Model.csproj");
+        var project = SourceTree.Files.Single(f => f.Path == "infra/RedisInfra.Redis/RedisInfra.Redis.csproj");
         Assert.DoesNotContain("Reference Include", project.Text);
         Assert.DoesNotContain("UsesPulumi", project.Text);
     }

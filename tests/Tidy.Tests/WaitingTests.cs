@@ -8,10 +8,10 @@ public class WaitingTests
     /// <summary>The files that may call Task.Delay, without "infra/RedisInfra." and ".cs".</summary>
     private static readonly string[] s_mayDelay =
     [
-        "Admin.Common/Waiting/Wait",
+        "Redis/Waiting/Wait",
 
         // A fixed time passes, because there is no condition that could be checked.
-        "Admin.Common/Copying/DurabilityWait", "Admin/Cluster/Migration/ForeignMoveCheck", "Admin/Takeover/OldServers",
+        "Redis/Copying/DurabilityWait", "Admin/Cluster/Migration/ForeignMoveCheck", "Admin/Takeover/OldServers",
         "Admin/Takeover/SourceSurveyor", "Admin/Takeover/TakeoverRecovery", "Agent/Sentinel/SetMemberSupervisor",
         "Admin/Takeover/OldClusterClients", "Provider/Takeover/KubernetesSite",
 

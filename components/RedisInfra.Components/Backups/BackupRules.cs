@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Pulumi;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
 

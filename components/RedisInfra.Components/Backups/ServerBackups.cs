@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Components;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Pulumi;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;
 

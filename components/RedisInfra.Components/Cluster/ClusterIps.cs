@@ -1,7 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Services;
+using RedisInfra.Model.Network;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

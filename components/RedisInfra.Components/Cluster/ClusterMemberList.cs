@@ -1,6 +1,6 @@
 using Pulumi;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

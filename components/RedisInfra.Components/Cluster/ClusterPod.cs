@@ -1,6 +1,6 @@
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,5 @@
 using Pulumi.Kubernetes.Core.V1;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,4 @@
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;

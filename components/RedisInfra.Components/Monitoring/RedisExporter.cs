@@ -61,7 +61,7 @@ internal static class RedisExporter
         yield return ("REDIS_EXPORTER_CONNECTION_TIMEOUT", "3s");
         // It reads these files for each scrape, so renewed certificates need no restart.
         if (ports.HasTls)
-            yield return ("REDIS_EXPORTER_TLS_CA_CERT_FILE", $"{PodCredentials.Folder}/{ServerTls.Ca}");
+            yield return ("REDIS_EXPORTER_TLS_CA_CERT_FILE", $"{PodCredentials.Folder}/{ServerTls.CaFile}");
         if (!ports.IsMutual)
             yield break;
         yield return ("REDIS_EXPORTER_TLS_CLIENT_CERT_FILE", $"{PodCredentials.Folder}/{ServerTls.Certificate}");

@@ -1,5 +1,5 @@
 using System.Net;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
 

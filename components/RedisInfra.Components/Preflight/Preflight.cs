@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Pulumi;
 using RedisInfra.Model.Preflight;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 using TolerationArgs = Pulumi.Kubernetes.Types.Inputs.Core.V1.TolerationArgs;
 
 namespace RedisInfra.Components;

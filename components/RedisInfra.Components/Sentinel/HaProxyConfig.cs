@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Components;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
-using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Components;
 

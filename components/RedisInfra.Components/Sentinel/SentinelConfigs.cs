@@ -1,6 +1,6 @@
 using System.Globalization;
 using Pulumi;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Components;

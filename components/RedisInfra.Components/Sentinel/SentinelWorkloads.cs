@@ -1,8 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
 

@@ -1,6 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Changes;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

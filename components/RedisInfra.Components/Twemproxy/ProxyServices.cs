@@ -1,7 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

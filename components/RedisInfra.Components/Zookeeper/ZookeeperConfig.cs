@@ -1,7 +1,7 @@
 using System.Globalization;
 using Pulumi;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Changes;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 

@@ -53,7 +53,7 @@ internal static class ZookeeperTls
                 {
                     [ServerTls.Certificate] = own.Certificate,
                     [ServerTls.Key] = own.PrivateKey,
-                    [ServerTls.Ca] = own.CaCertificate,
+                    [ServerTls.CaFile] = own.CaCertificate,
                 },
             },
             scope.Child());

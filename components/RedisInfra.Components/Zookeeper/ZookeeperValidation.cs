@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Components;
 

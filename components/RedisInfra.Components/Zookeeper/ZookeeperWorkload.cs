@@ -1,7 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
 
@@ -34,7 +34,7 @@ internal static class ZookeeperWorkload
             PodCredentials.Source(Output.Create(scope.Spec.AuthSecretName), [(RedisAuth.Key, PodLayout.Credential)]);
         var files =
             new ProjectedVolumeSourceArgs { DefaultMode = PodCredentials.ReadableByGroup, Sources = { password } };
-        string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.Ca];
+        string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.CaFile];
         if (tls?.Secret is { } secret)
             files.Sources.Add(PodCredentials.Source(secret, certificates.Select(name => (name, name))));
         return new VolumeArgs { Name = PodLayout.Access, Projected = files };

@@ -1,7 +1,7 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Addresses;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Sentinel;
 

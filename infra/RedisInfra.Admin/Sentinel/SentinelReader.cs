@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Sentinel;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Sentinel;
 

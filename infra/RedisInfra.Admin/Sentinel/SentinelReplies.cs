@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Sentinel;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Sentinel;
 

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Addresses;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Sentinel;
 

@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Takeover;
 

@@ -1,12 +1,11 @@
 using System.Net;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Twemproxy.Ring;
-using static RedisInfra.Admin.Resp.RespCommand;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
-using static RedisInfra.Admin.Resp.RespCommand;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Resp;
+using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 

@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
-using static RedisInfra.Admin.Resp.RespCommand;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 using static RedisInfra.Model.Servers.WriteFence;
+using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 

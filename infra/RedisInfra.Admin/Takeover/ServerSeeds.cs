@@ -1,7 +1,7 @@
 using RedisInfra.Admin.Twemproxy.Files;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Takeover;
 

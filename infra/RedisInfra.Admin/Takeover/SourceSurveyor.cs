@@ -1,10 +1,9 @@
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Tracking;
-using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
-using static RedisInfra.Admin.Resp.RespCommand;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Resp;
+using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 

@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Takeover;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Takeover;
 

@@ -1,12 +1,12 @@
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Servers;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Takeover;
-using static RedisInfra.Admin.Resp.RespCommand;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
+using RedisInfra.Redis.Waiting;
+using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 

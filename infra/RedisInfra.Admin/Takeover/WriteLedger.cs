@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Takeover;
 

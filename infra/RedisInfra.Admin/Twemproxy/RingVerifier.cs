@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Copying;
 
 namespace RedisInfra.Admin.Twemproxy;
 
@@ -14,7 +14,7 @@ public sealed class RingVerifier(INodes nodes, RingChange change)
     private const int MaxSamples = 5;
 
     /// <summary>Checks all servers, including those that are only in the old ring, which should have no keys.</summary>
-    /// <exception cref="Model.Diagnostics.DiagnosticException">A server doesn't answer or can't be part of a
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">A server doesn't answer or can't be part of a
     /// ring.</exception>
     public async Task<ImmutableArray<RingServerReport>> RunAsync(CancellationToken cancellationToken)
     {

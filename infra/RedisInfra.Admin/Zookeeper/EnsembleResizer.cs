@@ -1,6 +1,7 @@
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Zookeeper;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Zookeeper;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Zookeeper;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Zookeeper;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;

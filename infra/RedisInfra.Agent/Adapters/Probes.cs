@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

@@ -1,10 +1,10 @@
 using System.Net;
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

@@ -1,6 +1,7 @@
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

@@ -1,8 +1,9 @@
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

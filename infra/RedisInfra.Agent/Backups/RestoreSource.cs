@@ -1,8 +1,9 @@
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

@@ -1,9 +1,9 @@
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

@@ -1,8 +1,8 @@
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Pods;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using RedisInfra.Admin.Waiting;
+using RedisInfra.Redis.Waiting;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

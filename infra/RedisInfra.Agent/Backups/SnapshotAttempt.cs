@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
 

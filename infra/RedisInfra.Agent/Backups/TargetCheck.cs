@@ -1,5 +1,5 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

@@ -1,9 +1,9 @@
 using System.Net.Sockets;
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

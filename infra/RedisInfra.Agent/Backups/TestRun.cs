@@ -1,6 +1,7 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Files;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;

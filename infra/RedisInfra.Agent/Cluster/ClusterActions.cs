@@ -1,5 +1,5 @@
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Agent;
 

@@ -1,7 +1,8 @@
 using System.Globalization;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Agent;
 

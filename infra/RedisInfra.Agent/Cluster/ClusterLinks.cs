@@ -1,10 +1,9 @@
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
 

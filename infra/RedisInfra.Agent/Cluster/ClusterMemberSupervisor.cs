@@ -1,8 +1,9 @@
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

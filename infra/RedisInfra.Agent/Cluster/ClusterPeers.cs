@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Agent;
 

@@ -1,7 +1,7 @@
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
 

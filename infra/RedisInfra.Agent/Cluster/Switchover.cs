@@ -1,5 +1,5 @@
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;
 

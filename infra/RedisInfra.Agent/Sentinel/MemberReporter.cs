@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

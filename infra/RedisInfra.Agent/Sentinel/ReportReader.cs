@@ -1,7 +1,7 @@
 using System.Globalization;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Sentinel.Failover;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

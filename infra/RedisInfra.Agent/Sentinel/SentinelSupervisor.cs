@@ -1,7 +1,8 @@
 using System.Globalization;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;
 

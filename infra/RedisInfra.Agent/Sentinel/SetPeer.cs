@@ -1,5 +1,5 @@
 using System.Net;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Agent;
 

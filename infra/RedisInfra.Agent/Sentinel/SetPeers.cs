@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Agent;

@@ -1,6 +1,7 @@
 using System.IO.Enumeration;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Agent;
 

@@ -1,8 +1,9 @@
 using System.Net.Sockets;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

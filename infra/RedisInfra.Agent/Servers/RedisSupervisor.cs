@@ -1,7 +1,6 @@
-using RedisInfra.Admin.Agents;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

@@ -1,6 +1,8 @@
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

@@ -1,7 +1,9 @@
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Security;
 using RedisInfra.Model.Servers;
-using RedisInfra.Model.Tls;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

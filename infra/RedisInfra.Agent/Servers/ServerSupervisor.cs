@@ -1,7 +1,9 @@
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Folders;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Storage;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;
 

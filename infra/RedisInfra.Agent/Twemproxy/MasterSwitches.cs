@@ -1,5 +1,5 @@
 using System.Net;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

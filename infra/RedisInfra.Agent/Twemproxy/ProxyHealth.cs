@@ -1,6 +1,6 @@
 using System.Net;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Twemproxy.Proxies;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

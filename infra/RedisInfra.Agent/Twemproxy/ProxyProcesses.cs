@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Proxies;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
 

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Proxies;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 

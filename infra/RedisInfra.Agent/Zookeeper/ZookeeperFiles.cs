@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Zookeeper.Members;
 
 namespace RedisInfra.Agent;

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Tls;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Security;
 using RedisInfra.Model.Zookeeper.Members;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
 

@@ -1,5 +1,5 @@
 using System.ComponentModel;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Cli.Common.Tools;
 

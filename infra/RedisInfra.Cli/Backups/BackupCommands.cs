@@ -4,7 +4,8 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Backups;

@@ -1,8 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Cli.Backups;
 

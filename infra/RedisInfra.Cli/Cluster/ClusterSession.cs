@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Discovery;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Waiting;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Cli.Cluster;
 

@@ -1,12 +1,13 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Discovery;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Cluster.Arguments;
-using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster;
 

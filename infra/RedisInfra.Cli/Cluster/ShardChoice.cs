@@ -3,7 +3,8 @@ using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster;
 

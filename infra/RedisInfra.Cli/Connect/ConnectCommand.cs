@@ -1,11 +1,12 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Connect;

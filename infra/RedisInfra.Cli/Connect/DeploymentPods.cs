@@ -1,13 +1,13 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Connect;
 
@@ -23,7 +23,7 @@ internal sealed class DeploymentPods(
 
     public Target Target => target;
 
-    /// <exception cref="Model.Diagnostics.DiagnosticException">The target or an option is wrong.</exception>
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">The target or an option is wrong.</exception>
     public static async Task<DeploymentPods> FindAsync(
         KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
     {

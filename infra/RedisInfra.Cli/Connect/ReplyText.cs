@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Unicode;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Connect;
 

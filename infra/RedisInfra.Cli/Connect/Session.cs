@@ -1,6 +1,7 @@
 using System.Globalization;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Connect;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Connect;
 

@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Connect;
 

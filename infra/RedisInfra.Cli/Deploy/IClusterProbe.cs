@@ -17,7 +17,7 @@ internal interface IClusterProbe
     string LabKubeconfig { get; }
 
     /// <summary>Asks the target's API server for its version, with the user's rights.</summary>
-    /// <exception cref="Model.Diagnostics.DiagnosticException">RI4002 to RI4006.</exception>
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4002 to RI4006.</exception>
     Task<KubeContext> ReachAsync(KubeTarget target, CancellationToken cancellationToken);
 
     Task<bool> IsLabUpAsync(CancellationToken cancellationToken);

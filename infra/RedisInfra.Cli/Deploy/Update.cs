@@ -2,7 +2,8 @@ using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Previews;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Deploy;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Cli.Engine;
 

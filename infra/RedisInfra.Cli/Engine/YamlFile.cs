@@ -1,4 +1,5 @@
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Changes;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Cli.Previews;
 

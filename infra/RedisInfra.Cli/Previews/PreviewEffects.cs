@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Cli.Previews.PlannedStep;
 
 namespace RedisInfra.Cli.Previews;

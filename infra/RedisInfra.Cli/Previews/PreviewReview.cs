@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Cli.Previews;
 

@@ -1,9 +1,9 @@
-using RedisInfra.Model.Changes;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Previews;
 

@@ -2,8 +2,9 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Status;
 

@@ -1,6 +1,6 @@
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Status;

@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Model.Resources;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Cli.Status;
 

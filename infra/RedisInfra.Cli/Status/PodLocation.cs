@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Agents;
-using RedisInfra.Model.Agents;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Cli.Status;
 

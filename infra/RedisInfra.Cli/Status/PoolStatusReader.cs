@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;

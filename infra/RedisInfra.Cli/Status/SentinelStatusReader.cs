@@ -1,10 +1,10 @@
-using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Status;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Status;

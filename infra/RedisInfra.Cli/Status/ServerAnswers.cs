@@ -1,10 +1,9 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Status;
 

@@ -1,12 +1,12 @@
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Cli.Status;
 

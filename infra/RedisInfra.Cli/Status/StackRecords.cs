@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Resources;
 using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Model.Shared;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Model.Zookeeper;
 

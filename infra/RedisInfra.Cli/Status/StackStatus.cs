@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Status;
 

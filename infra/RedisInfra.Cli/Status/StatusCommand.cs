@@ -1,7 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Repairs;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Cli.Storage;
+using RedisInfra.Model.Errors;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Status;

@@ -50,7 +50,7 @@ internal sealed class KubeLogin : DelegatingHandler
         InnerHandler = sockets!;
     }
 
-    /// <exception cref="Model.Diagnostics.DiagnosticException">RI4002: a certificate or key can't be read.</exception>
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4002: a certificate or key can't be read.</exception>
     public static KubeLogin Open(KubeconfigEntry entry)
     {
         try

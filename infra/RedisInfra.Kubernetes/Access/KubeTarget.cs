@@ -16,7 +16,7 @@ public sealed record KubeTarget(string? Kubeconfig = null, string? Context = nul
     public string? Identity { get; init; }
 
     /// <summary>Resolves the target. Reads only the kubeconfig and doesn't connect to the cluster.</summary>
-    /// <exception cref="Model.Diagnostics.DiagnosticException">
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">
     /// RI4002 or RI4003: no kubeconfig, or no such context.
     /// </exception>
     public async Task<KubeContext> ResolveAsync(CancellationToken cancellationToken) =>

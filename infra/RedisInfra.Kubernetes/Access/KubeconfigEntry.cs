@@ -6,7 +6,7 @@ namespace RedisInfra.Kubernetes;
 /// <summary>A context of the kubeconfig with its cluster and its user, as they are written there.</summary>
 internal sealed record KubeconfigEntry(KubeContext Context, JsonObject Cluster, JsonObject User)
 {
-    /// <exception cref="Model.Diagnostics.DiagnosticException">RI4002 or RI4003.</exception>
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4002 or RI4003.</exception>
     public static async Task<KubeconfigEntry> FindAsync(KubeTarget target, CancellationToken cancellationToken)
     {
         var files = await KubeconfigFiles.ReadAsync(target.Kubeconfig, cancellationToken);

@@ -27,7 +27,7 @@ internal static class KubeconfigFiles
     /// <param name="asked">Paths or a text; null for KUBECONFIG and then ~/.kube/config.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
     /// <returns>The files that exist, in their order; none in a pod that has no kubeconfig.</returns>
-    /// <exception cref="Model.Diagnostics.DiagnosticException">RI4002.</exception>
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4002.</exception>
     public static async Task<IReadOnlyList<JsonObject>> ReadAsync(string? asked, CancellationToken cancellationToken)
     {
         if (IsText(asked))

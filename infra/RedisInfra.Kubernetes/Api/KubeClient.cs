@@ -46,7 +46,7 @@ public sealed partial class KubeClient : IAsyncDisposable
     public TimeProvider Time => _time;
 
     /// <summary>Logs in to the cluster of <paramref name="target"/> and checks that it answers.</summary>
-    /// <exception cref="Model.Diagnostics.UnreachableException">
+    /// <exception cref="RedisInfra.Redis.Diagnostics.UnreachableException">
     /// RI4002 to RI4006: no login plugin, kubeconfig or context, no answer within 30 s, or not accepted. RI4010 and
     /// RI4011: it isn't known to have the identity of the target.
     /// </exception>
@@ -102,7 +102,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         _discovery.FindAsync(apiVersion, kind, cancellationToken);
 
     /// <summary>The resource for a kind.</summary>
-    /// <exception cref="Model.Diagnostics.DiagnosticException">RI4008, with the versions that are served.</exception>
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4008, with the versions that are served.</exception>
     public async Task<KubeResource> ResolveAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         await FindResourceAsync(apiVersion, kind, cancellationToken) ?? throw KubeErrors.NotServed(
             apiVersion, kind, await ServedVersionsAsync(apiVersion, kind, cancellationToken));
@@ -128,11 +128,11 @@ public sealed partial class KubeClient : IAsyncDisposable
             // The context leads elsewhere, so the wanted cluster can't be reached. It may have been replaced.
             var found = RecentIdentity ?? await IdentityAsync(cancellationToken);
             if (found.Uid != identity)
-                throw new Model.Diagnostics.UnreachableException(found.Mismatch(identity));
+                throw new RedisInfra.Redis.Diagnostics.UnreachableException(found.Mismatch(identity));
         }
         catch (KubeException exception)
         {
-            throw new Model.Diagnostics.UnreachableException(
+            throw new RedisInfra.Redis.Diagnostics.UnreachableException(
                 ClusterIdentity.Unread(Context.Namespace, exception.Message, identity));
         }
     }

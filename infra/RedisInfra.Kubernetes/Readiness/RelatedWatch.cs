@@ -39,7 +39,7 @@ internal sealed class RelatedWatch(
                     onChange();
             }
         }
-        catch (Exception e) when (!isNeeded && e is (KubeException or Model.Diagnostics.DiagnosticException))
+        catch (Exception e) when (!isNeeded && e is (KubeException or RedisInfra.Redis.Diagnostics.DiagnosticException))
         {
             // For example without the right to read events: the wait continues with less information.
             IsSynced = true;

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Addresses;
+using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Model.Backups;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Backups;
 

@@ -1,6 +1,6 @@
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Backups;
 

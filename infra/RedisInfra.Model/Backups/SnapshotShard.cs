@@ -1,4 +1,4 @@
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Model.Backups;
 

@@ -1,4 +1,5 @@
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Rollout;
 
@@ -14,7 +15,7 @@ public static class FinalSave
     /// <summary>Whether the pod's server depends on a final snapshot that may not be finished in time.</summary>
     public static bool MayBeTooSlow(PodData pod)
     {
-        if (pod.Server is not ServerData.Redis { IsSaved: true, WritesAof: false, IsEmpty: false } server)
+        if (pod.Server is not ServerData.RedisServer { IsSaved: true, WritesAof: false, IsEmpty: false } server)
             return false;
 
         // The other half is a margin for a busy disk, and for what the server does before it saves.
@@ -24,9 +25,9 @@ public static class FinalSave
     /// <summary>The warning for a pod for which <see cref="MayBeTooSlow"/> is true.</summary>
     public static Diagnostic Warning(PodData pod) => RolloutErrors.SlowFinalSave.At(
         pod.Name,
-        $"Saving a snapshot may take {Estimate((ServerData.Redis)pod.Server).TotalSeconds:0} s, and the server is "
+        $"Saving a snapshot may take {Estimate((ServerData.RedisServer)pod.Server).TotalSeconds:0} s, and the server is "
         + $"killed {pod.GracePeriod.TotalSeconds:0} s after it is told to stop, which leaves little margin.");
 
-    private static TimeSpan Estimate(ServerData.Redis server) => TimeSpan.FromSeconds(
+    private static TimeSpan Estimate(ServerData.RedisServer server) => TimeSpan.FromSeconds(
         Math.Max(server.LastSaveDuration.TotalSeconds, server.Summary.Bytes / BytesPerSecond));
 }

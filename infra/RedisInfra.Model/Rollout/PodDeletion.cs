@@ -1,5 +1,6 @@
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 using static RedisInfra.Model.Rollout.ServerData;
 
 namespace RedisInfra.Model.Rollout;
@@ -20,11 +21,11 @@ public static class PodDeletion
     public static bool IsAllowed(Durability declared, PodData pod, IReadOnlyCollection<ServerData> others) =>
         (declared == Durability.None && IsDisposable(pod)) || pod.Server switch
         {
-            Redis { IsEmpty: true, IsLoading: false } => true,
-            Redis { IsLoading: true } when !pod.IsEphemeral => true,
-            Redis { IsSaved: true } when !pod.IsEphemeral && !FinalSave.MayBeTooSlow(pod) => true,
-            Redis { IsLoading: false } server => others.OfType<Redis>().Any(other => HasCopy(other, server)),
-            Redis => ServeEverything(others),
+            RedisServer { IsEmpty: true, IsLoading: false } => true,
+            RedisServer { IsLoading: true } when !pod.IsEphemeral => true,
+            RedisServer { IsSaved: true } when !pod.IsEphemeral && !FinalSave.MayBeTooSlow(pod) => true,
+            RedisServer { IsLoading: false } server => others.OfType<RedisServer>().Any(other => HasCopy(other, server)),
+            RedisServer => ServeEverything(others),
             Stopped => !pod.IsEphemeral || !pod.WasReady || ServeEverything(others),
             // A ZooKeeper server is only ready in a majority, which has every confirmed change.
             ServerData.Zookeeper => !pod.IsEphemeral || !pod.WasReady || others.Count > 0,
@@ -60,12 +61,12 @@ public static class PodDeletion
     private static bool IsDisposable(PodData pod) => pod.Server is Stopped || (pod.IsReady && pod.IsLossAllowed);
 
     /// <summary>A master that stops waits until a linked replica has its last writes.</summary>
-    private static bool HasCopy(Redis other, Redis server) => other is { IsEmpty: false, IsLoading: false }
+    private static bool HasCopy(RedisServer other, RedisServer server) => other is { IsEmpty: false, IsLoading: false }
         && (other.ReplicationId == server.ReplicationId || other.FormerReplicationId == server.ReplicationId)
         && (other.Offset >= server.Offset || (server.IsMaster && other.IsLinked));
 
     /// <summary>Files can't be compared. They aren't needed if other masters have data and serve every slot.</summary>
-    private static bool ServeEverything(IEnumerable<ServerData> others) => others.OfType<Redis>()
+    private static bool ServeEverything(IEnumerable<ServerData> others) => others.OfType<RedisServer>()
         .Where(other => other is { IsEmpty: false, IsLoading: false })
         .Aggregate(SlotSet.Empty, (slots, other) => slots.Union(other.Slots)).Count == SlotRange.SlotCount;
 }

@@ -1,7 +1,7 @@
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Rollout;
 
@@ -27,7 +27,7 @@ public abstract record ServerData
         var isFirstRewrite = isRewriting && info.Number("aof_base_size") == 0;
         var hasAof = info.Number("aof_enabled") == 1 && !isFirstRewrite;
         var saveSeconds = Math.Max(info.Number("rdb_last_bgsave_time_sec"), info.Number("rdb_current_bgsave_time_sec"));
-        return new Redis(info.Text("master_replid"), info.Number("master_repl_offset"))
+        return new RedisServer(info.Text("master_replid"), info.Number("master_repl_offset"))
         {
             Summary = DataSummary.From(report),
             IsMaster = isMaster,
@@ -57,7 +57,7 @@ public abstract record ServerData
     /// <summary>A Redis server that has answered.</summary>
     /// <param name="ReplicationId">The history of its data. A master and its replicas have the same.</param>
     /// <param name="Offset">How much of this history it has, in bytes.</param>
-    public sealed record Redis(string ReplicationId, long Offset) : ServerData
+    public sealed record RedisServer(string ReplicationId, long Offset) : ServerData
     {
         /// <summary>The history that it continues, if it was promoted.</summary>
         public string FormerReplicationId { get; init; } = "";

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Model.Servers;
 

@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Files;
+
 namespace RedisInfra.Model.Servers;
 
 /// <summary>

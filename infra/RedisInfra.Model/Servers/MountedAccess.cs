@@ -1,4 +1,4 @@
-using RedisInfra.Model.Tls;
+using RedisInfra.Model.Security;
 
 namespace RedisInfra.Model.Servers;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Model.Servers;
 

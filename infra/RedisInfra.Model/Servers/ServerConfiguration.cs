@@ -1,4 +1,6 @@
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Servers;
 

@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Info;
+
 namespace RedisInfra.Model.Servers;
 
 /// <summary>What follows from a <see cref="ServerKind"/>.</summary>

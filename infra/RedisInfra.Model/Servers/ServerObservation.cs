@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Info;
+
 namespace RedisInfra.Model.Servers;
 
 /// <summary>What an agent finds when it looks for its server.</summary>

@@ -1,3 +1,6 @@
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
+
 namespace RedisInfra.Model.Servers;
 
 /// <summary>

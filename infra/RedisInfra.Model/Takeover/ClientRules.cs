@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Model.Takeover;
 

@@ -1,7 +1,7 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Takeover;
 

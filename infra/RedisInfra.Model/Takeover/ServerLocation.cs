@@ -1,5 +1,5 @@
-using RedisInfra.Model.Addresses;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Model.Takeover;
 

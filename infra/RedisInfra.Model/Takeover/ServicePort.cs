@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Takeover;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Takeover;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Model.Zookeeper;
 

@@ -2,8 +2,9 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Backups;
 

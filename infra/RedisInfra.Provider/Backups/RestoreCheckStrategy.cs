@@ -1,13 +1,13 @@
 using Pulumi;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
-using RedisInfra.Provider.Agents;
-using RedisInfra.Provider.Files;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Pods;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Provider.Backups;
 

@@ -4,18 +4,19 @@ using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Removal;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Changes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Topologies;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Cluster;
 

@@ -5,17 +5,17 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Verification;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Changes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Topologies;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Cluster;
 

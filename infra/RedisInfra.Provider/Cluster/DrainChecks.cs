@@ -1,7 +1,8 @@
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Cluster;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Cluster;
 

@@ -1,8 +1,8 @@
 using Pulumi.Experimental;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Provider.Cluster;
 

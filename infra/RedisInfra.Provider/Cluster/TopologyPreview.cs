@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Removal;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Model.Changes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;

@@ -3,7 +3,8 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using Pulumi.Utilities;
 using RedisInfra.Components;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Stacks;
 using RedisInfra.Stacks.Reading;
 

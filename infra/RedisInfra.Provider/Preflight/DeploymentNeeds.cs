@@ -1,5 +1,5 @@
 using RedisInfra.Model.Preflight;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;

@@ -1,6 +1,6 @@
 using Pulumi;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;

@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Provider.Copies;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Security;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Preflight;
 

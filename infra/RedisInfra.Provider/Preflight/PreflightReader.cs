@@ -14,7 +14,7 @@ internal delegate Task<PreflightFacts> ReadFacts(
 internal sealed class PreflightReader(KubeClient client, string @namespace)
 {
     /// <summary>Opens the Kubernetes API and asks.</summary>
-    /// <exception cref="Model.Diagnostics.DiagnosticException">It can't be opened.</exception>
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">It can't be opened.</exception>
     public static async Task<PreflightFacts> ReadAsync(
         KubernetesSettings settings, PreflightSpec needs, CancellationToken cancellationToken)
     {

@@ -2,9 +2,10 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Preflight;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Preflight;
 

@@ -1,12 +1,13 @@
 using System.Text.Json.Nodes;
 using Pulumi;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Preflight;
 

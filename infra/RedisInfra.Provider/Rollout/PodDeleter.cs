@@ -1,13 +1,12 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Rollout;
 

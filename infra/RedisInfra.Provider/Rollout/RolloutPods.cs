@@ -1,17 +1,16 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Model.Zookeeper.Members;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -141,7 +140,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         {
             var answers = await Concurrently.SelectAsync(
                 mates, name => PodDeleter.ReadAsync(_environment, _pods, ready[name], cancellationToken));
-            return answers.Any(answer => answer.Server is ServerData.Redis { IsMaster: true } server
+            return answers.Any(answer => answer.Server is ServerData.RedisServer { IsMaster: true } server
                 && server.FormerReplicationId == master.ReplicationId);
         }
     }

@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Rollout;
 

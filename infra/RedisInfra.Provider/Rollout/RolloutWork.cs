@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Rollout;
 

@@ -1,9 +1,9 @@
 using Pulumi;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Topologies;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Sentinel;
 

@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Shared;

@@ -3,12 +3,12 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Sentinel.Declared;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Topologies;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Sentinel;
 

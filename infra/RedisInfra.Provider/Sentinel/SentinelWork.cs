@@ -1,9 +1,9 @@
 using RedisInfra.Admin.Sentinel.Declared;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Sentinel;
 

@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Experimental;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 

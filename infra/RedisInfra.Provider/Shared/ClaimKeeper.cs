@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Provider.Shared;
 

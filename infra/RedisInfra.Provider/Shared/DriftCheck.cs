@@ -1,6 +1,6 @@
 using Pulumi;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Changes;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Shared;
 

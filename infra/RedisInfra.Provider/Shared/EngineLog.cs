@@ -1,6 +1,6 @@
 using Pulumi;
 using Pulumi.Experimental;
-using RedisInfra.Model.Changes;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Provider.Shared;
 

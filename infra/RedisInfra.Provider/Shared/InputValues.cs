@@ -2,8 +2,9 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Pulumi.Experimental;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Provider.Shared;
 

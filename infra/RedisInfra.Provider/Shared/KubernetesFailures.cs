@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Provider.Shared;
 

@@ -1,9 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Provider.Shared;
 

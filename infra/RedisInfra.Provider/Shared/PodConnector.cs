@@ -1,7 +1,7 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Provider.Shared;
 

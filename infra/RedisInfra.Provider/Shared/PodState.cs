@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Kubernetes.Pods;
 
 namespace RedisInfra.Provider.Shared;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Kubernetes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Provider.Shared;
 

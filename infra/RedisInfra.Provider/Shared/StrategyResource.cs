@@ -1,5 +1,6 @@
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 

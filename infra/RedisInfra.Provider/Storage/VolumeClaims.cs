@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Storage;
 

@@ -1,10 +1,11 @@
 using Pulumi;
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Storage;
 

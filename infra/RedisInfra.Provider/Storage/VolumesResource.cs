@@ -2,9 +2,9 @@ using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Storage;
 

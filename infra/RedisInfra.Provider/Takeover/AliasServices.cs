@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Takeover;
 

@@ -1,9 +1,10 @@
 using System.Runtime.CompilerServices;
 using Pulumi;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 using Alias = RedisInfra.Model.Takeover.Alias;
 
 namespace RedisInfra.Provider.Takeover;

@@ -1,14 +1,15 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Agents;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Takeover;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Provider.Takeover;
 

@@ -1,9 +1,9 @@
 using Pulumi;
 using RedisInfra.Admin.Takeover;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Takeover;
 

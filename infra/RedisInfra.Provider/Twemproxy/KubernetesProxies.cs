@@ -1,8 +1,9 @@
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Twemproxy;
 

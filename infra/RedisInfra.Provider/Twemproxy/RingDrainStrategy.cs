@@ -1,12 +1,12 @@
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Topologies;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Twemproxy;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Twemproxy;
 

@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Topologies;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Twemproxy;
 

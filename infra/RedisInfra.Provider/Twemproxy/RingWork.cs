@@ -1,10 +1,10 @@
 using Pulumi;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Twemproxy;
 

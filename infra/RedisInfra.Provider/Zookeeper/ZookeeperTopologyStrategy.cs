@@ -1,6 +1,5 @@
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Topologies;
 
 namespace RedisInfra.Provider.Zookeeper;
 

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Pulumi;
 using RedisInfra.Admin.Zookeeper;
-using RedisInfra.Model.Changes;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
 

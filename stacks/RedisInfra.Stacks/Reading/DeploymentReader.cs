@@ -2,7 +2,8 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using Pulumi;
 using RedisInfra.Components;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Stacks.Reading;
 

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 using RedisInfra.Tests;
 
 namespace RedisInfra.Bench.Backups;

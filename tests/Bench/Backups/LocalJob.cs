@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
-using RedisInfra.Provider.Agents;
+using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Pods;
 using RedisInfra.Tests;
 
 namespace RedisInfra.Bench.Backups;

@@ -4,7 +4,7 @@ using RedisInfra.Bench.Idle;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;

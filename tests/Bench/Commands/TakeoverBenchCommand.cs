@@ -2,7 +2,7 @@ using System.CommandLine;
 using RedisInfra.Bench.Takeover;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using RedisInfra.Cli.Common;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Bench.Idle;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Twemproxy.Ring;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Bench.Workload;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Bench.Rings;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Bench.Rings;
 

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Bench.Slots;
 

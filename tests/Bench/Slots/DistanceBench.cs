@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;

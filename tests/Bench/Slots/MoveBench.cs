@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Bench.Slots;

@@ -1,11 +1,11 @@
 using System.Diagnostics;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Bench.Takeover;
 

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Agents;
 

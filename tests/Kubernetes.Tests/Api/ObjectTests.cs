@@ -103,7 +103,7 @@ public sealed class ObjectTests(LabNamespace ns) : IClassFixture<LabNamespace>, 
     [LabFact]
     public async Task ResolveAsync_VersionThatIsNotServed_SaysWhatIsServed()
     {
-        var refused = await Assert.ThrowsAsync<RedisInfra.Model.Diagnostics.DiagnosticException>(
+        var refused = await Assert.ThrowsAsync<RedisInfra.Redis.Diagnostics.DiagnosticException>(
             () => _client.ResolveAsync("policy/v2", "PodDisruptionBudget", default));
         Assert.Matches("^RI4008 policy/v2/PodDisruptionBudget: .* policy/v1", refused.Message);
     }

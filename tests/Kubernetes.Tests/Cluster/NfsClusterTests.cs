@@ -122,8 +122,8 @@ public sealed class NfsClusterTests : ProjectFixture
                     return after.Count == 6 && after.All(pod => before[pod.Key] == pod.Value)
                         && await AreAllOkAsync(cluster);
                 }
-                catch (Exception lost) when (lost is RedisInfra.Admin.Resp.RedisConnectionException
-                    or RedisInfra.Admin.Resp.RedisErrorException)
+                catch (Exception lost) when (lost is RedisInfra.Redis.Resp.RedisConnectionException
+                    or RedisInfra.Redis.Resp.RedisErrorException)
                 {
                     last = lost.Message; // a pod that just starts
                     return false;

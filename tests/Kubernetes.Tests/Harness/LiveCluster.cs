@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Kubernetes;
+using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Harness;
 

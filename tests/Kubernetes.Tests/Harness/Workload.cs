@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace Kubernetes.Tests.Harness;
 

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Zookeeper;
+using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Harness;
 

@@ -3,6 +3,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Tests;
 
 namespace Kubernetes.Tests.Preflight;
 

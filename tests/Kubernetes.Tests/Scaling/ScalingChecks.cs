@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Scaling;
 

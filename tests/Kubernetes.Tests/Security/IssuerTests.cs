@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Provider.Tls;
+using RedisInfra.Provider.Security;
 
 namespace Kubernetes.Tests.Security;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Folders;
+using RedisInfra.Model.Storage;
 
 namespace Kubernetes.Tests.Storage;
 

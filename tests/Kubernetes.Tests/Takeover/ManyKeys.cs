@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Takeover;
+using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Takeover;
 

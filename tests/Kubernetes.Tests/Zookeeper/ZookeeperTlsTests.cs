@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Zookeeper;
 

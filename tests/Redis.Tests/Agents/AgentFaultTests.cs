@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using System.Text;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.Agents;
 
@@ -81,7 +81,7 @@ public sealed class AgentFaultTests : AgentTest
 
         var data = ServerData.From(await DescribeWithoutAgentAsync());
 
-        Assert.True(data is ServerData.Redis { IsEmpty: false, IsSaved: true }, $"{data}");
+        Assert.True(data is ServerData.RedisServer { IsEmpty: false, IsSaved: true }, $"{data}");
         Assert.IsType<ServerData.Unreachable>(ServerData.From(await DescribeWithoutAgentAsync("another password")));
     }
 

@@ -1,7 +1,7 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Agents;
 

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Files;
 
 namespace Redis.Tests.Agents;
 

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Folders;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Storage;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Agents;
 

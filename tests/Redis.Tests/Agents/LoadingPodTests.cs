@@ -1,5 +1,5 @@
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace Redis.Tests.Agents;
 

@@ -3,12 +3,13 @@ using System.Diagnostics;
 using System.Net.Sockets;
 using Redis.Tests.Persistence;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
-using RedisInfra.Kubernetes.Agents;
-using RedisInfra.Model.Agents;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
-using RedisInfra.Provider.Agents;
+using RedisInfra.Provider.Pods;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Agents;
 

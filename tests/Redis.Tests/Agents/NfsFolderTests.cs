@@ -1,4 +1,4 @@
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace Redis.Tests.Agents;
 

@@ -1,10 +1,10 @@
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Backups;
 

@@ -1,10 +1,11 @@
 using Redis.Tests.Migration;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Bench;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 using static RedisInfra.Model.Backups.BackupTopology;
 
 namespace Redis.Tests.Backups;

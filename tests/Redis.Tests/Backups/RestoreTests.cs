@@ -1,8 +1,8 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 using static RedisInfra.Model.Backups.BackupLayout;
 using static RedisInfra.Model.Backups.BackupTopology;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Backups;
 

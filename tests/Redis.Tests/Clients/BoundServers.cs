@@ -3,9 +3,10 @@ using System.Net.NetworkInformation;
 using System.Text.RegularExpressions;
 using Redis.Tests.Ring;
 using Redis.Tests.Servers;
+using RedisInfra.Bench;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Twemproxy.Ring;
-using RedisInfra.Provider.Tls;
+using RedisInfra.Provider.Security;
 
 namespace Redis.Tests.Clients;
 

@@ -1,6 +1,6 @@
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace Redis.Tests.ClusterMembers;
 

@@ -1,12 +1,12 @@
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.ClusterMembers;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;

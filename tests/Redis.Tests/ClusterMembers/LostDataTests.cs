@@ -1,8 +1,8 @@
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.ClusterMembers;
 

@@ -1,7 +1,7 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace Redis.Tests.ClusterMembers;
 

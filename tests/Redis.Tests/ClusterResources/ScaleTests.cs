@@ -3,12 +3,12 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.ClusterResources;
 

@@ -1,8 +1,8 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Commands;
 
@@ -113,7 +113,7 @@ public sealed class ClusterCommandTests : IAsyncLifetime
         {
             var key = $"key:{i}";
             var owner = (await OwnersAsync()).Single(view => view.Self.Slots.Contains(
-                RedisInfra.Model.Cluster.Slots.KeySlot.Compute(key))).Member;
+                RedisInfra.Redis.Slots.KeySlot.Compute(key))).Member;
             while ((await SendAsync(owner, "SET", key, key)).IsError)
                 await Task.Delay(50, _deadline.Token);
         }

@@ -1,6 +1,7 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Bench;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Connection;
 

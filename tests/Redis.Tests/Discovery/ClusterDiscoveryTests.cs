@@ -1,10 +1,10 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Addresses;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Discovery;
 

@@ -1,10 +1,10 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Formation;
 
@@ -23,7 +23,7 @@ public sealed class AdoptTests
         Assert.True(outcome.IsAdopted);
         Assert.DoesNotContain(outcome.Done, step => step is not FormationStep.SetConfig);
         Assert.DoesNotContain(ClusterHealth.Check(outcome.Observed),
-            finding => finding.Severity == RedisInfra.Model.Diagnostics.Severity.Error);
+            finding => finding.Severity == RedisInfra.Redis.Diagnostics.Severity.Error);
     }
 
     [Fact]

@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Formation;
 

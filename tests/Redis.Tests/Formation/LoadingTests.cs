@@ -1,8 +1,8 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Formation;
 

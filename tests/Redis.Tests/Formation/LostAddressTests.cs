@@ -2,11 +2,11 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Repair;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace Redis.Tests.Formation;
 

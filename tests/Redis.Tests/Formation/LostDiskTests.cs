@@ -1,7 +1,7 @@
 using System.Net;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Formation;

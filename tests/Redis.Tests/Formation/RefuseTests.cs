@@ -1,9 +1,10 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Bench;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Formation;
 
@@ -133,8 +134,8 @@ public sealed class RefuseTests : IAsyncLifetime
 
         Assert.True(outcome.IsResumed);
         Assert.Equal("0-5460", outcome.Observed.ViewOf(_servers.Members[0])!.Self.Slots.Except(
-            RedisInfra.Model.Cluster.Slots.SlotSet.Empty).Union(
-                RedisInfra.Model.Cluster.Slots.SlotSet.Parse("100-199")).ToString());
+            RedisInfra.Redis.Slots.SlotSet.Empty).Union(
+                RedisInfra.Redis.Slots.SlotSet.Parse("100-199")).ToString());
         Assert.Contains(outcome.Differences, difference => difference.Code == "RI3031");
     }
 

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Kills;
 

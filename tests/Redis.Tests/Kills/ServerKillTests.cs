@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using Redis.Tests.Migration;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Kills;

@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Migration;
 

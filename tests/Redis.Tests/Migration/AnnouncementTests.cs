@@ -1,6 +1,6 @@
 using System.Globalization;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Migration;
 

@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Migration;

@@ -1,6 +1,6 @@
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Model.Cluster.Rebalancing;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Migration;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Migration;
 

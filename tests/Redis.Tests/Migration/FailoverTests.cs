@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.Migration;
 

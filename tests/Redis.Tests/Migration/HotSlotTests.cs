@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Migration;

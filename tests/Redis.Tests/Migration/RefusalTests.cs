@@ -1,13 +1,14 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Bench;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Migration;
 

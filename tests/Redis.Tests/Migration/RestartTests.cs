@@ -1,8 +1,8 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Migration;
 

@@ -1,9 +1,9 @@
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Model.Cluster.Rebalancing;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Migration;
 

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Migration;
 

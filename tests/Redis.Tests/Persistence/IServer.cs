@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Persistence;
 

@@ -1,6 +1,6 @@
 using Redis.Tests.Agents;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Persistence;
 

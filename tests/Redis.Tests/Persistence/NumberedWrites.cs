@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Persistence;
 

@@ -1,9 +1,9 @@
 using Redis.Tests.Agents;
 using Redis.Tests.ClusterMembers;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Components;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Persistence;
 

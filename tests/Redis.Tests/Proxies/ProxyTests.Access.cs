@@ -1,6 +1,6 @@
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Ring;
-using RedisInfra.Provider.Tls;
+using RedisInfra.Provider.Security;
 using StackExchange.Redis;
 
 namespace Redis.Tests.Proxies;

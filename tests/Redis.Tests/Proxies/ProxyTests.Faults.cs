@@ -2,7 +2,7 @@ using Redis.Tests.Agents;
 using Redis.Tests.Sentinel;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Ring;
 
 namespace Redis.Tests.Proxies;

@@ -2,12 +2,12 @@ using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Bench;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Proxies;
 

@@ -1,7 +1,7 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Removal;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
 

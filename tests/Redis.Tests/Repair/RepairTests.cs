@@ -3,7 +3,7 @@ using Redis.Tests.Migration;
 using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Cluster.Repair;
 using RedisInfra.Model.Cluster.Repair;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Repair;
 

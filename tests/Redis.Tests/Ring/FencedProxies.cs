@@ -1,6 +1,7 @@
-using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Bench;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.Ring;
 

@@ -3,9 +3,10 @@ using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Bench;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Ring;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using RedisInfra.Admin.Twemproxy.Files;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace Redis.Tests.Ring;
 

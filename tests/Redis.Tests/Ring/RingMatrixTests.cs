@@ -1,8 +1,8 @@
 using System.Text;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Ring;
 

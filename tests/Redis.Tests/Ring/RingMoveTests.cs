@@ -1,9 +1,10 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Bench;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.Ring;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Bench;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Resp;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Ring;

@@ -1,9 +1,10 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Admin.Twemproxy.Moving;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Ring;
 

@@ -1,9 +1,9 @@
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace Redis.Tests.Ring;
 
@@ -56,7 +56,7 @@ public abstract class RingServingScene : IAsyncLifetime
             await RunAsync(next, new CutConnector(writes));
         }
         catch (Exception exception) when (exception is IOException or RingMoveStoppedException
-            or RedisInfra.Admin.Resp.RedisConnectionException or OperationCanceledException
+            or RedisInfra.Redis.Resp.RedisConnectionException or OperationCanceledException
             || exception is UnreachableException)
         {
             // Killed.

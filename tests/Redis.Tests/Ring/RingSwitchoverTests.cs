@@ -1,8 +1,8 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.Ring;
 

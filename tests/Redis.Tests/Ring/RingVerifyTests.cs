@@ -1,6 +1,6 @@
 using RedisInfra.Admin.Twemproxy;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace Redis.Tests.Ring;
 

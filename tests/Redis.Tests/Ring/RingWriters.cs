@@ -1,6 +1,6 @@
 using System.Globalization;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Ring;
 

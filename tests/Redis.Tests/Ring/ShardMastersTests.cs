@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using Redis.Tests.Sentinel;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Ring;
 

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using Pulumi.Experimental;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Bench;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 

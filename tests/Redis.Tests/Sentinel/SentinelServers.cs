@@ -1,8 +1,9 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Sentinel;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Bench;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Sentinel;
 

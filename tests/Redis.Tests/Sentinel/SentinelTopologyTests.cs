@@ -4,6 +4,7 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Tests;
 
 namespace Redis.Tests.Sentinel;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Sentinel;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Sentinel;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.SentinelSets;
 

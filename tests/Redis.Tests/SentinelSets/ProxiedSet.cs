@@ -1,10 +1,11 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Bench;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
-using RedisInfra.Provider.Tls;
+using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Security;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.SentinelSets;
 

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Redis.Tests.Agents;
-using RedisInfra.Admin.Nodes;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
-using RedisInfra.Model.Agents;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 

@@ -1,8 +1,8 @@
 using Redis.Tests.Agents;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Servers;
-using RedisInfra.Model.Users;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Security;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.SentinelSets;
 

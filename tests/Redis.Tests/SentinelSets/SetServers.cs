@@ -2,9 +2,9 @@ using System.Text.Json;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.SentinelSets;
 

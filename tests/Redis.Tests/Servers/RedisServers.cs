@@ -1,9 +1,10 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Bench;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Servers;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi.Experimental;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
 
 namespace Redis.Tests.Servers;

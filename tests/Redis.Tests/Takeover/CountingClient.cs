@@ -1,7 +1,7 @@
 using Redis.Tests.Backups;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Bench.Takeover;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Takeover;
 

@@ -1,9 +1,9 @@
 using Redis.Tests.Backups;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Resp;
 using static RedisInfra.Model.Backups.BackupTopology;
 
 namespace Redis.Tests.Takeover;

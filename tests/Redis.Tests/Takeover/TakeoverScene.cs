@@ -1,12 +1,12 @@
 using System.Net.Sockets;
 using Redis.Tests.Backups;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Bench.Takeover;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
 
 namespace Redis.Tests.Takeover;
 

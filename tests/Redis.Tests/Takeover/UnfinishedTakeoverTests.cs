@@ -1,9 +1,9 @@
 using Redis.Tests.Backups;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 using static RedisInfra.Model.Backups.BackupTopology;
 
 namespace Redis.Tests.Takeover;

@@ -3,8 +3,9 @@ using System.Net;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Verification;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Bench;
+using RedisInfra.Redis.Resp;
 using StackExchange.Redis;
 
 namespace Redis.Tests.Verification;

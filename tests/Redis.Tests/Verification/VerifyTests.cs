@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Verification;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Verification;

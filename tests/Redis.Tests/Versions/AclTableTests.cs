@@ -1,9 +1,10 @@
 using System.Text;
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Bench;
 using RedisInfra.Components;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Versions;
 

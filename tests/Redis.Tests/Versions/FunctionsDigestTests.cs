@@ -1,7 +1,7 @@
 using Redis.Tests.Servers;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Versions;
 

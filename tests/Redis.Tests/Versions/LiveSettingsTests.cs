@@ -1,4 +1,5 @@
 using Redis.Tests.Servers;
+using RedisInfra.Bench;
 using RedisInfra.Model.Servers;
 
 namespace Redis.Tests.Versions;

@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Cluster;
 

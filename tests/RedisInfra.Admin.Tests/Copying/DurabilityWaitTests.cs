@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Copying;
 

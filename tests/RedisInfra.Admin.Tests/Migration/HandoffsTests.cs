@@ -1,10 +1,11 @@
 using Moq;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Migration;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Migration;
 

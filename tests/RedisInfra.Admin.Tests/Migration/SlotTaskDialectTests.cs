@@ -1,8 +1,9 @@
 using System.Text;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Migration;
 

@@ -1,6 +1,6 @@
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Admin.Tests.Migration;
 

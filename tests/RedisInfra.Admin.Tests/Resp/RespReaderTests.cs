@@ -1,5 +1,5 @@
 using System.Text;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Resp;
 

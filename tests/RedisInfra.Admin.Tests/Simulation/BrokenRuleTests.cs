@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Tests.Simulation.Broken;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Admin.Tests.Simulation.Processes;

@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Admin.Tests.Verification;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Waiting;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Tests.Waiting;
 

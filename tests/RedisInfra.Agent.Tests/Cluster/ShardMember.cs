@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Cluster;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Agent.Tests.Cluster;
 

@@ -1,7 +1,8 @@
 using RedisInfra.Admin.Tests.Simulation.Engine;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Tests.Harness;
 

@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Harness;
 

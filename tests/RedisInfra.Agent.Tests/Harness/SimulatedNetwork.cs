@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Harness;
 

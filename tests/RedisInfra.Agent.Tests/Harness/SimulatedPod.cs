@@ -1,8 +1,10 @@
 using System.Net;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Commands;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Harness;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Agent.Tests.Harness;
 

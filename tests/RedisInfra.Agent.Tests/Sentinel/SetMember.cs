@@ -1,9 +1,9 @@
 using System.Text;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Sentinel;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using Xunit.Abstractions;
 
 namespace RedisInfra.Agent.Tests.Sentinel;

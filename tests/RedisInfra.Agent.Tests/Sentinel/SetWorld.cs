@@ -1,5 +1,5 @@
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Agent.Tests.Sentinel;
 

@@ -1,9 +1,11 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Agents;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Sentinel;
 

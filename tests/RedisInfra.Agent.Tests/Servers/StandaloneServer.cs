@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Servers;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using RedisInfra.Cli.Backups;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Cli.Tests.Backups;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Connect;
 

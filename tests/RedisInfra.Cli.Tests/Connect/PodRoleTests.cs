@@ -1,5 +1,5 @@
 using RedisInfra.Cli.Connect;
-using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Cli.Tests.Connect;
 

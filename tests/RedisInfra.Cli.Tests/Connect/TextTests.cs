@@ -1,6 +1,6 @@
 using System.Text;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Cli.Connect;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Tests.Connect;
 

@@ -1,7 +1,7 @@
 using Moq;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Deploy;
 

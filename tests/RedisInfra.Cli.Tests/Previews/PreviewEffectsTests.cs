@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Previews;
-using RedisInfra.Model.Changes;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Cli.Tests.Previews;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Repairs;
 using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Storage;
 using RedisInfra.Cli.Tests.Secrets;
 using RedisInfra.Kubernetes;
 

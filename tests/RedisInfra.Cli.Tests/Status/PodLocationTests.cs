@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Tests.Secrets;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Status;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Cli.Tests.Status;
 

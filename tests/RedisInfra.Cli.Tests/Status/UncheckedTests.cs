@@ -1,14 +1,15 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Moq;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Repairs;
 using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Storage;
 using RedisInfra.Cli.Tests.Secrets;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Tests.Status;
 

@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Pulumi.Testing;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Resources;
 using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Model.Shared;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Model.Zookeeper;
 

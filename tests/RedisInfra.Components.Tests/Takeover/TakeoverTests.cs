@@ -2,7 +2,7 @@ using System.Text.Json;
 using Pulumi;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components.Tests.Takeover;

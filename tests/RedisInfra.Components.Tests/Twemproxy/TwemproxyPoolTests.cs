@@ -3,7 +3,7 @@ using System.Text.Json;
 using Pulumi;
 using Pulumi.Utilities;
 using RedisInfra.Components.Tests.Harness;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Components.Tests.Twemproxy;

@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Model.Tests.Addresses;
 

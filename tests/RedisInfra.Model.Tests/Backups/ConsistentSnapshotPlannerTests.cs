@@ -1,5 +1,5 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Tests.Backups;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Model.Tests.Backups;
 

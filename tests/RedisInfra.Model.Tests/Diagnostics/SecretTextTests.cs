@@ -1,5 +1,5 @@
 using System.Text.Json;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Diagnostics;
 

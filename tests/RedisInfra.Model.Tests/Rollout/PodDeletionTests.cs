@@ -1,14 +1,14 @@
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Slots;
 using static RedisInfra.Model.Rollout.ServerData;
 
 namespace RedisInfra.Model.Tests.Rollout;
 
 public sealed class PodDeletionTests
 {
-    private static readonly Redis s_master = new("a", 100) { IsMaster = true, Slots = SlotSet.All };
-    private static readonly Redis s_replica = new("a", 100);
+    private static readonly RedisServer s_master = new("a", 100) { IsMaster = true, Slots = SlotSet.All };
+    private static readonly RedisServer s_replica = new("a", 100);
 
     private static readonly Dictionary<string, ServerData> s_servers = new()
     {
@@ -123,8 +123,8 @@ public sealed class PodDeletionTests
         Assert.Equal("0-99", $"{Reported("cluster_enabled:1", nodes: self).Slots}");
     }
 
-    private static Redis Reported(string fields, bool saves = false, string nodes = "") =>
-        Assert.IsType<Redis>(From(AgentReply.Done with { Server = new($"role:master\r\n{fields}", nodes, saves, 16) }));
+    private static RedisServer Reported(string fields, bool saves = false, string nodes = "") =>
+        Assert.IsType<RedisServer>(From(AgentReply.Done with { Server = new($"role:master\r\n{fields}", nodes, saves, 16) }));
 
     private static bool IsAllowed(PodData pod, params string[] others) =>
         PodDeletion.IsAllowed(Durability.Replicas, pod, [.. others.Select(name => s_servers[name])]);

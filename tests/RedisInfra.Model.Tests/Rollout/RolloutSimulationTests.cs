@@ -1,5 +1,5 @@
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Rollout;
 

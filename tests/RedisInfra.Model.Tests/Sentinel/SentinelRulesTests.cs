@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Sentinel;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Model.Tests.Servers;
 

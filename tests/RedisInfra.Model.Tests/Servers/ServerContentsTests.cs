@@ -1,5 +1,5 @@
 using RedisInfra.Model.Sentinel.Failover;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Servers;
 

@@ -1,5 +1,6 @@
+using RedisInfra.Model.Security;
 using RedisInfra.Model.Servers;
-using RedisInfra.Model.Tls;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Model.Tests.Servers;
 

@@ -1,6 +1,7 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Takeover;
 

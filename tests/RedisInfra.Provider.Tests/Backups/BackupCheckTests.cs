@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
 using static RedisInfra.Provider.Tests.Bags;
 

@@ -2,10 +2,11 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
-using RedisInfra.Model.Agents;
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Provider.Tests.Bags;
 
 namespace RedisInfra.Provider.Tests.Backups;

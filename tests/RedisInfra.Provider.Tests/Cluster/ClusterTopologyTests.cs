@@ -2,8 +2,9 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Cluster;
 

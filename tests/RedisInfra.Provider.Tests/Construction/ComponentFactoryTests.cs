@@ -5,8 +5,8 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using Pulumi.Testing;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Construction;
+using RedisInfra.Redis.Diagnostics;
 using PropertyBag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
 namespace RedisInfra.Provider.Tests.Construction;

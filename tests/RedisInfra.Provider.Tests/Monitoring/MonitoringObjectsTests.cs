@@ -3,9 +3,9 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Monitoring;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Monitoring;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Provider.Preflight;
-using RedisInfra.Provider.Tls;
+using RedisInfra.Provider.Security;
 
 namespace RedisInfra.Provider.Tests.Preflight;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Tests.Storage;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Rollout;
 

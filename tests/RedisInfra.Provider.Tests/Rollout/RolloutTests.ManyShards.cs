@@ -3,9 +3,9 @@ using System.Text.Json.Nodes;
 using Pulumi.Experimental;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Rollout;
 

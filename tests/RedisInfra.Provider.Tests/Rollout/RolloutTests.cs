@@ -4,10 +4,10 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Rollout;
 

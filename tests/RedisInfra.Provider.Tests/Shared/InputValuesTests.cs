@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi.Experimental;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Shared;
 

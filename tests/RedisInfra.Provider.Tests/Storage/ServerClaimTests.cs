@@ -3,9 +3,9 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Changes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Storage;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Storage;
 

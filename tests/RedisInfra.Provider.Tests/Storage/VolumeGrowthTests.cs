@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Storage;
 

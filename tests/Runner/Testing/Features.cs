@@ -6,26 +6,29 @@ internal static class Features
     public static IReadOnlyList<Feature> All { get; } =
     [
         new("cluster", "how a Redis Cluster forms, fails over and heals",
-            ["Cluster", "ClusterMembers", "Commands", "Discovery", "Formation", "Repair", "Verification"]),
+            [
+                "Cluster", "ClusterMembers", "ClusterNodes", "Commands", "Discovery", "Formation", "Repair", "Slots",
+                "Verification",
+            ]),
         new("scaling", "adding and removing the shards of a cluster, and moving slots",
             ["Scaling", "Bench", "ClusterResources", "Kills", "Migration", "Rebalancing", "Removal", "Simulation"]),
         new("sentinel", "Sentinel sets and their proxies", ["Sentinel", "SentinelSets"]),
         new("twemproxy", "pools, their proxies, and changes of a ring", ["Twemproxy", "Proxies", "Ring", "Rings"]),
         new("zookeeper", "ZooKeeper ensembles", ["Zookeeper"]),
         new("backups", "backups and restores", ["Backups"]),
-        new("takeover", "taking over an existing Redis", ["Takeover", "Inspect"]),
+        new("takeover", "taking over an existing Redis", ["Takeover"]),
         new("versions", "versions of Redis and Valkey, modules, and client libraries",
-            ["Versions", "Client", "Clients", "Connection", "Redis", "Resp"]),
+            ["Versions", "Client", "Clients", "Connection", "Info", "Resp"]),
         new("monitoring", "exporters, alerts and dashboards", ["Monitoring"]),
         new("storage", "volumes, data folders and persistence, and standalone servers",
-            ["Storage", "Folders", "Persistence", "Repairs", "Standalone"]),
-        new("changes", "restarts in order, checks of the data, and drift", ["Changes", "Files", "Previews", "Rollout"]),
+            ["Storage", "Files", "Persistence", "Standalone"]),
+        new("changes", "restarts in order, checks of the data, and drift", ["Changes", "Previews", "Rollout"]),
         new("agents", "pods and their agents",
-            ["Agents", "Adapters", "Peers", "Pods", "Servers", "RedisInfra.Agent", "RedisInfra.Agent.Loader"]),
+            ["Agents", "Adapters", "Pods", "Servers", "RedisInfra.Agent", "RedisInfra.Agent.Loader"]),
         new("security", "TLS, users, passwords, and access over the network",
-            ["Security", "Copies", "Network", "Secrets", "Services", "Tls", "Users"]),
+            ["Security", "Network", "Secrets", "Users"]),
         new("engine", "the command line, the Pulumi engine and its stand-ins",
-            ["Engine", "Deploy", "Identity", "Provider", "RedisInfra.Cli", "stacks", "stand-ins"]),
+            ["Engine", "Deploy", "Provider", "RedisInfra.Cli", "stacks", "stand-ins"]),
         new("packages", "the release, the examples, and other languages",
             ["Packages", "Construction", "Languages", "examples"]),
         new("kubernetes", "the Kubernetes API, preflight checks, and the lab with its node faults",
@@ -35,8 +38,8 @@ internal static class Features
     /// <summary>Folders with code that many features use, or with only main tests or soak tests.</summary>
     public static IReadOnlyList<string> SharedFolders { get; } =
     [
-        "Addresses", "Common", "Copying", "Diagnostics", "Nodes", "RedisInfra.Cli.Common", "Shared", "Tracking",
-        "commands", "images", "Harness", "Overview", "Reliability", "Waiting",
+        "Addresses", "Common", "Copying", "Diagnostics", "Errors", "RedisInfra.Cli.Common", "Shared", "commands",
+        "images", "Harness", "Overview", "Reliability", "Waiting",
     ];
 
     /// <summary>

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Model.Addresses;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Cluster.Discovery;
 

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Cluster.Discovery;
 

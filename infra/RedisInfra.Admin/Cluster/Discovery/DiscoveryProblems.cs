@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Cluster.Discovery;
 

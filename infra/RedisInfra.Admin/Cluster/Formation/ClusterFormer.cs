@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Cluster.Formation;
 

@@ -1,5 +1,6 @@
 using RedisInfra.Model.Cluster.Formation;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Cluster.Formation;
 

@@ -1,10 +1,11 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

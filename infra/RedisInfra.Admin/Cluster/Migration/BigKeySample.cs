@@ -1,8 +1,8 @@
 using System.Text;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

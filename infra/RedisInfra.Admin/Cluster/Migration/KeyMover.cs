@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Addresses;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Cluster.Migration;

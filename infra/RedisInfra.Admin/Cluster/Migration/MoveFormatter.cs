@@ -1,6 +1,7 @@
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

@@ -1,8 +1,8 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Changes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

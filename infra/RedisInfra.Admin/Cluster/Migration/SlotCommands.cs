@@ -1,8 +1,8 @@
 using System.Globalization;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

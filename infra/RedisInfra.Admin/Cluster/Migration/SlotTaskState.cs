@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

@@ -1,12 +1,13 @@
 using System.Collections.Immutable;
 using System.Text;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

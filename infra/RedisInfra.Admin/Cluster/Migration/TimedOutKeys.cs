@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Tracking;
-using RedisInfra.Admin.Twemproxy;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

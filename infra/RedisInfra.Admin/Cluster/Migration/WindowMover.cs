@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Addresses;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Cluster.Removal;
 
@@ -17,7 +18,7 @@ public static class ScaleForecast
     /// <param name="leaving">Members of staying shards, which leave first.</param>
     /// <param name="observed">The views of all these members.</param>
     /// <param name="cancellationToken">Cancels planning.</param>
-    /// <exception cref="Resp.RedisConnectionException">A master was lost during the observation.</exception>
+    /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
     public static async Task<RebalanceResult> PlanAsync(
         INodes nodes, DesiredCluster desired, ImmutableArray<Member> leaving, ObservedCluster observed,
         CancellationToken cancellationToken)

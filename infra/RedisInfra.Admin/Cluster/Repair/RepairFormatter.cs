@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Repair;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Cluster.Repair;
 

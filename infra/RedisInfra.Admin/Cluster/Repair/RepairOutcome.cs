@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Repair;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Cluster.Repair;
 

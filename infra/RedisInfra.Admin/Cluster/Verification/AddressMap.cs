@@ -1,6 +1,7 @@
-using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Admin.Cluster.Verification;
 

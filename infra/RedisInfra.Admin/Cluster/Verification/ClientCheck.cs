@@ -1,8 +1,8 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Waiting;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Slots;
+using RedisInfra.Redis.Waiting;
 using StackExchange.Redis;
 using StackExchange.Redis.Configuration;
 

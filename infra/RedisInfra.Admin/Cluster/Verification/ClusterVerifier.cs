@@ -1,10 +1,11 @@
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Waiting;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Cluster.Verification;
 

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Model.Addresses;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Addresses;
 using StackExchange.Redis;
 using StackExchange.Redis.Configuration;
 

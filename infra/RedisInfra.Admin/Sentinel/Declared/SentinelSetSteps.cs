@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Sentinel.Declared;
 

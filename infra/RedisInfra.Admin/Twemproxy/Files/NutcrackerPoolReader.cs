@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Twemproxy.Files;
 

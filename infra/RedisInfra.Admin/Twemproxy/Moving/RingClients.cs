@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;

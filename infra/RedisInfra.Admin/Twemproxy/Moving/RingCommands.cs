@@ -1,6 +1,6 @@
 using System.Globalization;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 

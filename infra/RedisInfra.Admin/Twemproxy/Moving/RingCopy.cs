@@ -1,7 +1,7 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Tracking;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 

@@ -1,9 +1,8 @@
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Tracking;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 

@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
-using RedisInfra.Admin.Waiting;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 

@@ -1,13 +1,14 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 

@@ -1,6 +1,6 @@
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 

@@ -1,5 +1,6 @@
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 

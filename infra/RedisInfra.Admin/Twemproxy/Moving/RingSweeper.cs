@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Copying;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Copying;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 

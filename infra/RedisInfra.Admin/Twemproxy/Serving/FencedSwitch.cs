@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Twemproxy.Serving;
 

@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
-using RedisInfra.Model.Servers;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Twemproxy.Serving;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Security.Cryptography.X509Certificates;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using RedisInfra.Model.Addresses;
+using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Model.Addresses;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Discovery;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Cli.Cluster.Checking;
 

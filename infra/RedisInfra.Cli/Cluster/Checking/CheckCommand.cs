@@ -5,7 +5,8 @@ using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Checking;

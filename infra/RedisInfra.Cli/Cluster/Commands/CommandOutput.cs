@@ -1,6 +1,6 @@
 using System.Text.Json;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Commands;

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Commands;

@@ -1,14 +1,15 @@
 using System.CommandLine;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Creating;

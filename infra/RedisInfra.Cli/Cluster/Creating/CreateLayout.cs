@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Cli.Cluster.Arguments;
-using RedisInfra.Model.Addresses;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Cli.Cluster.Creating;
 

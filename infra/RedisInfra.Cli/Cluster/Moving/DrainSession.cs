@@ -4,7 +4,7 @@ using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Cluster.View;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Cluster.Removal;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster.Moving;
 

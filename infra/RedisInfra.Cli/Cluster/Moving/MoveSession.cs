@@ -5,7 +5,8 @@ using RedisInfra.Cli.Cluster.View;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster.Moving;
 

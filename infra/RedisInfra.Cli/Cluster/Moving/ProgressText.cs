@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster.Moving;
 

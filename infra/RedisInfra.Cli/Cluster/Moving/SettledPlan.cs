@@ -1,5 +1,5 @@
-using RedisInfra.Admin.Waiting;
 using RedisInfra.Cli.Cluster.Commands;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Cli.Cluster.Moving;
 

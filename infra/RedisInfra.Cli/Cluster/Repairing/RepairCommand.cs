@@ -4,7 +4,7 @@ using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Cluster.Repair;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Repairing;

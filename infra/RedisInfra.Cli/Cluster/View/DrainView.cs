@@ -2,7 +2,8 @@ using RedisInfra.Admin.Cluster.Removal;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using RedisInfra.Model.Cluster.Removal;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.View;

@@ -2,7 +2,7 @@ using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster.View;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Health;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Formation;
 

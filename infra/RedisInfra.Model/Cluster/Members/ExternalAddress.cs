@@ -1,4 +1,4 @@
-using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Members;
 

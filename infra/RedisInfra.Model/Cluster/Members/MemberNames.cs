@@ -1,5 +1,5 @@
-using RedisInfra.Model.Agents;
-using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Members;
 

@@ -1,5 +1,4 @@
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Members;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Cluster.Members;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.ClusterNodes;
 using Answers = System.Collections.Generic.IReadOnlyDictionary<string, RedisInfra.Model.Cluster.Members.NodeReport>;
 
 namespace RedisInfra.Model.Cluster.Members;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Observation;
 

@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Info;
+
 namespace RedisInfra.Model.Cluster.Observation;
 
 /// <summary>Chooses the method for a version.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Cluster.Observation;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Observation;
 

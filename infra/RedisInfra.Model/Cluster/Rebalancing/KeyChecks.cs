@@ -1,6 +1,7 @@
-using RedisInfra.Model.Changes;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 

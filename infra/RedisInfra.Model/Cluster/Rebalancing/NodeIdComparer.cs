@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 

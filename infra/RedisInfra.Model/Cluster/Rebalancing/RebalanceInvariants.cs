@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 

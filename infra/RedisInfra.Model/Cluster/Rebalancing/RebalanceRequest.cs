@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 

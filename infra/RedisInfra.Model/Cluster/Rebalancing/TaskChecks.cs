@@ -1,7 +1,7 @@
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 

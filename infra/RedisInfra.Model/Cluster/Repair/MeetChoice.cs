@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Repair;
 
@@ -50,7 +52,7 @@ internal static class MeetChoice
         return (steps.ToImmutable(), [.. left.Distinct()]);
     }
 
-    private static bool Risk(Dictionary<Topology.NodeId, SlotSet> risky, NodeView.Live view) =>
+    private static bool Risk(Dictionary<NodeId, SlotSet> risky, NodeView.Live view) =>
         risky.TryGetValue(view.Self.Id, out var slots) && !slots.IsEmpty;
 
     /// <summary>

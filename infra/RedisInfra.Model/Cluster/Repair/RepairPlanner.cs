@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Repair;
 

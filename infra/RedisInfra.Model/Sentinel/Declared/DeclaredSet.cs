@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Model.Sentinel.Declared;
 

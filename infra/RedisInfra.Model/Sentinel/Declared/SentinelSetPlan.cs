@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Sentinel.Declared;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
 using static RedisInfra.Model.Sentinel.Failover.MemberDecision;
 
 namespace RedisInfra.Model.Sentinel.Failover;

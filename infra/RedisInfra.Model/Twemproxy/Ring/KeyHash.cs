@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

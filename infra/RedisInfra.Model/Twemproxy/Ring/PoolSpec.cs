@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Resources;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

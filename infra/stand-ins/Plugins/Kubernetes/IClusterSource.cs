@@ -14,7 +14,7 @@ internal interface IClusterSource
     /// </summary>
     Task<string?> ServerAsync(KubernetesSettings settings, CancellationToken cancellationToken);
 
-    /// <exception cref="Model.Diagnostics.DiagnosticException">No cluster answers, or it refuses the
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">No cluster answers, or it refuses the
     /// credentials.</exception>
     Task<ICluster> OpenAsync(KubernetesSettings settings, CancellationToken cancellationToken);
 }

@@ -1,5 +1,5 @@
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.StandIns.Plugins.Kubernetes;
 

@@ -1,6 +1,6 @@
 using RedisInfra.Admin.Twemproxy.Files;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Tests.Ring.Files;
 

@@ -1,7 +1,7 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Tests.Simulation.Atomic;
 

@@ -1,6 +1,6 @@
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Tests.Simulation.Clients;
 

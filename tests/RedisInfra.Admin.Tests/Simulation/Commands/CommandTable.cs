@@ -1,7 +1,7 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Atomic;
 using RedisInfra.Admin.Tests.Simulation.Data;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Simulation.Commands;
 

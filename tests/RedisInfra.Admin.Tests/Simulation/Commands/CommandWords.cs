@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 using System.Text;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Simulation.Commands;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Simulation.Commands;
 

@@ -1,6 +1,6 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Bus;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Simulation.Commands;
 

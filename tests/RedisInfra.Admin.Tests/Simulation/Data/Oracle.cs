@@ -1,5 +1,5 @@
 using System.Collections;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Tests.Simulation.Data;
 

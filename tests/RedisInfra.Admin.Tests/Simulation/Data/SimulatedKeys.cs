@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 using System.Text;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Tests.Simulation.Data;
 

@@ -1,8 +1,8 @@
-using RedisInfra.Admin.Resp;
 using RedisInfra.Admin.Tests.Simulation.Bus;
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
 using RedisInfra.Admin.Tests.Simulation.Processes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Simulation.Faults;
 

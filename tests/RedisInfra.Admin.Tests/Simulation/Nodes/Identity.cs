@@ -1,4 +1,4 @@
-using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Admin.Tests.Simulation.Nodes;
 

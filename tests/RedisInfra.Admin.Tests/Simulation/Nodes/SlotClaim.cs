@@ -1,5 +1,5 @@
 using System.Numerics;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Tests.Simulation.Nodes;
 

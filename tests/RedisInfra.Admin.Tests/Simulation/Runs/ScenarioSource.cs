@@ -5,8 +5,8 @@ using RedisInfra.Admin.Tests.Simulation.Faults;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Removal;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Tests.Simulation.Runs;
 

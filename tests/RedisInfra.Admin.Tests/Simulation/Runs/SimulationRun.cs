@@ -1,11 +1,11 @@
-using RedisInfra.Admin.Nodes;
-using RedisInfra.Admin.Resp;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Tests.Simulation.Clients;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Admin.Tests.Simulation.Data;
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Admin.Tests.Simulation.Nodes;
 using RedisInfra.Admin.Tests.Simulation.Processes;
+using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Simulation.Runs;
 

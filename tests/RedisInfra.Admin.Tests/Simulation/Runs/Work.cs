@@ -1,10 +1,10 @@
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Removal;
-using RedisInfra.Admin.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Model.Cluster.Removal;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Tests.Simulation.Runs;
 

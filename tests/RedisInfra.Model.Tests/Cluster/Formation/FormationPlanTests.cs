@@ -2,8 +2,9 @@ using FsCheck;
 using FsCheck.Fluent;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Tests.Cluster.Formation;
 

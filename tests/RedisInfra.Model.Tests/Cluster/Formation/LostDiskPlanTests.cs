@@ -1,7 +1,7 @@
 using RedisInfra.Model.Cluster.Formation;
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Tests.Cluster.Formation;
 

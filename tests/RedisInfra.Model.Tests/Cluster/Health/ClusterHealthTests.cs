@@ -1,8 +1,8 @@
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Tests.Cluster.Formation;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Tests.Cluster.Health;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Tests.Cluster.Members;
 

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Cluster.Members;
 

@@ -1,9 +1,9 @@
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
-using RedisInfra.Model.Cluster.Slots;
-using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Tests.Cluster.Rebalancing;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Tests.Cluster.Migration;
 

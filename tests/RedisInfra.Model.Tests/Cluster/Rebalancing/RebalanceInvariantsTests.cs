@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Tests.Cluster.Rebalancing;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Model.Cluster.Rebalancing;
-using RedisInfra.Model.Cluster.Slots;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Tests.Cluster.Rebalancing;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Twemproxy.Ring;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Twemproxy.Ring;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 

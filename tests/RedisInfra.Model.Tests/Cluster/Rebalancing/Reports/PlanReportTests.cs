@@ -3,9 +3,9 @@ using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
-using RedisInfra.Model.Cluster.Slots;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Diagnostics;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Tests.Cluster.Rebalancing.Reports;
 

@@ -1,0 +1,35 @@
+using System.Collections.Immutable;
+using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
+using RedisInfra.Model.Network;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// Waits until load balancers have given an address to each of these Services, whether or not their pods exist.
+/// </summary>
+internal sealed class LoadBalancerAddresses(
+    string name, SpecArgs<LoadBalancerAddressesSpec> args, CustomResourceOptions options)
+    : RedisInfraResource<LoadBalancerAddresses, SpecArgs<LoadBalancerAddressesSpec>>(name, args, options)
+{
+    /// <summary>
+    /// The addresses of all Services. Those of Services that aren't declared any more are included until they are
+    /// deleted, because their pods still use them.
+    /// </summary>
+    [Output("addresses")]
+    public Output<ImmutableArray<ServiceAddress>> Addresses { get; private set; } = null!;
+
+    /// <summary>Declares the addresses of a component's Services, which are given by their names.</summary>
+    internal static Output<ImmutableArray<ServiceAddress>> Create(
+        ComponentScope scope, Dictionary<string, Service> services)
+    {
+        var uids = Output.All(services.Select(service =>
+            service.Value.Metadata.Apply(metadata => KeyValuePair.Create(service.Key, metadata?.Uid ?? ""))));
+        var spec = uids.Apply(pairs => new LoadBalancerAddressesSpec(pairs.ToDictionary()));
+        var found = new LoadBalancerAddresses(
+            scope.ChildName("addresses"), new(spec) { Kubernetes = scope.Kubernetes },
+            scope.Child([.. services.Values]));
+        // In unit tests of a program, there are no addresses.
+        return found.Addresses.Apply(all => all.IsDefault ? [] : all);
+    }
+}

@@ -1,0 +1,77 @@
+using Pulumi;
+using RedisInfra.Model.Pods;
+
+namespace RedisInfra.Components;
+
+/// <summary>All that an application needs to connect, as a Secret of the Service Binding specification.</summary>
+/// <param name="Name">The user or the pool; null for the user of the connection string.</param>
+/// <param name="Service">The name of the Service.</param>
+/// <param name="Port">The port of the Service.</param>
+/// <param name="User">The name of the user; null for twemproxy, which only takes a password.</param>
+/// <param name="Password">The password.</param>
+internal sealed record ServiceBinding(string? Name, string Service, int Port, string? User, Output<string> Password)
+{
+    private const int DigestLength = 6;
+
+    /// <summary>The keys that only one topology has.</summary>
+    public IReadOnlyList<(string Key, Output<string> Value)> More { get; init; } = [];
+
+    /// <summary>The name of the master, if the Service leads to Sentinels.</summary>
+    public string? MasterName { get; init; }
+
+    /// <summary>Whether applications get a Secret.</summary>
+    public bool HasSecret { get; init; } = true;
+
+    /// <summary>The name may have characters that Kubernetes refuses; a digest then keeps names apart.</summary>
+    private string Role => Name is null ? "binding"
+        : Naming.IsLabel(Name) ? $"binding-{Name}"
+        : $"binding-{Name.ToLowerInvariant().Replace('.', '-').Replace('_', '-')}-{Naming.Digest(Name, DigestLength)}";
+
+    /// <summary>The bindings of the connection string's user, and of each declared user.</summary>
+    public static IEnumerable<ServiceBinding> Create(ServerUsers users, string service, int port) =>
+    [
+        new(null, service, port, users.Auth.User ?? ServerUsers.Default, users.Auth.Password),
+        .. users.Declared?.Passwords.Select(user => new ServiceBinding(user.Key, service, port, user.Key, user.Value))
+            ?? [],
+    ];
+
+    public Output<string> HostIn(Output<string> ns) => ns.Apply(name => $"{Service}.{name}.svc");
+
+    public Output<string> UriIn(Output<string> ns, bool hasTls) => Output.Tuple(HostIn(ns), Password).Apply(parts =>
+    {
+        var scheme = (hasTls ? "rediss" : "redis") + (MasterName is null ? "" : "+sentinel");
+        var login = string.IsNullOrEmpty(parts.Item2) ? "" : $"{User}:{Uri.EscapeDataString(parts.Item2)}@";
+        return $"{scheme}://{login}{parts.Item1}:{Port}{(MasterName is null ? "" : $"/{MasterName}")}";
+    });
+
+    /// <summary>Declares the Secret, and returns its name.</summary>
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="served">What must work first, so that the Secret never has a password that is refused.</param>
+    public Output<string> Declare(RedisScope scope, Resource[] served)
+    {
+        var name = scope.ChildName(Role);
+        if (!HasSecret)
+            return Output.Create(name);
+        var tls = scope.Credentials.OfClients;
+        var data = new InputMap<string>
+        {
+            ["type"] = "redis",
+            ["provider"] = "redisinfra",
+            ["host"] = HostIn(scope.Namespace),
+            ["port"] = $"{Port}",
+            ["password"] = Password,
+            ["uri"] = UriIn(scope.Namespace, tls is not null),
+            ["ssl"] = tls is null ? "false" : "true",
+        };
+        if (User is not null)
+            data.Add("username", User);
+        if (tls?.CaCertificate is { } authority)
+            data.Add("certificates", authority);
+        foreach (var (key, value) in More)
+            data.Add(key, value);
+        var spec = new PodFilesSpec(name, Labels.Create(scope.Name, "binding")) { Type = "servicebinding.io/redis" };
+        var secret = PodFiles.DeclareMutable(
+            scope, Role, spec, Output.CreateSecret(data.ToOutput()), [scope.Credentials.Secret, .. served]);
+        return secret.Urn.Apply(_ => name);
+    }
+}

@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using Pulumi;
+using RedisInfra.Model.Rollout;
+
+namespace RedisInfra.Components;
+
+/// <summary>The values of redis.conf that can be outputs of other resources, and the modules.</summary>
+internal sealed record ServerConfigValues(
+    Quantity Memory, int? MaxMemoryPercent, ImmutableDictionary<string, string> Extra,
+    IReadOnlyList<RedisModule> Modules)
+{
+    public MemoryBudget Budget => MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent);
+
+    /// <summary>The number that the user has declared for a directive; null if there is none.</summary>
+    public long? AmountOf(string directive)
+    {
+        var declared = Extra.FirstOrDefault(entry => entry.Key.Equals(directive, StringComparison.OrdinalIgnoreCase));
+        return DeclaredServers.AmountOf(declared.Value ?? "");
+    }
+}
+
+/// <summary>The redis.conf of a server without replication.</summary>
+internal static class ServerConfig
+{
+    /// <summary>The other files of the server's pod, by name. Only people run this script.</summary>
+    public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Pods/scripts/cli.sh");
+
+    public static string Render(RedisStorage storage, RedisPersistence persistence, ServerConfigValues values)
+    {
+        var conf = new RedisConf();
+        conf.Network();
+        conf.Memory(values);
+        conf.Persistence(storage, persistence);
+        conf.Declared(values.Extra, values.Modules);
+        conf.Gate();
+        return conf.ToString();
+    }
+
+    /// <summary>The redis.conf for the arguments of a server.</summary>
+    public static Output<string> Render(Output<string> accepted, IRedisServer server) =>
+        ValuesOf(accepted, server).Apply(values => Render(server.Storage, server.Persistence, values));
+
+    /// <summary>What the data of these servers is compared with before they restart.</summary>
+    public static Output<DataCheckSpec> CheckOf(RedisScope scope, IRedisServer server, int masters = 1) => Output
+        .Tuple(ValuesOf(scope.Namespace, server), server.MaxMemoryPolicy.ToOutput(), scope.Shared.Image.ToOutput())
+        .Apply(values =>
+        {
+            var (config, policy, image) = values;
+            return new DataCheckSpec(image, config.Memory.Bytes)
+            {
+                MaxMemory = config.Budget.Data,
+                Backlog = config.AmountOf("repl-backlog-size"),
+                Policy = policy,
+                Databases = (int?)config.AmountOf("databases") ?? DeclaredServers.UsualDatabases,
+                Masters = masters,
+                Modules = [.. server.Modules.Select(module => module.Path)],
+                AllowDataLoss = server.AllowDataLoss ?? "",
+            };
+        });
+
+    /// <param name="accepted">Known when all inputs are accepted, so that refused inputs aren't used.</param>
+    /// <param name="server">The server's arguments.</param>
+    public static Output<ServerConfigValues> ValuesOf(Output<string> accepted, IRedisServer server)
+    {
+        var percent = server.MaxMemoryPercent?.Apply(value => (int?)value) ?? Output.Create((int?)null);
+        return Output.Tuple(
+                accepted, server.Resources.Memory.ToOutput(), percent, server.Config.ToOutput())
+            .Apply(values => new ServerConfigValues(
+                values.Item2, values.Item3, LiveSettings.Others(values.Item4), server.Modules));
+    }
+}

@@ -1,0 +1,26 @@
+using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Pods;
+
+namespace RedisInfra.Components;
+
+/// <summary>The container of a Redis server.</summary>
+internal static class ServerContainer
+{
+    public const string Name = "redis";
+
+    public static ContainerArgs Create(
+        RedisComponentArgs server, Input<string> pullPolicy, RedisResourcesArgs resources, VolumeMountArgs data) =>
+            new()
+            {
+                Name = Name,
+                Image = server.Image,
+                ImagePullPolicy = pullPolicy,
+                Command = { server.Engine.Program(), PodLayout.Config },
+                Ports = { ContainerBuilder.Port("redis", ServerDefaults.Port) },
+                Env = { ContainerBuilder.FromField("POD_NAME", "metadata.name") },
+                Resources = ContainerBuilder.Resources(resources),
+                VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount(), data),
+                SecurityContext = ContainerBuilder.Restricted(),
+            };
+}

@@ -1,0 +1,57 @@
+using Pulumi;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Components;
+
+/// <summary>Refuses arguments of components, and warns about them.</summary>
+internal static class Acceptance
+{
+    /// <summary>
+    /// Throws if a rule is broken: for rules on plain values at once, for rules on inputs before any object is created
+    /// in <paramref name="ns"/>, which is that of the stack if it is null.
+    /// </summary>
+    /// <returns>The namespace. It becomes known when all inputs are accepted.</returns>
+    public static Output<string> Accept(this ComponentResource component, Violations rules, Input<string>? ns)
+    {
+        var name = StackCluster.NamespaceOf(ns, rules);
+        component.RefuseIfAny(rules);
+        return Refusal.ThrowOnce(WaitAsync()).Apply(_ => name);
+
+        async Task<bool> WaitAsync()
+        {
+            component.RefuseIfAny(await rules.AllAsync().ConfigureAwait(false));
+            return true;
+        }
+    }
+
+    /// <summary>Shows warnings; those about inputs when their values are known.</summary>
+    public static void Warn(this ComponentResource component, Violations warnings)
+    {
+        var plain = warnings.ToList();
+        Show(plain);
+        // The program waits for the task of every output.
+        _ = Output.Create(WaitAsync());
+
+        async Task<bool> WaitAsync()
+        {
+            Show((await warnings.AllAsync().ConfigureAwait(false)).Skip(plain.Count));
+            return true;
+        }
+
+        void Show(IEnumerable<Diagnostic> found)
+        {
+            foreach (var warning in found)
+                Log.Warn(warning.ToString(), component);
+        }
+    }
+
+    /// <summary>
+    /// Pulumi shows a ResourceException as an error of the component, without the stack trace that any other exception
+    /// but a RunException gets.
+    /// </summary>
+    private static void RefuseIfAny(this ComponentResource component, IEnumerable<Diagnostic> diagnostics)
+    {
+        if (diagnostics.Any())
+            throw new ResourceException(string.Join('\n', diagnostics), component, hideStack: true);
+    }
+}

@@ -1,0 +1,36 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Components;
+
+/// <summary>What differs between Redis and Valkey.</summary>
+internal static class Engines
+{
+    public static string DefaultImage(this RedisEngine engine) =>
+        engine == RedisEngine.Valkey ? Images.Valkey : Images.Redis;
+
+    /// <summary>The default image with another tag.</summary>
+    public static string ImageOf(this RedisEngine engine, string version) =>
+        $"{engine.DefaultImage().Split(':')[0]}:{version}";
+
+    public static string Program(this RedisEngine engine) =>
+        engine == RedisEngine.Valkey ? ServerProgram.Valkey : ServerProgram.Redis;
+
+    /// <summary>Checks the servers' image. If its name doesn't tell the engine, it is accepted.</summary>
+    public static void CheckImage(RedisComponentArgs args, Violations found)
+    {
+        var engine = args.Engine;
+        ValueRules.Image("Image", args.Image, found);
+        var other = engine == RedisEngine.Valkey ? RedisEngine.Redis : RedisEngine.Valkey;
+        found.Check(args.Image, name =>
+        {
+            if (ServerProgram.FromImage(name) == other.Program())
+            {
+                found.Add(
+                    ArgumentErrors.Conflict, "Image",
+                    $"The image \"{name}\" is an image of {other}, but `Engine` is `{engine}`.",
+                    remedy: $"Set `Engine` to `{other}`, or use an image of {engine}. See docs/how-to/valkey.md.");
+            }
+        });
+    }
+}

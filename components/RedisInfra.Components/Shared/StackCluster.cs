@@ -1,0 +1,107 @@
+using Pulumi;
+using RedisInfra.Model.Errors;
+using KubernetesProvider = Pulumi.Kubernetes.Provider;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// Selects the cluster of the redisinfra provider as Pulumi selects that of the Kubernetes provider. This is the only
+/// configuration that components read: the default Kubernetes provider reads it, whatever their arguments are.
+/// </summary>
+internal static class StackCluster
+{
+    /// <summary>The settings that send objects elsewhere in a way that the redisinfra provider can't follow.</summary>
+    private static readonly string[] s_notFollowed = ["cluster", "renderYamlToDirectory"];
+
+    /// <summary>kubernetes:context; null if it isn't set.</summary>
+    public static string? Context => Setting("context");
+
+    /// <summary>kubernetes:kubeconfig; null if it isn't set.</summary>
+    public static string? Kubeconfig => Setting("kubeconfig");
+
+    /// <summary>kubernetes:namespace; null if it isn't set.</summary>
+    public static string? Namespace => Setting("namespace");
+
+    /// <summary>The cluster of the default Kubernetes provider.</summary>
+    public static KubernetesAccessArgs Access =>
+        new() { Context = Optional(Context), Kubeconfig = Hidden(Optional(Kubeconfig)) };
+
+    /// <summary>The declared namespace, or else that of the stack.</summary>
+    public static Input<string> NamespaceOf(Input<string>? declared, Violations rules)
+    {
+        if (declared is not null)
+            return declared;
+        var name = Namespace ?? "default";
+        ValueRules.Namespace("kubernetes:namespace", name, rules);
+        return name;
+    }
+
+    /// <summary>
+    /// The cluster of a component. Contradictions that the program can see are added to <paramref name="rules"/>. The
+    /// settings of an explicit provider and the providers of a parent can't be seen: the deployment checks those.
+    /// </summary>
+    public static KubernetesAccessArgs AccessOf(
+        KubernetesAccessArgs declared, ComponentResourceOptions? options, Violations rules)
+    {
+        var isExplicit = options?.Provider is KubernetesProvider
+            || options?.Providers.Any(provider => provider is KubernetesProvider) is true;
+        var isDeclared = declared is not { Context: null, Kubeconfig: null };
+        if (isDeclared && (isExplicit || options?.Parent is not null))
+            return new() { Context = declared.Context, Kubeconfig = Hidden(declared.Kubeconfig) };
+        if (isExplicit)
+        {
+            rules.Add(ArgumentErrors.ProviderWithoutCluster, argument: null);
+            return declared;
+        }
+
+        foreach (var key in s_notFollowed.Where(key => Setting(key) is not null))
+            rules.Add(ArgumentErrors.UnsupportedKubernetesSetting, argument: null, $"The stack sets kubernetes:{key}.");
+
+        CompareContext(declared.Context, Context, rules);
+        CompareKubeconfig(declared.Kubeconfig, Kubeconfig, rules);
+        return Access;
+    }
+
+    private static void CompareContext(Input<string>? declared, string? setting, Violations rules) =>
+        rules.Check(declared, context =>
+        {
+            if (context == (setting ?? ""))
+                return;
+            var ofStack = setting is null ? "isn't set" : $"is \"{setting}\"";
+            rules.Add(
+                ArgumentErrors.ClusterDiffersFromStack, "Kubernetes.Context",
+                $"The context is \"{context}\", but kubernetes:context {ofStack}.");
+        });
+
+    /// <summary>A kubeconfig may contain keys, so the message doesn't show it.</summary>
+    private static void CompareKubeconfig(Input<string>? declared, string? setting, Violations rules) =>
+        rules.Check(declared, kubeconfig =>
+        {
+            if (kubeconfig == (setting ?? ""))
+                return;
+            var ofStack = setting is null ? "isn't set" : "is different";
+            rules.Add(
+                ArgumentErrors.ClusterDiffersFromStack, "Kubernetes.Kubeconfig",
+                $"A kubeconfig is declared, but kubernetes:kubeconfig {ofStack}.");
+        });
+
+    /// <summary>The text of a kubeconfig contains keys. A program can't ask whether a setting is a secret.</summary>
+    private static Input<string>? Hidden(Input<string>? kubeconfig)
+    {
+        if (kubeconfig is null)
+            return null;
+        return kubeconfig.Apply(value =>
+            value is not null && (value.Contains('\n') || value.TrimStart().StartsWith('{'))
+                ? Output.CreateSecret(value) : Output.Create(value!));
+    }
+
+    private static Input<string>? Optional(string? text)
+    {
+        if (text is null)
+            return null;
+        return text;
+    }
+
+    private static string? Setting(string key) =>
+        new Config("kubernetes").Get(key) is { Length: > 0 } value ? value : null;
+}

@@ -1,0 +1,43 @@
+using Pulumi;
+using RedisInfra.Model.Shared;
+
+namespace RedisInfra.Components;
+
+/// <summary>The arguments of a <see cref="Drain"/> and of a <see cref="Topology"/>.</summary>
+internal sealed class TopologyArgs : SpecArgs<object>
+{
+    private TopologyArgs(string kind, Output<object> spec)
+        : base(spec) => Kind = kind;
+
+    /// <inheritdoc cref="ITopologySpec{TSelf}.Kind"/>
+    [Input("kind", required: true)]
+    public Input<string> Kind { get; }
+
+    /// <summary>The end of all hosts in the record: "prod.svc.cluster.local".</summary>
+    [Input("domain")]
+    public Input<string>? Domain { get; private init; }
+
+    /// <summary>The provider's ACL user; none for ZooKeeper.</summary>
+    [Input("username")]
+    public Input<string>? Username { get; set; }
+
+    [Input("password"), Secret]
+    public Input<string>? Password { get; set; }
+
+    /// <summary>
+    /// The digest of each workload's pod template, so that a topology is verified again when its pods change. A drain
+    /// has none, because it runs before them.
+    /// </summary>
+    [Input("workloads")]
+    public InputMap<string>? Workloads { get; set; }
+
+    /// <param name="spec">The input record.</param>
+    /// <param name="scope">The scope, whose namespace is only known once all arguments are accepted.</param>
+    /// <param name="clusterDomain">The DNS domain of the Kubernetes cluster.</param>
+    public static TopologyArgs Create<TSpec>(Output<TSpec> spec, ComponentScope scope, Input<string> clusterDomain)
+        where TSpec : ITopologySpec<TSpec> =>
+        new(TSpec.Kind, spec.Apply(object (record) => record))
+        {
+            Domain = Output.Format($"{scope.Namespace}.svc.{clusterDomain}"),
+        };
+}

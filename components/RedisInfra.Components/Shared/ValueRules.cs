@@ -1,0 +1,120 @@
+using System.Collections.Immutable;
+using Pulumi;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Components;
+
+/// <summary>The rules for arguments that several components have.</summary>
+internal static class ValueRules
+{
+    /// <param name="name">The name of the component.</param>
+    /// <param name="workload">The longest name among its workloads.</param>
+    /// <param name="found">Receives the findings.</param>
+    public static void ComponentName(string name, string workload, Violations found)
+    {
+        if (!Naming.IsServiceName(name))
+        {
+            found.AddInvalidName(
+                argument: null, name,
+                "The name of a Service has only lower-case letters, digits and inner hyphens, and starts with a "
+                + "letter.");
+        }
+
+        DerivedName(argument: null, "StatefulSet", workload, Naming.MaxStatefulSetLength, found);
+    }
+
+    /// <summary>Checks the length of an object's name, which is derived from the name of the component.</summary>
+    /// <param name="argument">The argument that needs the object; null if the component always does.</param>
+    /// <param name="kind">The kind of the object.</param>
+    /// <param name="name">The name of the object.</param>
+    /// <param name="maxLength">The longest name with which the names and labels of its pods are valid.</param>
+    /// <param name="found">Receives the finding.</param>
+    public static void DerivedName(string? argument, string kind, string name, int maxLength, Violations found)
+    {
+        if (name.Length <= maxLength)
+            return;
+        found.Add(
+            ArgumentErrors.NameTooLong, argument, $"The name of the {kind} \"{name}\" has {name.Length} characters.",
+            $"The limit is {maxLength}, because Kubernetes puts the name into labels.",
+            $"Shorten the name by {Amounts.Count(name.Length - maxLength, "character")}.");
+    }
+
+    public static void AllowDataLoss(string field, string? value, Violations found)
+    {
+        foreach (var word in Consent.Invalid(value ?? ""))
+        {
+            found.AddMalformed(
+                field, word, $"the code of a change or \"{Consent.Always}\"",
+                "Remove this value, and run a preview. If the change would lose data, the refusal names its code. See "
+                + "docs/reference/changes.md#allow-a-change.");
+        }
+    }
+
+    public static void Namespace(string field, string value, Violations found)
+    {
+        if (!Naming.IsLabel(value))
+        {
+            found.AddInvalidName(
+                field, value, "The name of a namespace has up to 63 lower-case letters, digits and inner hyphens.",
+                "Name an existing namespace.");
+        }
+    }
+
+    /// <summary>Checks labels of objects (Kubernetes, "Labels and Selectors").</summary>
+    public static void Labels(string field, ImmutableDictionary<string, string> labels, Violations found)
+    {
+        foreach (var (key, value) in labels.OrderBy(label => label.Key, StringComparer.Ordinal))
+        {
+            if (IsLabelText(key[(key.LastIndexOf('/') + 1)..]) && (value.Length == 0 || IsLabelText(value)))
+                continue;
+            found.Add(
+                ArgumentErrors.InvalidName, field, $"The label \"{key}\" with the value \"{value}\" isn't valid.",
+                remedy: $"Use up to {Naming.MaxLabelLength} letters, digits, and inner hyphens, dots and underscores.");
+        }
+    }
+
+    public static void Image(string field, Input<string>? image, Violations found) =>
+        found.Check(image, value => Pinned(field, value, found));
+
+    public static void Pinned(string field, string image, Violations found)
+    {
+        if (!IsPinned(image))
+        {
+            found.Add(
+                ArgumentErrors.UnpinnedImage, field, $"The image \"{image}\" has no tag, or the tag \"latest\".");
+        }
+    }
+
+    /// <summary>Whether the image has a digest, or a tag other than latest.</summary>
+    public static bool IsPinned(string image)
+    {
+        if (image.Contains("@sha256:", StringComparison.Ordinal))
+            return true;
+        var tag = image[(image.LastIndexOf('/') + 1)..].Split(':', 2);
+        return tag.Length == 2 && tag[0].Length > 0 && tag[1].Length > 0 && tag[1] != "latest";
+    }
+
+    /// <param name="field">The name of the argument.</param>
+    /// <param name="who">The process that needs the memory, for the message.</param>
+    /// <param name="minMebibytes">The minimum.</param>
+    /// <param name="memory">The declared memory.</param>
+    /// <param name="found">Receives the findings.</param>
+    public static void Memory(
+        string field, string who, int minMebibytes, Input<Quantity>? memory, Violations found) =>
+        found.Check(memory, value =>
+        {
+            if (value.CompareTo(Quantity.Mebibytes(minMebibytes)) < 0)
+            {
+                found.Add(
+                    ArgumentErrors.OutOfRange, field, $"The amount {value} is too small for {who}.",
+                    remedy: $"Use {minMebibytes}Mi or more. Write the unit as in 512Mi, because 512m is half a byte.");
+            }
+        });
+
+    private static bool IsLabelText(string text) =>
+        text.Length is > 0 and <= Naming.MaxLabelLength
+        && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.')
+        && char.IsAsciiLetterOrDigit(text[0]) && char.IsAsciiLetterOrDigit(text[^1]);
+}

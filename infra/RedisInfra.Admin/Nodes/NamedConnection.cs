@@ -1,7 +1,0 @@
-namespace RedisInfra.Admin.Nodes;
-
-/// <summary>A connection to a member, and its name there (<c>CLIENT SETNAME</c>).</summary>
-/// <param name="Number">A unique number: a reopened connection has a new one.</param>
-/// <param name="Name">Its present name: not the requested one if it had another name before.</param>
-/// <param name="Refusal">The server's error if it refused the name; otherwise null.</param>
-public readonly record struct NamedConnection(long Number, string Name, string? Refusal = null);

@@ -1,0 +1,28 @@
+using RedisInfra.Redis.Resp;
+
+namespace RedisInfra.Admin.Servers;
+
+/// <summary>Credentials and timeouts for connections to the members.</summary>
+public sealed record ClusterAccess
+{
+    /// <summary>The ACL user; null for the default user.</summary>
+    public string? User { get; init; }
+
+    /// <summary>The password; null for none.</summary>
+    public string? Password { get; init; }
+
+    /// <summary>Another login, which servers have before or after a change; null for none.</summary>
+    public Login? Other { get; init; }
+
+    /// <summary>TLS, or null for none.</summary>
+    public TlsSettings? Tls { get; init; }
+
+    /// <summary>The timeout from the start of a connection to its authentication. 5 s by default.</summary>
+    public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>The timeout for one command or pipeline. 5 s by default.</summary>
+    public TimeSpan CommandTimeout { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>A description without secrets.</summary>
+    public override string ToString() => $"user {User ?? "default"}{(Tls is null ? "" : ", TLS")}";
+}

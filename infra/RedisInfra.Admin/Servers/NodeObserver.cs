@@ -1,0 +1,99 @@
+using RedisInfra.Model.Cluster.Formation;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+
+namespace RedisInfra.Admin.Servers;
+
+/// <summary>Reads one node's own view in one round trip.</summary>
+internal static class NodeObserver
+{
+    /// <summary>
+    /// Number of commands that every server must answer; the later ones only exist in newer versions.
+    /// </summary>
+    private const int RequiredCount = 5;
+
+    /// <summary>The commands, in the order that <see cref="Read"/> expects.</summary>
+    public static IReadOnlyList<RespCommand> Questions { get; } =
+    [
+        RespCommand.Create("CLUSTER", "NODES"),
+        RespCommand.Create("CLUSTER", "INFO"),
+        RespCommand.Create("INFO"),
+        RespCommand.Create("CONFIG", "GET", FormationDefaults.NodeTimeout),
+        RespCommand.Create("CONFIG", "GET", FormationDefaults.SyncDelay),
+        FunctionLibrary.Question,
+        RespCommand.Create("CONFIG", "GET", SavedSetting.Setting),
+        RespCommand.Create("CLUSTER", "MIGRATION", "STATUS", "ALL"),
+        RespCommand.Create("CLUSTER", "GETSLOTMIGRATIONS"),
+        SavedSetting.Question,
+    ];
+
+    /// <summary>Reads the view from the replies; a member whose replies aren't sufficient is silent.</summary>
+    public static NodeView Read(Member member, RespValue[] replies)
+    {
+        for (var i = 0; i < RequiredCount; i++)
+        {
+            if (replies[i].IsError)
+                return Silent(member, new RedisErrorException(Questions[i].Name, replies[i].Text));
+        }
+        try
+        {
+            return ReadAnswers(member, replies);
+        }
+        catch (FormatException exception)
+        {
+            return new NodeView.Unreachable(member, UnreachableReason.Unreachable, exception.Message);
+        }
+    }
+
+    /// <summary>Converts an exception to the reason why a member is silent.</summary>
+    public static NodeView.Unreachable Silent(Member member, Exception exception)
+    {
+        var reason = exception switch
+        {
+            RedisErrorException { Code: "LOADING" } => UnreachableReason.Loading,
+            RedisErrorException { Code: "NOAUTH" or "WRONGPASS" or "NOPERM" } => UnreachableReason.AccessDenied,
+            RedisErrorException error when error.Error.Contains("without any password configured") =>
+                UnreachableReason.AccessDenied,
+            RedisErrorException error when error.Error.Contains("cluster support disabled") =>
+                UnreachableReason.NotClustered,
+            RedisConnectionException { Failure: ConnectionFailure.Tls } => UnreachableReason.TlsFailed,
+            _ => UnreachableReason.Unreachable,
+        };
+        var detail = exception is RedisErrorException answered ? answered.Error : exception.Message;
+        return new NodeView.Unreachable(member, reason, detail);
+    }
+
+    private static NodeView ReadAnswers(Member member, RespValue[] replies)
+    {
+        var records = ClusterNodesText.Parse(replies[0].Text);
+        if (records.Count(record => record.IsMyself) != 1)
+        {
+            return new NodeView.Unreachable(member, UnreachableReason.Unreachable,
+                "CLUSTER NODES doesn't show which node answered");
+        }
+
+        var state = InfoText.Parse(replies[1].Text);
+        var info = InfoText.Parse(replies[2].Text);
+        if (info.IsLoading)
+            return new NodeView.Unreachable(member, UnreachableReason.Loading, "INFO reports loading:1");
+        var isReplica = info.Text("role") == "slave";
+        var isRoleKept = SavedSetting.Has(SavedSetting.Template(replies[9]));
+        var version = ServerVersion.TextOf(info);
+        return new NodeView.Live(member, records, state.Text("cluster_state") == "ok", info.KeyCount,
+            !isReplica || info.Text("master_link_status") == "up", version, Setting(replies[3]), Setting(replies[4]),
+            FunctionsDigest.Compute(replies[5]))
+        {
+            // Before version 7.0 there is no such setting, and replicas may always migrate.
+            AllowsReplicaMigration = isRoleKept || replies[6].Items.Count < 2 || replies[6].Items[1].Text == "yes",
+            IsRoleKept = isRoleKept,
+            RunId = info.Text("run_id"),
+            Switchovers = state.Number("cluster_stats_messages_mfstart_received"),
+            SlotTasks = SlotTasksText.Read(replies[7], replies[8]),
+        };
+    }
+
+    private static int Setting(RespValue reply) => reply.Items.Count > 1 ? (int)reply.Items[1].Integer : 0;
+}

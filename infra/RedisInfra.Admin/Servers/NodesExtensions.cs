@@ -1,0 +1,78 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+
+namespace RedisInfra.Admin.Servers;
+
+/// <summary>Common commands for nodes.</summary>
+public static class NodesExtensions
+{
+    /// <summary>Sends commands to a member and throws if a reply is an error.</summary>
+    /// <exception cref="RedisErrorException">The first error among the replies.</exception>
+    public static Task<RespValue[]> ExecuteAsync(
+        this INodes nodes, Member member, IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken) =>
+        nodes.At(member).ExecuteAsync(commands, cancellationToken);
+
+    /// <summary>One member, for code that doesn't know of others.</summary>
+    internal static KeyServer At(this INodes nodes, Member member) =>
+        new(member.Name, (commands, token) => nodes.SendAsync(member, commands, default, token));
+
+    /// <summary>Finds the replica with the highest replication offset.</summary>
+    public static async Task<Member> FurthestAsync(
+        this INodes nodes, IEnumerable<Member> replicas, CancellationToken cancellationToken)
+    {
+        var offsets = await Task.WhenAll(replicas.Select(async member =>
+        {
+            var replies = await nodes.ExecuteAsync(member, [RespCommand.Create("INFO", "replication")], cancellationToken);
+            return (member, Offset: InfoText.Parse(replies[0].Text).Number("slave_repl_offset"));
+        }));
+        return offsets.OrderByDescending(pair => pair.Offset).First().member;
+    }
+
+    /// <summary>
+    /// Makes a member forget nodes. An unknown node isn't an error: since Redis 7.2 nodes tell each other whom to
+    /// forget.
+    /// </summary>
+    public static async Task ForgetAsync(
+        this INodes nodes, Member member, IEnumerable<NodeId> ids, CancellationToken cancellationToken)
+    {
+        var commands = ids.Select(id => RespCommand.Create("CLUSTER", "FORGET", id.Value)).ToList();
+        var replies = await nodes.SendAsync(member, commands, default, cancellationToken);
+        foreach (var reply in replies)
+        {
+            if (reply.IsError && !reply.Text.Contains("Unknown node", StringComparison.OrdinalIgnoreCase))
+                throw new RedisErrorException("CLUSTER FORGET", reply.Text);
+        }
+    }
+
+    /// <summary>Observes all members at the same time, including those that don't answer.</summary>
+    public static Task<ObservedCluster> ObserveAsync(
+        this INodes nodes, DesiredCluster desired, CancellationToken cancellationToken) =>
+        nodes.ObserveAsync(desired.Members, cancellationToken);
+
+    /// <summary>Returns the members' own views, in order.</summary>
+    public static async Task<ObservedCluster> ObserveAsync(
+        this INodes nodes, IEnumerable<Member> members, CancellationToken cancellationToken)
+    {
+        var views = await Task.WhenAll(members.Select(member => nodes.ObserveAsync(member, cancellationToken)));
+        return new ObservedCluster([.. views]);
+    }
+
+    /// <summary>Returns one member's own view.</summary>
+    public static async Task<NodeView> ObserveAsync(
+        this INodes nodes, Member member, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var replies = await nodes.SendAsync(member, NodeObserver.Questions, default, cancellationToken);
+            return NodeObserver.Read(member, replies);
+        }
+        catch (Exception exception) when (exception.IsRequestFailure())
+        {
+            return NodeObserver.Silent(member, exception);
+        }
+    }
+}

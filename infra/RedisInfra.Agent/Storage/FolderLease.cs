@@ -1,0 +1,137 @@
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Storage;
+using RedisInfra.Redis.Waiting;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The lease of a data folder. It does what <see cref="LeasePlanner"/> decides.</summary>
+/// <param name="pod">This pod.</param>
+/// <param name="parent">The folder with RedisInfra's own files in the data folder.</param>
+/// <param name="record">The file with the folder's record. Only a holder of the lease writes it.</param>
+internal sealed class FolderLease(Pod pod, string parent, string record)
+{
+    private readonly IFiles _files = pod.Files;
+    private readonly string _podUid = pod.Variable(PodLayout.PodUid);
+    private readonly string _folder = $"{parent}/lease";
+    private string? _lastSeen;
+    private int _unchangedChecks;
+    private bool _wasHeld;
+
+    public bool IsOwn => Read() is { } lease && LeasePlanner.HolderOf(lease) == _podUid;
+
+    /// <param name="isFolderInUse">Whether this pod's server may have begun to use the folder.</param>
+    /// <param name="mayAcquire">Whether a lease that is available may be taken now.</param>
+    /// <returns>The step that was done.</returns>
+    /// <exception cref="IOException">Another agent was faster, or the volume can't be written.</exception>
+    public LeaseStep Advance(bool isFolderInUse, bool mayAcquire)
+    {
+        var lease = Read();
+        _unchangedChecks = lease == _lastSeen ? _unchangedChecks + 1 : 0;
+        _lastSeen = lease;
+        _wasHeld = _wasHeld || lease is not null || _files.Exists(record);
+        var step = LeasePlanner.Next(_podUid, lease, _unchangedChecks, isFolderInUse, _wasHeld);
+        if (step is LeaseStep.Create or LeaseStep.Take && !mayAcquire)
+            step = LeaseStep.Wait;
+
+        if (step == LeaseStep.Create)
+            Create();
+        else if (step is LeaseStep.Renew or LeaseStep.Take)
+            Pass(lease!, _podUid);
+        else if (step == LeaseStep.Wait)
+            WaitForVolume();
+        return step;
+    }
+
+    public void Release()
+    {
+        if (Read() is { } lease && LeasePlanner.HolderOf(lease) == _podUid)
+            Pass(lease, LeasePlanner.Nobody);
+    }
+
+    /// <summary>Watches the lease long enough to see a renewal. It changes nothing.</summary>
+    public async Task<bool> IsRenewedByOtherAsync()
+    {
+        var first = Read();
+        if (!IsHeldByOther(first))
+            return false;
+        var wait = new Wait(
+            "a renewal of the lease", 2.5 * LeasePlanner.RenewalInterval, LeasePlanner.CheckInterval, pod.Time);
+        while (await wait.TryPauseAsync(CancellationToken.None))
+        {
+            var lease = Read();
+            if (lease != first)
+                return IsHeldByOther(lease);
+        }
+
+        return false;
+    }
+
+    private bool IsHeldByOther(string? lease)
+    {
+        var holder = lease is null ? LeasePlanner.Nobody : LeasePlanner.HolderOf(lease);
+        return holder != _podUid && holder != LeasePlanner.Nobody;
+    }
+
+    /// <summary>
+    /// A folder that was copied over another one has several names. The own name counts first, and then any other
+    /// holder. Taking the lease removes the rest.
+    /// </summary>
+    private string? Read() => Names()
+        .OrderByDescending(name => LeasePlanner.HolderOf(name) == _podUid)
+        .ThenByDescending(IsHeldByOther)
+        .ThenBy(name => name, StringComparer.Ordinal)
+        .FirstOrDefault();
+
+    private IReadOnlyList<string> Names()
+    {
+        try
+        {
+            return _files.ListFileNames(_folder);
+        }
+        catch (DirectoryNotFoundException)
+        {
+            return [];
+        }
+    }
+
+    private void Pass(string lease, string holder)
+    {
+        var next = LeasePlanner.NextName(lease, holder);
+        var leftovers = Names().Where(name => name != lease && name != next).ToList();
+        _files.Move($"{_folder}/{lease}", $"{_folder}/{next}");
+        foreach (var name in leftovers)
+            _files.Delete($"{_folder}/{name}");
+    }
+
+    /// <summary>A folder can't be renamed to one that has a file, so only one of two agents succeeds.</summary>
+    private void Create()
+    {
+        var draft = $"{_folder}-{_podUid}";
+        _files.CreateFolder(draft);
+        try
+        {
+            _files.WriteEmpty($"{draft}/{LeasePlanner.NextName(null, _podUid)}");
+            _files.DeleteFolder(_folder, recursive: false);
+            _files.Move(draft, _folder);
+        }
+        catch (IOException)
+        {
+            _files.DeleteFolder(draft, recursive: true);
+            throw;
+        }
+    }
+
+    /// <summary>Reads may come from a cache. A write takes as long as the renewal of the holder does.</summary>
+    private void WaitForVolume()
+    {
+        try
+        {
+            _files.CreateFolder(parent);
+            _files.Probe($"{parent}/waiting-{_podUid}");
+        }
+        catch (IOException exception) when (ErrorNumbers.IsVolumeFull(exception))
+        {
+            // The volume has answered, and that is all that counts.
+        }
+    }
+}

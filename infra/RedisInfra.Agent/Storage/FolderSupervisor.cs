@@ -1,0 +1,223 @@
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Storage;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// Stands before the supervisor of a server whose data folders outlive the pod (ADR 0031). That supervisor is only
+/// created when the folders fit and their leases are held, so it never reads or changes the files of another server.
+/// </summary>
+internal sealed class FolderSupervisor : Supervisor
+{
+    private static readonly TimeSpan s_releaseTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly ServerKind _kind;
+    private readonly IReadOnlyList<OwnedFolder> _folders;
+    private readonly Func<Supervisor> _createSupervisor;
+    private readonly TaskCompletionSource _accepted = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private State _state = new(Server: null, Obstacle: "the agent has just started");
+
+    public FolderSupervisor(
+        Pod pod, ServerKind kind, IReadOnlyList<OwnedFolder> folders, Func<Supervisor> createSupervisor) : base(pod)
+    {
+        _kind = kind;
+        _folders = folders;
+        _createSupervisor = createSupervisor;
+        // After a restart of the agent alone, the server must stay ready even if its volume hangs.
+        if (FindServerProcesses().Count > 0)
+            Accept();
+    }
+
+    public override AgentStatus Status => _state.Server?.Status ?? new(false, _state.Obstacle);
+
+    public override Task MayStop => _state.Server?.MayStop ?? Task.CompletedTask;
+
+    public override TimeSpan StopTimeout => _state.Server?.StopTimeout ?? base.StopTimeout;
+
+    /// <summary>Ends when a lease is lost, or when the kubelet stops the agent.</summary>
+    public override async Task RunAsync()
+    {
+        var terminated = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var signal = Pod.Processes.OnTermination(() => terminated.TrySetResult(), preventsExit: true);
+        // The loops get threads of their own, because a volume that hangs blocks the thread that uses it.
+        await await Task.WhenAny(Task.Run(base.RunAsync), SuperviseAsync(), _ended.Task, terminated.Task);
+        if (terminated.Task.IsCompleted)
+        {
+            await ReleaseAsync().WaitAsync(s_releaseTimeout, Pod.Time)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>Never wakes the own loop: each of its steps counts towards the expiry of another pod's lease.</summary>
+    public override void Wake() => _state.Server?.Wake();
+
+    public override Task<AgentReply> AnswerAsync(AgentCall call)
+    {
+        if (call is AgentCall.DescribeFolders)
+            return OwnedFolder.DescribeAsync(_folders, areAccepted: _state.Server is not null);
+        if (_state.Server is { } server)
+            return server.AnswerAsync(call);
+        return call is AgentCall.GetStatus
+            ? base.AnswerAsync(call)
+            : Task.FromResult(new AgentReply(AgentOutcome.NoServer, _state.Obstacle));
+    }
+
+    public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken) =>
+        _state.Server?.RespondAsync(path, cancellationToken);
+
+    protected override Task<TimeSpan> StepAsync()
+    {
+        if (_ended.Task.IsCompleted)
+            return Task.FromResult(Timeout.InfiniteTimeSpan);
+        if (_state.Server is not null)
+        {
+            RenewLeases();
+            return Task.FromResult(LeasePlanner.RenewalInterval);
+        }
+
+        try
+        {
+            if (TryToAcceptFolders() is { } obstacle)
+                Report(obstacle);
+        }
+        catch (Exception exception) when (IsExpected(exception))
+        {
+            Report($"the data folder can't be used: {exception.Message}");
+        }
+
+        return Task.FromResult(LeasePlanner.CheckInterval);
+    }
+
+    private void Report(string obstacle)
+    {
+        if (obstacle != _state.Obstacle)
+            Pod.Log.Write("wait", obstacle);
+        _state = _state with { Obstacle = obstacle };
+    }
+
+    /// <returns>The reason why the server has to wait; null if the folders were accepted.</returns>
+    private string? TryToAcceptFolders()
+    {
+        if (OwnedFolder.ReadAssignment(Pod) is not { } assignment)
+            return "the pod doesn't mount the Secret that says whose data folders it may use";
+
+        // Before the lease, so that a stranger never takes it from the owner.
+        var configuration = ReadConfiguration();
+        var misfits = _folders.SelectMany(folder => FolderRules.Unpermitted(folder.Read(), assignment, configuration));
+        if (misfits.FirstOrDefault() is { } misfit)
+        {
+            ReleaseLeases();
+            return $"no server starts, because {misfit.Reason}. Run redisinfra up: it says how to go on";
+        }
+
+        if (!TryToAcquireLeases())
+            return "another pod holds the lease of the data folder, so this server waits until that one has stopped";
+
+        // The former holder may have changed the folders until a moment ago.
+        if (!_folders.All(folder => TryToPrepare(folder, assignment, configuration)))
+            return "the data folder has changed while its lease was acquired";
+        Accept();
+        return null;
+    }
+
+    /// <summary>In the order of the folders, so that two waiting pods never end up with one lease each.</summary>
+    private bool TryToAcquireLeases()
+    {
+        var holdsAll = true;
+        foreach (var folder in _folders)
+            holdsAll &= folder.Lease.Advance(isFolderInUse: false, mayAcquire: holdsAll) != LeaseStep.Wait;
+        return holdsAll;
+    }
+
+    private bool TryToPrepare(OwnedFolder folder, FolderAssignment assignment, DeclaredServers configuration)
+    {
+        var report = folder.Read();
+        var action = FolderRules.Decide(report, assignment, configuration);
+        if (action == FolderAction.Discard)
+        {
+            Pod.Log.Write("discard", $"as the user has allowed, the old files were moved to {folder.SetDataAside()}");
+            folder.Claim(assignment, needs: null);
+        }
+        else if (action == FolderAction.Adopt)
+        {
+            if (report.DataFiles is not null)
+                Pod.Log.Write("adopt", $"as the user has allowed, the server starts on the files in {report.Path}");
+            folder.Claim(assignment, FolderRules.NeedsAfterAdoption(report, assignment, configuration));
+        }
+
+        return action != FolderAction.Refuse;
+    }
+
+    /// <summary>The version isn't known before the server runs. Redis itself refuses files that are too new.</summary>
+    private DeclaredServers ReadConfiguration()
+    {
+        if (_kind == ServerKind.Zookeeper)
+            return new();
+        var settings = ConfigText.Settings(Pod.ReadMounted(PodLayout.Config));
+        var databases = DeclaredServers.AmountOf(settings.GetValueOrDefault("databases", ""));
+        return new()
+        {
+            MaxMemory = DeclaredServers.AmountOf(settings.GetValueOrDefault("maxmemory", "")) ?? 0,
+            Databases = (int?)databases ?? DeclaredServers.UsualDatabases,
+        };
+    }
+
+    private void Accept()
+    {
+        _state = _state with { Server = _createSupervisor() };
+        _accepted.SetResult();
+    }
+
+    private async Task SuperviseAsync()
+    {
+        await _accepted.Task;
+        var server = _state.Server!;
+        await await Task.WhenAny(server.RunAsync(), Task.Run(new RecordKeeper(Pod, _folders, server).RunAsync));
+    }
+
+    private void RenewLeases()
+    {
+        if (_folders.All(folder => folder.Lease.Advance(isFolderInUse: true, mayAcquire: true) != LeaseStep.StopServer))
+            return;
+
+        // A server that is asked to stop would save its data over the files of the new holder.
+        Pod.Log.Write(
+            "kill", "another pod has taken the lease of the data folder, so this server must not write any more");
+        FindServerProcesses().ForEach(Pod.Processes.Kill);
+        _ended.TrySetResult();
+    }
+
+    /// <summary>
+    /// The kubelet stops the agent after the server. But a failed liveness probe stops only the agent, and then the
+    /// lease must stay.
+    /// </summary>
+    private Task ReleaseAsync() => Task.Run(() => ChangeAsync(() =>
+    {
+        _ended.TrySetResult();
+        if (FindServerProcesses().Count == 0)
+            ReleaseLeases();
+        return Task.FromResult(true);
+    }));
+
+    private void ReleaseLeases()
+    {
+        foreach (var folder in _folders)
+            folder.Lease.Release();
+    }
+
+    private List<int> FindServerProcesses()
+    {
+        if (_kind == ServerKind.Zookeeper)
+            return [.. new ZookeeperFiles(Pod).FindServers()];
+        var process = StateFile.Read(Pod, StateFile.Default.ServerState)?.Process;
+        return Pod.Processes.IsRunning(process) ? [process.Id] : [];
+    }
+
+    /// <param name="Server">The supervisor of the server; null until the folders are accepted.</param>
+    /// <param name="Obstacle">The reason why the folders aren't accepted yet.</param>
+    private sealed record State(Supervisor? Server, string Obstacle);
+}

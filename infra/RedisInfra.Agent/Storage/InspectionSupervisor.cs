@@ -1,0 +1,15 @@
+using RedisInfra.Model.Pods;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Runs in a short-lived pod without a server. It describes the data folders, and changes nothing.</summary>
+internal sealed class InspectionSupervisor(Pod pod) : Supervisor(pod)
+{
+    public override AgentStatus Status { get; } = new(true, "the pod only inspects data folders");
+
+    public override Task<AgentReply> AnswerAsync(AgentCall call) => call is AgentCall.DescribeFolders
+        ? OwnedFolder.DescribeAsync(OwnedFolder.FindAll(Pod), areAccepted: false)
+        : base.AnswerAsync(call);
+
+    protected override Task<TimeSpan> StepAsync() => Task.FromResult(ServingInterval);
+}

@@ -1,0 +1,125 @@
+using System.IO.Enumeration;
+using System.Text.Json;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Storage;
+
+namespace RedisInfra.Agent;
+
+/// <summary>A data folder that outlives the pod, with its record and its lease.</summary>
+internal sealed class OwnedFolder
+{
+    /// <summary>What Redis or ZooKeeper would load.</summary>
+    private static readonly string[] s_data =
+        ["dump.rdb", "appendonly.aof", "appendonlydir", "nodes.conf", "version-2"];
+
+    /// <summary>What describes that data, and must not be applied to new data.</summary>
+    private static readonly string[] s_metadata = ["redisinfra-*", "conf", "myid", "pair", "initialize"];
+
+    private readonly Pod _pod;
+    private readonly string _mountPath;
+    private readonly string _path;
+
+    /// <summary>Its name starts with a dot, so that copying or deleting "*" in the data folder leaves it out.</summary>
+    private readonly string _ownFiles;
+
+    private OwnedFolder(Pod pod, string mountPath)
+    {
+        _pod = pod;
+        _mountPath = mountPath;
+        _path = pod.PathOf(mountPath);
+        _ownFiles = $"{_path}/.redisinfra";
+        Lease = new(pod, _ownFiles, RecordFile);
+    }
+
+    public FolderLease Lease { get; }
+
+    /// <summary>The member that this pod runs.</summary>
+    private string Member => _pod.Variable(PodLayout.Member);
+
+    private string RecordFile => $"{_ownFiles}/owner.json";
+
+    /// <summary>The folders of this pod; none with ephemeral storage.</summary>
+    public static IReadOnlyList<OwnedFolder> FindAll(Pod pod) =>
+    [
+        .. pod.Variable(PodLayout.OwnedFolders).Split(':', StringSplitOptions.RemoveEmptyEntries)
+            .Select(path => new OwnedFolder(pod, path)),
+    ];
+
+    /// <summary>The owner gets this pod's namespace, so a copy of the objects elsewhere owns no folder.</summary>
+    public static FolderAssignment? ReadAssignment(Pod pod)
+    {
+        var json = pod.Files.Read(pod.PathOf($"{PodLayout.AssignmentFolder}/{PodLayout.Assignment}"));
+        if (FolderAssignment.Parse(json) is not { } assignment)
+            return null;
+        return assignment with { Owner = assignment.Owner with { Namespace = pod.Variable(PodLayout.PodNamespace) } };
+    }
+
+    /// <summary>Answers <see cref="AgentCall.DescribeFolders"/>.</summary>
+    public static async Task<AgentReply> DescribeAsync(IEnumerable<OwnedFolder> folders, bool areAccepted) =>
+        AgentReply.Done with
+        {
+            Folders = await Task.WhenAll(folders.Select(async folder =>
+            {
+                var isInUse = await folder.Lease.IsRenewedByOtherAsync();
+                return folder.Read() with { IsInUse = isInUse, IsAccepted = areAccepted };
+            })),
+        };
+
+    /// <exception cref="IOException">The folder can't be read. That must never look like an empty folder.</exception>
+    public FolderReport Read()
+    {
+        var files = Entries(s_data)
+            .SelectMany(entry => entry.IsFolder ? _pod.Files.List(entry.Path) : [entry])
+            .Where(file => file.Length > 0)
+            .Select(file => $"{file.Name} {file.Length}")
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        return new(Member, _mountPath)
+        {
+            Record = ReadRecord(),
+            DataFiles = files.Count == 0 ? null : string.Join(", ", files),
+        };
+    }
+
+    /// <summary>Null if the file is missing, or isn't a record.</summary>
+    public FolderRecord? ReadRecord()
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(_pod.Files.Read(RecordFile) ?? "null", FolderJson.Default.FolderRecord);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Writes a record with a new id, which ends all permits for the folder.</summary>
+    public void Claim(FolderAssignment assignment, DataNeeds? needs) =>
+        Write(new($"{Guid.NewGuid():N}", assignment.Owner, Member, assignment.Installation)
+        {
+            Needs = needs,
+            Members = assignment.Members,
+        });
+
+    public void Write(FolderRecord record) =>
+        _pod.Files.Write(RecordFile, JsonSerializer.Serialize(record, FolderJson.Default.FolderRecord));
+
+    /// <summary>Moves the data into a subfolder. Nothing is deleted.</summary>
+    /// <returns>The subfolder.</returns>
+    public string SetDataAside()
+    {
+        var paths = Entries([.. s_data, .. s_metadata]).ConvertAll(entry => entry.Path);
+        return AsideFolder.Move(_pod, _path, "discarded", paths);
+    }
+
+    /// <summary>The matching files and folders, in the order of the patterns.</summary>
+    private List<FileEntry> Entries(string[] patterns)
+    {
+        var entries = _pod.Files.List(_path);
+        return [.. patterns.SelectMany(pattern => entries.Where(entry => Matches(pattern, entry)))];
+
+        static bool Matches(string pattern, FileEntry entry) =>
+            FileSystemName.MatchesSimpleExpression(pattern, entry.Name, ignoreCase: false);
+    }
+}

@@ -1,0 +1,56 @@
+using RedisInfra.Cli.Status;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Cli.Storage;
+
+/// <summary>Finds and repairs servers that can't read their files. Their pods run, but aren't ready.</summary>
+internal static class DamagedServers
+{
+    /// <summary>The damaged servers, and a finding for each other pod that waits or couldn't be checked.</summary>
+    public static async Task<(List<DamagedServer> Damaged, List<Diagnostic> Others)> FindAsync(
+        StackRecords records, CancellationToken cancellationToken)
+    {
+        var (damaged, others) = (new List<DamagedServer>(), new List<Diagnostic>());
+        foreach (var (place, selector) in records.Groups)
+        {
+            await using var client = await place.ConnectAsync(cancellationToken);
+            var pods = await client.ListAsync(
+                "v1", "Pod", place.Namespace, new KubeSelector(Labels: selector), cancellationToken);
+            var agents = pods.Items.Where(pod => !PodDiagnosis.IsServing(pod)).Select(PodAgent.From)
+                .Where(agent => agent.Container is ServerContainers.Redis or "").ToList();
+            var replies = await Concurrently.SelectAsync(
+                agents, agent => place.CallAsync(client, agent, new AgentCall.GetStatus(), cancellationToken));
+            foreach (var (agent, reply) in agents.Zip(replies))
+            {
+                if (reply.Status?.Damage is { } damage)
+                    damaged.Add(new DamagedServer(place, agent, damage));
+                else if (Finding(place, agent.Pod, reply) is { } finding)
+                    others.Add(finding);
+            }
+        }
+
+        return (damaged, others);
+    }
+
+    /// <summary>Repairs the files of a server after they were copied, or sets them aside.</summary>
+    public static async Task<AgentReply> RepairAsync(
+        DamagedServer server, bool discard, CancellationToken cancellationToken)
+    {
+        await using var client = await server.Place.ConnectAsync(cancellationToken);
+        return await server.Place.CallAsync(client, server.Agent, new AgentCall.Repair(discard), cancellationToken);
+    }
+
+    private static Diagnostic? Finding(PodLocation place, string pod, AgentReply reply) => reply.Status switch
+    {
+        null => CommandLineErrors.ServerNotChecked.At(
+            $"{place.Namespace}/{pod}",
+            $"The pod isn't ready, and its files couldn't be checked: {reply.Message.TrimEnd('.')}."),
+        { FailedToLoad: true } => CommandLineErrors.FilesNotLoaded.At(pod),
+        _ => null,
+    };
+}

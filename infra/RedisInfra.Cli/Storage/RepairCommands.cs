@@ -1,0 +1,77 @@
+using System.CommandLine;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Status;
+using RedisInfra.Model.Pods;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Storage;
+
+/// <summary><c>redisinfra repair data [--stack S] [--discard POD] [--yes]</c>.</summary>
+internal static class RepairCommands
+{
+    public static Command Create(IAnsiConsole console)
+    {
+        var stack = new Option<string?>("--stack", "-s")
+        {
+            Description = "The stack. Default: the selected one.",
+            Recursive = true,
+        };
+        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for a confirmation." };
+        var discard = new Option<string?>("--discard")
+        {
+            Description = "Only this pod, and it starts without any data. Its damaged files stay on the volume.",
+            HelpName = "pod",
+        };
+        var data = new Command("data", "Repair files that Redis can't read, after copying them.") { discard, yes };
+        data.SetAction(async (parsed, token) =>
+        {
+            var records = await StateReader.ReadAsync(console, ProjectFolder.Read(parsed), parsed.GetValue(stack), token);
+            return await RepairAsync(console, records, parsed.GetValue(discard), parsed.GetValue(yes), token);
+        });
+        return new Command("repair", "Repair servers that can't start.") { stack, data };
+    }
+
+    internal static async Task<int> RepairAsync(
+        IAnsiConsole console, StackRecords records, string? discard, bool yes, CancellationToken cancellationToken)
+    {
+        var (damaged, others) = await DamagedServers.FindAsync(records, cancellationToken);
+        foreach (var finding in others)
+            console.WriteLine($"{finding}");
+        damaged.RemoveAll(server => discard is not null && discard != server.Pod);
+        if (discard is not null && damaged.Count != 1)
+        {
+            console.WriteLine($"Nothing was changed: {damaged.Count} damaged servers have a pod named {discard}.");
+            return ExitCodes.Failed;
+        }
+
+        if (damaged.Count == 0)
+        {
+            if (others.Count > 0)
+                return ExitCodes.Failed;
+            console.WriteLine("No server has damaged files.");
+            return ExitCodes.Done;
+        }
+
+        foreach (var server in damaged)
+            console.WriteLine($"{server}");
+        console.WriteLine(
+            $"{(discard is null ? "This" : "All its")} data will be lost, unless a replica has it. "
+            + "A copy of the damaged files stays on each volume.");
+        if (!yes && (!console.Profile.Capabilities.Interactive
+            || !await console.ConfirmAsync("Repair them?", defaultValue: false, cancellationToken)))
+        {
+            console.WriteLine("Nothing was changed. Add --yes to repair them.");
+            return ExitCodes.Failed;
+        }
+
+        var isDone = others.Count == 0;
+        foreach (var server in damaged)
+        {
+            var reply = await DamagedServers.RepairAsync(server, discard is not null, cancellationToken);
+            console.WriteLine($"{server.Pod}: {reply.Message}");
+            isDone &= reply.Outcome == AgentOutcome.Done;
+        }
+
+        return isDone ? ExitCodes.Done : ExitCodes.Failed;
+    }
+}

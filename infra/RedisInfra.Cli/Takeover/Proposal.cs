@@ -1,0 +1,169 @@
+using System.Numerics;
+using System.Text.Json;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Cli.Takeover;
+
+/// <summary>A deployment like an existing installation, which rehearses its takeover.</summary>
+internal sealed record Proposal(TakeoverRequest Request, Installation Source, SourceSurvey Survey)
+{
+    private const int StrongPassword = 16;
+    private const long Mebibyte = 1 << 20;
+
+    /// <summary>The Services that its clients use.</summary>
+    public IReadOnlyList<string> Services { get; init; } = [];
+
+    /// <summary>The Secret that has its password, if one is known.</summary>
+    public (string Name, string Key)? Secret { get; init; }
+
+    /// <summary>0 if clients need none.</summary>
+    public int PasswordLength { get; init; }
+
+    public bool HasOpenSentinels { get; init; }
+
+    private int Replicas =>
+        (Source.Servers.Count(server => server.Watches is null) - Source.Masters.Count) / Source.Masters.Count;
+
+    /// <summary>Replicas without Sentinels get some, because only they make failovers possible.</summary>
+    private BackupTopology Topology =>
+        Source.Topology == BackupTopology.Standalone && Replicas > 0 ? BackupTopology.Sentinel : Source.Topology;
+
+    private string Component => Topology == BackupTopology.Twemproxy ? "TwemproxyPool" : $"Redis{Topology}";
+
+    private string Summary => $"{Source.Summary}: {Amounts.Count(Source.Keys, "key")}, {Amounts.Bytes(Source.Bytes)}";
+
+    public string StackFile(string name) => string.Concat(Comments().Select(line => $"# {line}\n"))
+        + $"config:\n  redis-infra:redis:\n    {name}:\n      topology: {$"{Topology}".ToLowerInvariant()}\n"
+        + string.Concat(Settings().SelectMany(setting => setting.Yaml()).Select(line => $"      {line}\n"));
+
+    public string CSharp(string name) => string.Concat(Comments().Select(line => $"// {line}\n"))
+        + $"var redis = new {Component}(\"{name}\", new {Component}Args\n{{\n"
+        + string.Concat(Settings().SelectMany(setting => setting.Code()).Select(line => $"    {line}\n")) + "});\n";
+
+    private IEnumerable<string> Comments()
+    {
+        yield return $"Takes over {Summary}.";
+        yield return "It only rehearses until you remove that setting. Check which clients may connect.";
+        if (Services.Count == 0)
+            yield return "Name the Services of the clients as aliases, or give the clients a new address.";
+        if (Source.Ring is not null)
+            yield return "Set the image of the proxies: docs/reference/twemproxy.md.";
+        if (Request.User is { } user)
+            yield return $"The deployment needs the password of the clients, and its takeover that of {user}.";
+        if (Request.Tls)
+            yield return "Declare TLS with a certificate that the clients trust, and name the old authority's Secret.";
+        if (Survey.ModuleTypes is [_, ..] types)
+            yield return $"Declare the modules for keys of the type {string.Join(", ", types)}.";
+        if (Survey.Users is [_, ..] users)
+            yield return $"Declare the users that clients need, of: {string.Join(", ", users)}.";
+        if (Survey.BlockedForSwitch.ToList() is [_, ..] blocked)
+            yield return $"It blocks {string.Join(", ", blocked)}, so its writers must be stopped for the switch.";
+    }
+
+    private IEnumerable<Setting> Settings()
+    {
+        if (Request.Namespace != "")
+            yield return Setting.Create("Namespace", Request.Namespace);
+        if (Source.Masters[0].Info.Text("valkey_version") != "")
+            yield return new("Engine", "valkey", "RedisEngine.Valkey");
+        if (Source.MasterName is { } master && Source.Ring is null)
+            yield return Setting.Create("MasterName", master);
+        foreach (var setting in Source.Ring is null ? Servers() : [Pool()])
+            yield return setting;
+        foreach (var setting in Passwords())
+            yield return setting;
+        if (Services.Count > 0)
+            yield return Setting.Create("Aliases", Services);
+        Setting?[] source =
+        [
+            Request.Service is { } service ? Setting.Create("Service", service) : null,
+            Request.Nodes.Count > 0 ? Setting.Create("Nodes", Request.Nodes) : null,
+            Request.NutcrackerFile is { } file ? Setting.Create("NutcrackerFile", file) : null,
+            Request.Pool is { } pool ? Setting.Create("Pool", pool) : null,
+            Request.MasterName is { } name ? Setting.Create("MasterName", name) : null,
+            Request.User is { } user ? Setting.Create("User", user) : null,
+            Request.Tls ? Setting.Create("Tls", true) : null, Setting.Create("Rehearse", true),
+        ];
+        yield return new("TakeOver", "", "new()") { Inner = [.. source.OfType<Setting>()] };
+    }
+
+    private Setting Pool()
+    {
+        var ring = Source.Ring!;
+        Setting[] settings =
+        [
+            .. ring.ListenPort() is int port and >= 1024 ? [Setting.Create("Port", port)] : Array.Empty<Setting>(),
+            ring.HashTag == "" ? new("HashTag", "\"\"", "null") : Setting.Create("HashTag", ring.HashTag), .. Servers(),
+        ];
+        return new("Pools", "", "") { Inner = [new("main", "", "new()") { Inner = settings }] };
+    }
+
+    private IEnumerable<Setting> Servers()
+    {
+        if (Topology is BackupTopology.Cluster or BackupTopology.Twemproxy)
+            yield return Setting.Create("Shards", Math.Max(Source.Masters.Count, Source.Ring is null ? 3 : 1));
+        var replicas = Topology == BackupTopology.Sentinel ? Math.Max(Replicas, 1) : Replicas;
+        if (Topology != BackupTopology.Standalone)
+            yield return Setting.Create("ReplicasPerShard", replicas);
+        // Room for what it was allowed to hold, and for half as much again as it has.
+        var data = Source.Masters.Max(one => Math.Max(one.Info.Number("maxmemory"), one.Info.DataMemory * 3 / 2));
+        var memory = Enumerable.Range(1, 1 << 12).Select(steps => steps * 512)
+            .First(size => MemoryBudget.Create(size * Mebibyte).Data >= data);
+        var disk = Math.Max(8, BitOperations.RoundUpToPowerOf2((uint)memory / 512));
+        yield return new(
+            "Resources", $"{{ memory: {memory}Mi }}", $"new() {{ Memory = Quantity.Mebibytes({memory}) }}");
+        yield return new(
+            "Storage", $"{{ claims: {{ size: {disk}Gi }} }}",
+            $"new RedisStorage.Claims {{ Size = Quantity.Gibibytes({disk}) }}");
+        if (Source.Masters[0].Info.Text("maxmemory_policy") is not ("noeviction" or "") and var policy)
+            yield return Setting.Create("MaxMemoryPolicy", policy);
+    }
+
+    private IEnumerable<Setting> Passwords()
+    {
+        const string FromConfig = "new Config().RequireSecret(\"redisPassword\")";
+        yield return PasswordLength == 0 ? Setting.Create("Password", "")
+            : Secret is var (name, key)
+            ? new("Password", $"{{ name: {name}, key: {key} }}", FromConfig) { Key = "passwordSecret" }
+            : new("Password", "the old one, as a secret", FromConfig) { Key = "# password" };
+        var hasOpenSentinels = HasOpenSentinels && PasswordLength > 0 && Source.Ring is null;
+        if (hasOpenSentinels)
+            yield return Setting.Create("SentinelPassword", "");
+        // The password of another user says nothing about that of the clients.
+        if (PasswordLength == 0 || (PasswordLength < StrongPassword && Request.User is null) || hasOpenSentinels)
+            yield return Setting.Create("AllowWeakPasswords", true);
+    }
+
+    /// <summary>An argument, with its value in a stack file and in C#.</summary>
+    private sealed record Setting(string Name, string InYaml, string InCode)
+    {
+        public string Key { get; init; } = JsonNamingPolicy.CamelCase.ConvertName(Name);
+
+        public IReadOnlyList<Setting> Inner { get; init; } = [];
+
+        public static Setting Create(string name, object value) => new(name, Literal(value), Literal(value));
+
+        public IEnumerable<string> Yaml() =>
+            [$"{Key}: {InYaml}".TrimEnd(), .. Inner.SelectMany(one => one.Yaml()).Select(line => $"  {line}")];
+
+        public IEnumerable<string> Code()
+        {
+            var (head, isList) = (Key == Name ? InCode : $"{Name} = {InCode}".TrimEnd(), InCode == "");
+            return Inner is [] ? [$"{head},"] :
+            [
+                head, isList ? "[" : "{", .. Inner.SelectMany(one => one.Code()).Select(line => $"    {line}"),
+                isList ? "]," : "},",
+            ];
+        }
+
+        private static string Literal(object value) => value switch
+        {
+            string text => $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
+            IEnumerable<string> texts => $"[{string.Join(", ", texts.Select(Literal))}]",
+            _ => $"{value}".ToLowerInvariant(),
+        };
+    }
+}

@@ -1,0 +1,116 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>The errors about backups and restores.</summary>
+public static class BackupErrors
+{
+    public static readonly DiagnosticDescriptor NoConsistentSnapshot = new(
+        "RI7001",
+        Text: "No snapshots of all shards from one moment could be taken.",
+        Cause: "",
+        Remedy: "Nothing was stored or deleted. Check the deployment with status. Wait for a slot migration or a "
+            + "failover, or finish it with up, and run the backup again.");
+
+    public static readonly DiagnosticDescriptor TargetUnusable = new(
+        "RI7002",
+        Text: "The target of the backups can't be used.",
+        Cause: "",
+        Remedy: "Check that the bucket or the volume exists and has room, and check the credentials and the encryption "
+            + "key.");
+
+    public static readonly DiagnosticDescriptor WrongKey = new(
+        "RI7003",
+        Text: "A backup is encrypted and there is no key, or its signature doesn't match the key.",
+        Cause: "",
+        Remedy: "Set encryptionSecret to the Secret with the key of these backups, or use another folder for a new "
+            + "key. If the key is right, choose another backup, and find out who can write to the target.");
+
+    public static readonly DiagnosticDescriptor NoUsableBackup = new(
+        "RI7004",
+        Text: "The backup doesn't exist or can't be read, or the latest backup has failed its test or could be that "
+            + "of several deployments.",
+        Cause: "",
+        Remedy: "Check the target and the folder, set the id of a backup, or take a backup.");
+
+    public static readonly DiagnosticDescriptor TestRestoreFailed = new(
+        "RI7005",
+        Text: "A test restore has failed.",
+        Cause: "",
+        Remedy: "Don't rely on this backup until a test passes. Take a new backup, and test that.");
+
+    public static readonly DiagnosticDescriptor JobFailed = new(
+        "RI7006",
+        Text: "A Job for a backup or a restore has failed, or can't start.",
+        Cause: "",
+        Remedy: "Correct the cause, and run the command again.");
+
+    public static readonly DiagnosticDescriptor NotSigned = new(
+        "RI7008",
+        Text: "An encryption key is declared, and a backup isn't signed.",
+        Cause: "Anybody who can write to the target may have created it.",
+        Remedy: "Choose a signed backup, or take a new one. For backups from before the key, see "
+            + "docs/how-to/backups.md#turn-encryption-on-later.");
+
+    public static readonly DiagnosticDescriptor ScheduleFailing = new(
+        "RI7010",
+        Text: "Scheduled backups or their tests are overdue or have failed, or their CronJob can't be read. A single "
+            + "failed backup is only a warning.",
+        Cause: "",
+        Remedy: "Run redisinfra backup run, or redisinfra backup verify for the tests: it tries now, and says why it "
+            + "fails.");
+
+    public static readonly DiagnosticDescriptor InvalidArgument = new(
+        "RI7013",
+        Text: "A backup command doesn't know which deployment is meant, or can't create the folder for a download.",
+        Cause: "",
+        Remedy: "Name a deployment that has backups, and a new folder with --to.");
+
+    public static readonly DiagnosticDescriptor FileDamaged = new(
+        "RI7017",
+        Text: "A file of a backup is missing or damaged, or its download broke off.",
+        Cause: "",
+        Remedy: "Try again. If that fails too, choose another backup, or upload a plain RDB file again.");
+
+    public static readonly DiagnosticDescriptor KeysDoNotFit = new(
+        "RI7018",
+        Text: "The keys of a restore or a takeover need more memory, more databases, a module or a newer version "
+            + "than the deployment has.",
+        Cause: "",
+        Remedy: "Declare servers with the memory, the databases, the version and the modules of the old servers.");
+
+    public static readonly DiagnosticDescriptor LibraryConflict = new(
+        "RI7022",
+        Text: "Two files have different code for one library of functions.",
+        Cause: "All masters need the same functions.",
+        Remedy: "Load the version that you want on all masters with FUNCTION LOAD, and run up again. The restore keeps "
+            + "that version.");
+
+    public static readonly DiagnosticDescriptor FileDoesNotLoad = new(
+        "RI7023",
+        Text: "The temporary server of a restore can't load a file.",
+        Cause: "",
+        Remedy: "Set restore.serverImage to an image with the version and the modules that wrote the file, and "
+            + "restore.serverMemory to the memory of its keys.");
+
+    public static readonly DiagnosticDescriptor RestoreStopped = new(
+        "RI7025",
+        Text: "A restore has stopped before it finished.",
+        Cause: "",
+        Remedy: "Correct the cause. Running up again, without --target, continues the restore.");
+
+    public static readonly DiagnosticDescriptor ServersHaveKeys = new(
+        "RI7030",
+        Text: "The servers for a restore already have keys.",
+        Cause: "A restore needs servers without keys.",
+        Remedy: "No key was written. To go on with the keys that the servers have, remove restore. To get the keys of "
+            + "the backup, restore it into a new deployment: see docs/how-to/restore.md#somebody-ran-flushall.");
+
+    public static readonly DiagnosticDescriptor RestoreUnfinished = new(
+        "RI7033",
+        Text: "A restore hasn't finished, so keys may be missing, and no backup is taken. If restore was just "
+            + "removed, this is a warning.",
+        Cause: "",
+        Remedy: "Running up with the same restore continues it. To give the restore up, see "
+            + "docs/how-to/restore.md#what-is-refused.");
+}

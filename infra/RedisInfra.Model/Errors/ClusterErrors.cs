@@ -1,0 +1,222 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>Errors about the members and the slots of a Redis Cluster.</summary>
+public static class ClusterErrors
+{
+    public static readonly DiagnosticDescriptor NotClustered = new(
+        "RI3003",
+        Text: "The server doesn't run in cluster mode.",
+        Cause: "",
+        Remedy: "Check its address. If it is meant to be a member, set cluster-enabled yes in its redis.conf and "
+            + "restart it.");
+
+    public static readonly DiagnosticDescriptor UndeclaredMember = new(
+        "RI3011",
+        Text: "The cluster has a member that isn't declared.",
+        Cause: "An undeclared member can't be checked, and isn't told about changes.",
+        Remedy: "Declare all members of the cluster. If a declared member belongs to another cluster, it has to start "
+            + "over: see docs/how-to/delete-data.md#reset-a-member.");
+
+    public static readonly DiagnosticDescriptor TwoClusters = new(
+        "RI3012",
+        Text: "Two members own the same slots.",
+        Cause: "One of them isn't known to the cluster of the other, so they are parts of two clusters.",
+        Remedy: "One of them has to start over. Check its keys first: see docs/how-to/delete-data.md#reset-a-member.");
+
+    public static readonly DiagnosticDescriptor MemberHasKeys = new(
+        "RI3013",
+        Text: "A member that owns no slots of a complete cluster has keys.",
+        Cause: "The change would delete these keys, or mix them with others.",
+        Remedy: "After a takeover, remove the old deployment. Otherwise repair the member's own cluster first, or "
+            + "check its keys: see docs/how-to/delete-data.md#empty-a-server.");
+
+    public static readonly DiagnosticDescriptor WrongShardCount = new(
+        "RI3014",
+        Text: "The number of masters with slots doesn't fit the declared shards.",
+        Cause: "A shard must be drained before it is removed, and a new shard needs a member that can be its master.",
+        Remedy: "Declare the existing number of shards. If a member of a new shard has to start over, see "
+            + "docs/how-to/delete-data.md#reset-a-member.");
+
+    public static readonly DiagnosticDescriptor FunctionsDiffer = new(
+        "RI3017",
+        Text: "Members have different functions.",
+        Cause: "All masters of a cluster need the same functions, and it isn't known which are right.",
+        Remedy: "Compare them with FUNCTION LIST WITHCODE, and load the same functions on all members.");
+
+    public static readonly DiagnosticDescriptor VerificationFailed = new(
+        "RI3021",
+        Text: "The cluster isn't healthy in time, or a client can't write and read on a shard.",
+        Cause: "",
+        Remedy: "Remove the cause and run up again. If only the client fails, look for an ACL that forbids keys, a "
+            + "full disk, or maxmemory with noeviction.");
+
+    public static readonly DiagnosticDescriptor UnusualLayout = new(
+        "RI3030",
+        Text: "The cluster differs from a new one, for example because a replica follows the master of another shard.",
+        Cause: "",
+        Remedy: "Nothing needs to be done now.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor UnevenSlots = new(
+        "RI3031",
+        Text: "The slots of the cluster are distributed unevenly.",
+        Cause: "",
+        Remedy: "Nothing needs to be done now: rebalancing corrects it.",
+        Severity.Info);
+
+    public static readonly DiagnosticDescriptor TooFewMasters = new(
+        "RI3201",
+        Text: "Fewer than 3 masters would own slots.",
+        Cause: "A Redis Cluster needs at least 3 masters to elect a new one.",
+        Remedy: "Keep 3 or more shards with slots.");
+
+    public static readonly DiagnosticDescriptor SlotsWithoutOwner = new(
+        "RI3203",
+        Text: "Some slots have no owner.",
+        Cause: "Their keys may be on a lost member, and giving the slots to another member would make the loss final.",
+        Remedy: "Bring back the member that had them, or its disk. Otherwise look for their keys: see "
+            + "docs/how-to/delete-data.md#give-up-the-keys-of-a-lost-shard.");
+
+    public static readonly DiagnosticDescriptor ShardWithoutMaster = new(
+        "RI3204",
+        Text: "A shard has no master that can take its slots, or two masters before the cluster is complete.",
+        Cause: "",
+        Remedy: "Follow the message, which only names a member to reset if that loses no keys. Otherwise see "
+            + "docs/how-to/delete-data.md#reset-a-member.");
+
+    public static readonly DiagnosticDescriptor KeyTooLargeForMigrate = new(
+        "RI3207",
+        Text: "A key that must move is too large for MIGRATE.",
+        Cause: "It could block both servers for so long that a failover starts.",
+        Remedy: "Split the key, increase cluster-node-timeout, or allow larger keys.");
+
+    public static readonly DiagnosticDescriptor OpenSlotUndecidable = new(
+        "RI3211",
+        Text: "The keys of an open slot are on members where a move doesn't leave them.",
+        Cause: "Each of these members may have the latest value of a key.",
+        Remedy: "Compare the slot's keys on these members with CLUSTER GETKEYSINSLOT, correct them by hand, and run "
+            + "the command again.");
+
+    public static readonly DiagnosticDescriptor KeysMissingAtOwner = new(
+        "RI3218",
+        Text: "A member has keys of a moving slot that the owner lacks, or too many to compare.",
+        Cause: "Clients may have deleted these keys at the owner, or they may be the last copies.",
+        Remedy: "Compare the keys first: see docs/how-to/delete-data.md#delete-the-keys-of-a-slot.");
+
+    public static readonly DiagnosticDescriptor LargeKey = new(
+        "RI3220",
+        Text: "A very large key will move.",
+        Cause: "Clients of both members may wait while it is sent and loaded.",
+        Remedy: "Nothing needs to be done.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor MixedVersions = new(
+        "RI3221",
+        Text: "The masters run different versions.",
+        Cause: "An older version can't read everything that a newer one writes.",
+        Remedy: "Run the same version everywhere.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor MemoryUnknown = new(
+        "RI3226",
+        Text: "The memory of a member that gets slots isn't known.",
+        Cause: "The moved keys may not fit.",
+        Remedy: "Allow INFO and CONFIG GET for the configured user.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor ForeignMove = new(
+        "RI3252",
+        Text: "Another program, or a server itself, is already moving slots.",
+        Cause: "Two moves at the same time can undo each other, or lose keys.",
+        Remedy: "Wait until that move has finished, or stop it, and run the command again.");
+
+    public static readonly DiagnosticDescriptor StrandedKeys = new(
+        "RI3256",
+        Text: "A member has keys in slots that it doesn't own, and the owners lack these keys.",
+        Cause: "A crash or a failover has left them there, where clients can't find them. They may be the only copies, "
+            + "or may have been deleted since.",
+        Remedy: "Compare the keys first: see docs/how-to/delete-data.md#delete-the-keys-of-a-slot.");
+
+    public static readonly DiagnosticDescriptor KeysLostInMove = new(
+        "RI3257",
+        Text: "A master failed while it received slots, and they have fewer keys than before.",
+        Cause: "Keys that hadn't reached its replica or its disk are lost, unless they were deleted or have expired.",
+        Remedy: "Check the keys of these slots, and take missing ones from a backup. Running the command again "
+            + "continues the move.");
+
+    public static readonly DiagnosticDescriptor WritesLostInMove = new(
+        "RI3258",
+        Text: "At the end of an atomic migration, the destination took the slots after the source had accepted writes "
+            + "again, or may have done so.",
+        Cause: "Writes that the source accepted in between are lost.",
+        Remedy: "Look for a failed migration in the logs of both members. If there is one, repeat the writes of that "
+            + "time. Running the command again continues the move.");
+
+    public static readonly DiagnosticDescriptor DeletedKeysMayBeBack = new(
+        "RI3259",
+        Text: "A MIGRATE timed out, and the source no longer had some of its keys afterwards.",
+        Cause: "They exist at the destination. If a client has deleted one meanwhile, its old value is back.",
+        Remedy: "Check each of these keys: only your applications know whether it should still exist. Running the "
+            + "command again continues the move.");
+
+    public static readonly DiagnosticDescriptor LeavingOwnerUnreachable = new(
+        "RI3302",
+        Text: "A member that is being removed owns slots and is unreachable.",
+        Cause: "Only the owner can move its slots, and it has no replica that could be promoted.",
+        Remedy: "Start that member again and run up. The member is removed when its slots have moved.");
+
+    public static readonly DiagnosticDescriptor OpenSlotsBeforeSwitchover = new(
+        "RI3307",
+        Text: "A master needs a switchover while it has open slots.",
+        Cause: "The replica that is promoted wouldn't know about them.",
+        Remedy: "Finish the interrupted move with redisinfra cluster repair, and run the command again.");
+
+    public static readonly DiagnosticDescriptor MemberChangesShard = new(
+        "RI3310",
+        Text: "Some members would change their shards.",
+        Cause: "A member must stay in its shard while it has data.",
+        Remedy: "Leave them in their shards, or set keepsShards, which assigns shards to new members only.");
+
+    public static readonly DiagnosticDescriptor RemovedWhileUnreachable = new(
+        "RI3314",
+        Text: "Members were removed while they were unreachable.",
+        Cause: "Their disks still have data.",
+        Remedy: "Nothing needs to be done: a member that starts from such a disk is checked first.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor ForgottenOwner = new(
+        "RI3316",
+        Text: "A removed replica was promoted while the cluster was forgetting it.",
+        Cause: "Clients may have written both to this member and to the cluster's owner of its slots.",
+        Remedy: "Stop its clients, and copy the keys that are newer there to the cluster. Then see "
+            + "docs/how-to/delete-data.md#reset-a-member.");
+
+    public static readonly DiagnosticDescriptor SlotsClaimedTwice = new(
+        "RI3403",
+        Text: "Two members claim the same slots.",
+        Cause: "The member with the older epoch loses the slots and deletes their keys, and either may have the only "
+            + "value of a key.",
+        Remedy: "Wait some seconds for them to agree. If they don't, compare the keys: see "
+            + "docs/how-to/delete-data.md#delete-the-keys-of-a-slot.");
+
+    public static readonly DiagnosticDescriptor AddressUnknown = new(
+        "RI3405",
+        Text: "A member has to be introduced to another one.",
+        Cause: "No member reports its IP address, which CLUSTER MEET needs.",
+        Remedy: "Run CLUSTER MEET by hand.");
+
+    public static readonly DiagnosticDescriptor OrphanedReplica = new(
+        "RI3406",
+        Text: "A replica whose master is gone has keys or functions of its own.",
+        Cause: "Following another master would delete them, and they may not exist anywhere else.",
+        Remedy: "Check its keys first: see docs/how-to/delete-data.md#reset-a-member.");
+
+    public static readonly DiagnosticDescriptor UnlimitedReplicaValidity = new(
+        "RI3550",
+        Text: "The setting cluster-replica-validity-factor is 0, or so large that it is no limit.",
+        Cause: "Without a limit, a replica that has never copied its master could be promoted, which deletes the keys "
+            + "of the shard.",
+        Remedy: "Remove the setting, or use a number from 1 to 100000.");
+}

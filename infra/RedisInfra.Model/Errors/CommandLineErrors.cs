@@ -1,0 +1,139 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>The errors of the command <c>redisinfra</c>.</summary>
+public static class CommandLineErrors
+{
+    public static readonly DiagnosticDescriptor PulumiFailed = new(
+        "RI6023",
+        Text: "A command of the Pulumi CLI has failed, for example because the state is damaged.",
+        Cause: "",
+        Remedy: "Correct the cause that Pulumi names, and run the command again.");
+
+    public static readonly DiagnosticDescriptor UnknownStack = new(
+        "RI6025",
+        Text: "No stack is selected, or there is no stack with this name.",
+        Cause: "",
+        Remedy: "Name a stack with --stack, or select it with `redisinfra stack select`. `redisinfra stack init` "
+            + "creates a stack.");
+
+    public static readonly DiagnosticDescriptor InvalidOption = new(
+        "RI6031",
+        Text: "The value of an option is invalid.",
+        Cause: "",
+        Remedy: "Correct the value.");
+
+    public static readonly DiagnosticDescriptor OptionsDontFit = new(
+        "RI6036",
+        Text: "An option is missing, or two options exclude each other.",
+        Cause: "",
+        Remedy: "Add the missing option, or remove one of the two.");
+
+    public static readonly DiagnosticDescriptor DifferentClusters = new(
+        "RI6041",
+        Text: "The given members don't know each other.",
+        Cause: "They belong to different clusters.",
+        Remedy: "Name members of a single cluster.");
+
+    public static readonly DiagnosticDescriptor MembersDisagree = new(
+        "RI6042",
+        Text: "A member doesn't know another member.",
+        Cause: "The members disagree about who belongs to the cluster.",
+        Remedy: "Wait until they agree, or run `redisinfra cluster repair`.");
+
+    public static readonly DiagnosticDescriptor MemberUnreachable = new(
+        "RI6043",
+        Text: "A member of the cluster is unreachable.",
+        Cause: "The command needs an answer from every member.",
+        Remedy: "Start the member, or give its new address in --nodes if it has moved. If it is down for good and "
+            + "owns no slots, leave it out with --without.");
+
+    public static readonly DiagnosticDescriptor TooFewMasters = new(
+        "RI6044",
+        Text: "The cluster has fewer than 3 masters, or fewer would remain.",
+        Cause: "A Redis Cluster needs 3 masters to elect a new one.",
+        Remedy: "Name members of a complete cluster, and let so few leave that 3 masters remain.");
+
+    public static readonly DiagnosticDescriptor NeedsConfirmation = new(
+        "RI6046",
+        Text: "The plan needs a confirmation, but there is no terminal to ask at.",
+        Cause: "",
+        Remedy: "Check the plan, and run the command again with --yes.");
+
+    public static readonly DiagnosticDescriptor UnwantedEffect = new(
+        "RI6051",
+        Text: "The preview shows an effect that --fail-on refuses, or changes although --expect-no-changes is set.",
+        Cause: "",
+        Remedy: "Nothing was changed. Change the stack file, or remove the option if the effect is intended.");
+
+    public static readonly DiagnosticDescriptor Rename = new(
+        "RI6052",
+        Text: "A deployment or pool is removed while another of the same kind is created.",
+        Cause: "Data doesn't follow a new name, so the new deployment would start empty.",
+        Remedy: "Nothing was changed. Keep the old name. To replace a deployment on purpose, first add the new one "
+            + "beside it, and remove the old one in a later `up`. With takeOver, the new deployment gets the keys and "
+            + "the clients: see docs/how-to/change-topology.md.");
+
+    public static readonly DiagnosticDescriptor DamagedFiles = new(
+        "RI6060",
+        Text: "A server can't read its files, because they are damaged.",
+        Cause: "The server waits until the files are repaired.",
+        Remedy: "Run `redisinfra repair data`.");
+
+    public static readonly DiagnosticDescriptor ServerNotChecked = new(
+        "RI6061",
+        Text: "The files or the memory of a server couldn't be checked.",
+        Cause: "",
+        Remedy: "Make sure that the pod runs, and that you have the RBAC permissions in docs/how-to/production.md.");
+
+    public static readonly DiagnosticDescriptor FirstUpdateUnfinished = new(
+        "RI6062",
+        Text: "The servers of the deployment couldn't be checked.",
+        Cause: "Its first update hasn't succeeded yet.",
+        Remedy: "Run `up` again, which continues the update.");
+
+    public static readonly DiagnosticDescriptor ProgramMissing = new(
+        "RI6063",
+        Text: "A program that the command needs wasn't found, and couldn't be installed.",
+        Cause: "",
+        Remedy: "Install the program, and put it on the PATH. For the Pulumi CLI and the lab's Kubernetes, micromamba "
+            + "or a mirror is enough: see docs/reference/command-line.md.");
+
+    public static readonly DiagnosticDescriptor MemoryFull = new(
+        "RI6064",
+        Text: "The memory of a master is full.",
+        Cause: "Its eviction policy evicts none of its keys, so the master refuses writes.",
+        Remedy: "Declare more memory or more shards, or store less data.");
+
+    public static readonly DiagnosticDescriptor MemoryNearlyFull = new(
+        "RI6065",
+        Text: "A master uses 90 % of maxmemory or more.",
+        Cause: "Its eviction policy evicts none of its keys, so the master will soon refuse writes.",
+        MemoryFull.Remedy,
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor FilesNotLoaded = new(
+        "RI6067",
+        Text: "The server has ended while it was loading its files.",
+        Cause: "No damage was found in the files. They may be from a newer version of Redis, or from Valkey.",
+        Remedy: "Read the server's log. If the image or a setting has changed, roll that change back, and run `up`.");
+
+    public static readonly DiagnosticDescriptor NothingToConnectTo = new(
+        "RI6070",
+        Text: "`connect` found no deployment with this name that speaks the protocol of Redis, or found several.",
+        Cause: "",
+        Remedy: "Correct the name, say where the deployment is with --stack or --namespace, or deploy it with `up`.");
+
+    public static readonly DiagnosticDescriptor NoSingleMaster = new(
+        "RI6073",
+        Text: "`connect` found no master or proxy that is ready, or found several masters.",
+        Cause: "",
+        Remedy: "Select a pod with --pod, or try again when the master is ready with all its sidecars.");
+
+    public static readonly DiagnosticDescriptor InvalidInput = new(
+        "RI6074",
+        Text: "The input of `connect` has a misplaced quote, or ends inside of MULTI.",
+        Cause: "",
+        Remedy: "Correct the input, and send the commands that haven't run again.");
+}

@@ -1,0 +1,163 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>
+/// The only source of advice that can destroy data: to empty or reset a server, to delete a PVC, a pod or files, or to
+/// allow a loss. People follow advice in the middle of an outage, so a step is only named with <see cref="Evidence"/>
+/// that it loses nothing. Without evidence, the advice says what is unknown and how to find out. A loss that the user
+/// may intend is offered together with what would be lost.
+/// </summary>
+/// <remarks>Each method returns sentences without the last full stop, as <see cref="Diagnostic.Remedy"/> needs.</remarks>
+public static class DestructiveAdvice
+{
+    private const string Guide = "docs/how-to/delete-data.md";
+
+    /// <summary>Advice for a server whose keys are in the way.</summary>
+    /// <param name="server">The server, or a phrase for several: "these servers".</param>
+    /// <param name="evidence">What shows that its keys aren't needed.</param>
+    public static string EmptyServer(string server, Evidence evidence) => Choose(
+        evidence,
+        step: $"Run FLUSHALL on {server}",
+        otherwise: $"It isn't known whether the keys on {server} exist anywhere else. List them with SCAN, and save "
+            + $"those that you need: see {Guide}#empty-a-server");
+
+    /// <summary>Advice for a member of a Redis Cluster that has to start over as a new master.</summary>
+    /// <param name="member">The member, or a phrase for several.</param>
+    /// <param name="evidence">What shows that its keys aren't needed: a replica drops them when it is reset.</param>
+    public static string ResetMember(string member, Evidence evidence) => Choose(
+        evidence,
+        step: $"Run CLUSTER RESET HARD on {member}",
+        otherwise: $"It isn't known whether the last copy of some keys is on {member}. Check that with DBSIZE and "
+            + $"INFO replication: see {Guide}#reset-a-member");
+
+    /// <summary>Advice for a member whose volume is in the way, for example because its node is gone.</summary>
+    /// <param name="member">The member, or a phrase for several.</param>
+    /// <param name="evidence">What shows that the data on its volume isn't needed.</param>
+    public static string DeleteVolume(string member, Evidence evidence) => Choose(
+        evidence,
+        step: $"Delete the PVC and the pod of {member}",
+        otherwise: $"It isn't known whether the volume of {member} has the last copy of some data. Check its pod and "
+            + $"its node with kubectl get pods -o wide: see {Guide}#replace-a-lost-volume");
+
+    /// <summary>Advice for a pod that has to restart.</summary>
+    /// <param name="pod">The pod, or a phrase for several.</param>
+    /// <param name="evidence">What shows that its data outlives it.</param>
+    public static string DeletePod(string pod, Evidence evidence) => Choose(
+        evidence,
+        step: $"Restart {pod} with kubectl delete pod",
+        otherwise: $"It isn't known whether the data of {pod} survives a restart. Check that with INFO persistence "
+            + $"and INFO replication: see {Guide}#delete-a-pod");
+
+    /// <summary>Advice for the servers that a takeover has replaced.</summary>
+    /// <param name="namespace">Their namespace.</param>
+    /// <param name="workloads">Their workloads, as kubectl names them: "statefulset/redis".</param>
+    /// <param name="evidence">What shows that the data of all pods of these workloads was copied.</param>
+    public static string DeleteOldServers(string @namespace, IReadOnlyList<string> workloads, Evidence evidence) =>
+        Choose(
+            evidence,
+            step: $"Run kubectl -n {@namespace} delete {string.Join(' ', workloads)}",
+            otherwise: $"It isn't known whether all data of {string.Join(", ", workloads)} was copied. Check each of "
+                + $"their pods: see {Guide}#remove-the-old-servers-of-a-takeover");
+
+    // Nothing that RedisInfra can see makes the following steps safe, so they take no evidence and are never named.
+
+    /// <summary>Advice for the Helm release of replaced servers. It may also have the application.</summary>
+    /// <param name="namespace">The namespace of the release.</param>
+    /// <param name="release">Its name.</param>
+    public static string ForgetHelmRelease(string @namespace, string release) =>
+        $"It isn't known whether the Helm release {release} contains more than Redis. Check that with helm -n "
+        + $"{@namespace} get manifest {release}: see {Guide}#retire-a-helm-release";
+
+    /// <summary>Advice for keys of a slot on a member that doesn't own the slot, or isn't its only owner.</summary>
+    /// <param name="member">The member, or a phrase for several.</param>
+    public static string DeleteKeysOfSlots(string member) =>
+        $"It isn't known whether these keys on {member} are outdated or the last copies. List them with CLUSTER "
+        + $"GETKEYSINSLOT, and compare them with the owner's: see {Guide}#delete-the-keys-of-a-slot";
+
+    /// <summary>Advice for slots whose owner doesn't answer, or has lost its disk.</summary>
+    public static string AbandonSlots() =>
+        "It isn't known whether the keys of these slots can still be recovered. Look for a replica, a volume or a "
+        + $"backup that has them: see {Guide}#give-up-the-keys-of-a-lost-shard";
+
+    /// <summary>Advice for keys that exist on two servers of a twemproxy pool.</summary>
+    public static string DeleteKeysOfRing() =>
+        "Find out whether clients use the old ring or the new one: see "
+        + $"{Guide}#delete-the-copies-of-a-ring-move";
+
+    /// <summary>Advice for keys on a shard of a twemproxy pool where the ring doesn't place them.</summary>
+    public static string DeleteMisplacedKeys() =>
+        "It isn't known whether these keys are outdated or the last copies. List them with SCAN on those shards, and "
+        + $"look them up through a proxy: see {Guide}#delete-misplaced-keys-of-a-pool";
+
+    /// <summary>Advice for a Sentinel that counts others that don't exist.</summary>
+    public static string ResetSentinels() =>
+        "It isn't known whether these Sentinels are gone for good. List them with SENTINEL SENTINELS: see "
+        + $"{Guide}#reset-a-sentinel";
+
+    /// <summary>Advice for a snapshot that a server without persistence loads at every start.</summary>
+    /// <param name="pod">The server's pod.</param>
+    public static string DeleteSnapshot(string pod) =>
+        $"It isn't known whether the keys in /data/dump.rdb of {pod} are still needed. Save that file first: see "
+        + $"{Guide}#delete-an-old-snapshot";
+
+    /// <summary>Advice for PVCs or NFS folders that have outlived their servers.</summary>
+    public static string DeleteKeptData() =>
+        $"This may be the only copy of the data. Before you free the space, see {Guide}#delete-kept-volumes";
+
+    /// <summary>Advice for objects of a deployment that couldn't be removed with it.</summary>
+    /// <param name="namespace">The namespace of the deployment.</param>
+    public static string DeleteLeftovers(string @namespace) =>
+        $"It isn't known whether a deployment still uses them. Check that with kubectl -n {@namespace} get pods: see "
+        + $"{Guide}#delete-leftover-objects";
+
+    // The following steps do lose data. The user may intend that, so each says exactly what is lost.
+
+    /// <summary>Offers a loss that the user may intend.</summary>
+    /// <param name="loss">Exactly what would be lost, as a noun phrase: "the 1,200 keys of cache-0".</param>
+    /// <param name="code">The code that allows this change and no other.</param>
+    public static string AllowLoss(string loss, string code) =>
+        $"To accept the loss of {loss}, add {code} to allowDataLoss";
+
+    /// <summary>Offers a loss of keys, which a cache may also allow once and for all.</summary>
+    /// <inheritdoc cref="AllowLoss" path="/param"/>
+    public static string AllowLossOfKeys(string loss, string code) =>
+        $"{AllowLoss(loss, code)}. For a cache, the value always allows every such loss";
+
+    /// <summary>Offers to overrule a check that may be wrong.</summary>
+    /// <param name="loss">What is lost if the check is right, as a noun phrase; null if only the service is.</param>
+    /// <param name="code">The code that allows this change and no other.</param>
+    public static string AllowRisk(string? loss, string code)
+    {
+        var consequence = loss is null
+            ? "a server that restarts stays down until you roll the change back"
+            : $"you lose {loss}";
+        return $"If you are sure that the change works, add {code} to allowDataLoss. If it doesn't, {consequence}";
+    }
+
+    /// <summary>Offers to change a twemproxy ring without moving its keys.</summary>
+    /// <param name="shards">The shards whose keys would be lost.</param>
+    public static string RemapRing(string shards) =>
+        $"To accept the loss of all keys of {shards}, set onRingChange to remap";
+
+    /// <summary>Offers to start a deployment over.</summary>
+    public static string DestroyDeployment() =>
+        "To accept the loss of all its keys instead, destroy this deployment first";
+
+    /// <summary>Offers to start a server without its damaged files, which stay on its volume.</summary>
+    /// <param name="pod">The server's pod.</param>
+    public static string DiscardDamagedFiles(string pod) =>
+        $"To accept the loss of all keys that only the damaged files of {pod} have, run: "
+        + $"redisinfra repair data --discard {pod}";
+
+    /// <summary>Offers the two ways to start on a data folder that doesn't fit. Neither deletes a file.</summary>
+    /// <param name="loss">What the servers lack if they start without the files, as a noun phrase.</param>
+    /// <param name="adoptCode">The code that lets the servers load the files.</param>
+    /// <param name="discardCode">The code that lets the servers start without the files.</param>
+    public static string AdoptOrDiscard(string loss, string adoptCode, string discardCode) =>
+        $"To start on these files anyway, which changes them, add {adoptCode} to allowDataLoss. To start without "
+        + $"{loss}, add {discardCode}: the files are then moved into a subfolder. See docs/how-to/existing-data.md";
+
+    private static string Choose(Evidence evidence, string step, string otherwise) =>
+        evidence.Observation is { } observation ? $"{step}. That is safe, because {observation}" : otherwise;
+}

@@ -1,0 +1,153 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>The errors about reaching a Kubernetes cluster, and about what it has or lacks.</summary>
+public static class KubernetesErrors
+{
+    public static readonly DiagnosticDescriptor InvalidKubeconfig = new(
+        "RI4002",
+        Text: "There is no kubeconfig, or the kubeconfig or one of its entries can't be read.",
+        Cause: "",
+        Remedy: "Repair the kubeconfig, or set kubernetes:kubeconfig or KUBECONFIG to another file.");
+
+    public static readonly DiagnosticDescriptor NoContext = new(
+        "RI4003",
+        Text: "No context is selected, or the selected context doesn't exist.",
+        Cause: "",
+        Remedy: "Set kubernetes:context to a context of the kubeconfig, or run kubectl config use-context.");
+
+    public static readonly DiagnosticDescriptor ApiServerUnreachable = new(
+        "RI4005",
+        Text: "The API server is unreachable, or its certificate isn't valid.",
+        Cause: "",
+        Remedy: "Start the cluster, correct its entry in the kubeconfig, or select another context.");
+
+    public static readonly DiagnosticDescriptor LoginFailed = new(
+        "RI4006",
+        Text: "The API server refuses the credentials, or the login program or the identity provider returns none.",
+        Cause: "",
+        Remedy: "Log in again, or renew the credentials in the kubeconfig.");
+
+    public static readonly DiagnosticDescriptor MissingPermission = new(
+        "RI4007",
+        Text: "The user lacks an RBAC permission.",
+        Cause: "",
+        Remedy: "Ask the cluster's administrator for a Role with the missing permissions.");
+
+    public static readonly DiagnosticDescriptor MissingFeature = new(
+        "RI4008",
+        Text: "The Kubernetes cluster is too old, or doesn't serve a kind of object that the deployment needs.",
+        Cause: "",
+        Remedy: "Install what serves the kind, such as cert-manager or the Prometheus operator, or use a newer "
+            + "Kubernetes.");
+
+    public static readonly DiagnosticDescriptor OtherCluster = new(
+        "RI4010",
+        Text: "The selected cluster isn't the cluster that the deployment was deployed to, or its namespace was "
+            + "deleted.",
+        Cause: "",
+        Remedy: "Select the cluster that the deployment was deployed to. If that cluster was rebuilt or is gone, see "
+            + "docs/how-to/replaced-cluster.md.");
+
+    public static readonly DiagnosticDescriptor UnknownIdentity = new(
+        "RI4011",
+        Text: "The identity of the Kubernetes cluster can't be read. A preview only warns.",
+        Cause: "",
+        Remedy: "Make sure that the cluster is reachable, and that you may get serviceaccounts in the namespace.");
+
+    public static readonly DiagnosticDescriptor ProvidersDisagree = new(
+        "RI4012",
+        Text: "The redisinfra provider doesn't find an object that the Kubernetes provider has created.",
+        Cause: "The two providers may use different clusters.",
+        Remedy: "Give the component the kubeconfig and the context of the Kubernetes provider: see "
+            + "docs/how-to/csharp.md#the-kubernetes-cluster. If they are the same already, the object was deleted: "
+            + "run up with --refresh.");
+
+    public static readonly DiagnosticDescriptor Protected = new(
+        "RI4013",
+        Text: "This run would delete the deployment, which is protected.",
+        Cause: "",
+        Remedy: "If you do want to delete the deployment, remove protect and run up first: see "
+            + "docs/how-to/production.md#protect-the-data.");
+
+    public static readonly DiagnosticDescriptor SettingDoesNotFit = new(
+        "RI4601",
+        Text: "A namespace, storage class, node port, image, cluster domain, Secret or PVC can't be used as it is "
+            + "declared.",
+        Cause: "",
+        Remedy: "Correct the setting, or create the object that it names.");
+
+    public static readonly DiagnosticDescriptor TooFewNodes = new(
+        "RI4602",
+        Text: "Spread is Required, and there are too few suitable nodes or zones.",
+        Cause: "Members need one each, and proxies and shards at least one. A node or zone that counts but accepts no "
+            + "pods also prevents the others from having two.",
+        Remedy: "Add nodes, let the pods tolerate the taints of existing nodes, set Spread to Preferred, or declare "
+            + "fewer replicas.");
+
+    public static readonly DiagnosticDescriptor NotCheckedYet = new(
+        "RI4606",
+        Text: "A requirement couldn't be checked in advance.",
+        Cause: "",
+        Remedy: "Nothing has to be done: a problem would show when the objects are created or changed.",
+        Severity.Info);
+
+    public static readonly DiagnosticDescriptor NoPrometheusOperator = new(
+        "RI4610",
+        Text: "The Prometheus operator isn't installed.",
+        Cause: "Everything else is created without its objects.",
+        Remedy: "If you want these objects, install the Prometheus operator and run up again.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor ForeignObject = new(
+        "RI4613",
+        Text: "An object that the deployment needs already exists, and belongs to something else.",
+        Cause: "",
+        Remedy: "Give the deployment another name or namespace.");
+
+    public static readonly DiagnosticDescriptor RequestFailed = new(
+        "RI4614",
+        Text: "A Kubernetes object couldn't be read, created, changed or deleted.",
+        Cause: "",
+        Remedy: "Correct the cause, such as a missing namespace, RBAC permission or quota. Running the command again "
+            + "continues.");
+
+    public static readonly DiagnosticDescriptor ControllerTimedOut = new(
+        "RI4650",
+        Text: "A load balancer, cert-manager or a storage driver hasn't done its work in time.",
+        Cause: "",
+        Remedy: "Find the cause with kubectl describe, and correct it. Running up again continues.");
+
+    public static readonly DiagnosticDescriptor MemberIpChanged = new(
+        "RI4654",
+        Text: "The Service of a member was deleted, and its IP isn't available any more. The member gets another IP.",
+        Cause: "",
+        Remedy: "Restart the applications that still use the old IP.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor Unchecked = new(
+        "RI4690",
+        Text: "A part of an existing deployment couldn't be checked. A preview shows an update, and a refresh may "
+            + "fail. Without --refresh and --fail-on, up can still repair the deployment.",
+        Cause: "",
+        Remedy: "Make sure that the Kubernetes cluster is reachable, that the pods run, and that you have the RBAC "
+            + "permissions in docs/how-to/production.md#rights-of-previews. Then run the command again.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor ObjectsLeftBehind = new(
+        "RI4702",
+        Text: "Objects that are no longer declared weren't deleted, because they may be in use, a permission is "
+            + "missing, or the cluster is unreachable.",
+        Cause: "",
+        Remedy: "Check that nothing uses these objects: see docs/how-to/delete-data.md#delete-leftover-objects.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor LabelConflict = new(
+        "RI4720",
+        Text: "An object that RedisInfra didn't create has the labels of the deployment's pods, or would select "
+            + "these pods.",
+        Cause: "Clients could reach the wrong installation. A Helm release with the same name is enough for that.",
+        Remedy: "Give a new deployment another name, namespace or pod.labels. If the deployment already runs, rename "
+            + "the other installation.");
+}

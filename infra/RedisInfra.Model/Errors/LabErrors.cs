@@ -1,0 +1,46 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>
+/// The errors of the lab and of the launcher <c>./redisinfra</c>. Scripts report most of them, by their codes.
+/// </summary>
+public static class LabErrors
+{
+    public static readonly DiagnosticDescriptor UnfitMachine = new(
+        "RI6001",
+        Text: "This machine can't run the lab.",
+        Cause: "The lab needs root on Linux, some features of the kernel, and free disk space.",
+        Remedy: "Use a machine that has them, or set kubernetes:context or KUBECONFIG to another cluster.");
+
+    public static readonly DiagnosticDescriptor AnotherLab = new(
+        "RI6002",
+        Text: "Another lab is running, or another program listens on port 6443.",
+        Cause: "A machine can only run one lab.",
+        Remedy: "Stop the other lab or program.");
+
+    public static readonly DiagnosticDescriptor NotInTheLab = new(
+        "RI6005",
+        Text: "The lab isn't running, or doesn't have the node, zone or image that was named.",
+        Cause: "",
+        Remedy: "Correct the name, or run `./redisinfra lab up`.");
+
+    public static readonly DiagnosticDescriptor StartFailed = new(
+        "RI6006",
+        Text: "The lab didn't start.",
+        Cause: "",
+        Remedy: "Read its messages, and its logs in ~/.cache/redisinfra/lab/log. Then run `./redisinfra lab down` and "
+            + "`./redisinfra lab up`.");
+
+    public static readonly DiagnosticDescriptor PulumiPackagesMissing = new(
+        "RI6011",
+        Text: "The packages Pulumi, Pulumi.Kubernetes and Pulumi.Random can't be restored.",
+        Cause: "The build uses them if a whole installation of Pulumi is on the PATH, or PulumiSdk=official is set.",
+        Remedy: "Configure a NuGet source that has the packages, or set PulumiSdk=stand-ins.");
+
+    public static readonly DiagnosticDescriptor AnotherClusterIsConfigured = new(
+        "RI6024",
+        Text: "The lab isn't used instead of the Kubernetes cluster that the kubeconfig names.",
+        Cause: "The deployment would go to the wrong cluster.",
+        Remedy: "Start that cluster, or run `./redisinfra lab up` and set KUBECONFIG to the lab's kubeconfig.");
+}

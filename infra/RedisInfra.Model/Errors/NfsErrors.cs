@@ -1,0 +1,34 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>Errors about storage on NFS.</summary>
+public static class NfsErrors
+{
+    public static readonly DiagnosticDescriptor SoftMount = new(
+        "RI2603",
+        Text: "The mount options contain soft or softerr.",
+        Cause: "If the NFS server is slow for a minute, such a mount loses writes that Redis has acknowledged.",
+        Remedy: "Use the option hard, which waits for the NFS server.");
+
+    public static readonly DiagnosticDescriptor NotWritable = new(
+        "RI2611",
+        Text: "An init container can't write to the pod's folder on an NFS export.",
+        Cause: "",
+        Remedy: "On the NFS server, export the folder with rw. Make the pod's user the owner of the folder, or let the "
+            + "export squash all users to its owner.");
+
+    public static readonly DiagnosticDescriptor ExportFull = new(
+        "RI2613",
+        Text: "An init container reports that the NFS export is full, or that its quota is used up.",
+        Cause: "The server starts anyway, so that its data can be read.",
+        Remedy: "Free some space on the NFS server.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor AofOnNfs = new(
+        "RI2621",
+        Text: "The AOF is on NFS.",
+        Cause: "All clients wait while the NFS server is slow.",
+        Remedy: "Use snapshots, or PVCs of a block storage class, unless your clients can wait.",
+        Severity.Warning);
+}

@@ -1,0 +1,26 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>Errors that all resources of the provider have in common.</summary>
+public static class ProviderErrors
+{
+    public static readonly DiagnosticDescriptor CannotImport = new(
+        "RI3023",
+        Text: "A topology can't be imported.",
+        Cause: "Its id doesn't name its members.",
+        Remedy: "Declare the deployment and run up, which adopts running servers.");
+
+    public static readonly DiagnosticDescriptor CannotRefresh = new(
+        "RI3024",
+        Text: "A refresh can't reach the servers of a deployment.",
+        Cause: "They may still exist, so the stack's state stays unchanged.",
+        Remedy: "Check their pods, and refresh again.");
+
+    public static readonly DiagnosticDescriptor InvalidInput = new(
+        "RI3103",
+        Text: "An input of a RedisInfra resource is unknown or missing, or has an invalid value.",
+        Cause: "",
+        Remedy: "Correct the input. If a RedisInfra component has created the resource, check that the library and the "
+            + "provider have the same version.");
+}

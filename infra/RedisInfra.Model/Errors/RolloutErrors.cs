@@ -1,0 +1,34 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>The errors about restarting pods.</summary>
+public static class RolloutErrors
+{
+    public static readonly DiagnosticDescriptor PodNotReady = new(
+        "RI4670",
+        Text: "A pod doesn't become ready, so no more pods were restarted.",
+        Cause: "A warning before this error says why.",
+        Remedy: "Correct the cause, or roll back the change. Running up again continues.");
+
+    public static readonly DiagnosticDescriptor LastCopy = new(
+        "RI4671",
+        Text: "A pod has to restart, and it has, or may have, the last copy of some data. The pod wasn't deleted.",
+        Cause: "",
+        Remedy: "Run up again when another server has the data: see docs/reference/storage.md#which-pods-up-deletes.");
+
+    public static readonly DiagnosticDescriptor SlowFinalSave = new(
+        "RI4672",
+        Text: "A server without an AOF may not finish its final snapshot within the grace period of its pod.",
+        Cause: "This restart loses nothing, because up waits for an AOF or a replica first. A node drain doesn't "
+            + "wait.",
+        Remedy: "Raise pod.gracePeriod, or switch on persistence.appendOnly: see "
+            + "docs/reference/persistence.md#slow-snapshots.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor StatefulSetMissing = new(
+        "RI4673",
+        Text: "The StatefulSet is in Pulumi's state, but doesn't exist in Kubernetes.",
+        Cause: "Nothing would replace a pod that fails.",
+        Remedy: "Run up with --refresh, which creates the StatefulSet again. Running pods and their PVCs are kept.");
+}

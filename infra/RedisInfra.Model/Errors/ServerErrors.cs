@@ -1,0 +1,111 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>Errors about servers and their changes that several topologies have in common.</summary>
+public static class ServerErrors
+{
+    public static readonly DiagnosticDescriptor AccessDenied = new(
+        "RI3002",
+        Text: "A server or a Sentinel refuses the user or the password, or the user lacks an ACL permission.",
+        Cause: "",
+        Remedy: "Use the password that the server was started with, or an ACL user with enough permissions.");
+
+    public static readonly DiagnosticDescriptor TlsFailed = new(
+        "RI3004",
+        Text: "The TLS handshake with a server failed.",
+        Cause: "The port must use TLS, and the certificate must be trusted and contain the server's host name.",
+        Remedy: "Set the CA that signed the certificate, or pass --skip-name-check if only the name differs.");
+
+    public static readonly DiagnosticDescriptor SameServer = new(
+        "RI3010",
+        Text: "Several declared addresses lead to the same server.",
+        Cause: "Each member must be a separate process.",
+        Remedy: "Correct the host or the port, and check that each DNS name leads to its own pod.");
+
+    public static readonly DiagnosticDescriptor LittleRedundancy = new(
+        "RI3033",
+        Text: "A master has too few working replicas, or all of them are in the same place as the master.",
+        Cause: "A single failure can lose its data.",
+        Remedy: "Check the pods of its replicas, which join by themselves when they run again. If necessary, add "
+            + "replicas or spread them over nodes or zones.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor NotEnoughMemory = new(
+        "RI3206",
+        Text: "A server doesn't have enough memory for the keys that would move to it.",
+        Cause: "It would refuse or evict keys.",
+        Remedy: "Give the server more memory, or declare more shards.");
+
+    public static readonly DiagnosticDescriptor InvalidWeight = new(
+        "RI3210",
+        Text: "The weights of the shards can't be used: one is too small for a slot, or their sum is too large for "
+            + "modula.",
+        Cause: "",
+        Remedy: "Increase the small weight, or divide all weights by a common factor.");
+
+    public static readonly DiagnosticDescriptor ServerTooOld = new(
+        "RI3216",
+        Text: "A server is too old for a move of keys.",
+        Cause: "It lacks the commands for the move, or may not be able to read the keys of a newer server.",
+        Remedy: "Upgrade that server first.");
+
+    public static readonly DiagnosticDescriptor KeyTooLargeForMemory = new(
+        "RI3217",
+        Text: "A key that must move is too large for the memory of the servers.",
+        Cause: "A server could be killed for its memory use.",
+        Remedy: "Split the key, or first declare more memory in a separate up.");
+
+    public static readonly DiagnosticDescriptor ChangeStopped = new(
+        "RI3254",
+        Text: "A change of a topology stopped before its end.",
+        Cause: "Finished steps are kept, and the message says what is left.",
+        Remedy: "Remove the cause and run the command again: it continues. If an atomic migration of slots hangs, see "
+            + "docs/explanation/moving-slots.md#atomic-migration.");
+
+    public static readonly DiagnosticDescriptor AnotherRun = new(
+        "RI3255",
+        Text: "Another run of RedisInfra is changing the same servers. Its connections are named redisinfra-move or "
+            + "redisinfra-ring.",
+        Cause: "Two runs at the same time can lose keys.",
+        Remedy: "Wait until the other run has finished, or stop it, and run the command again. If its process no "
+            + "longer exists, close its connection as the message says.");
+
+    public static readonly DiagnosticDescriptor NoReplicaToPromote = new(
+        "RI3305",
+        Text: "A master has to hand over its role, and no replica could be promoted.",
+        Cause: "No other server could serve its keys.",
+        Remedy: "Keep the master, or start a replica of it that stays, and wait until its link is up. Then run up "
+            + "again.");
+
+    public static readonly DiagnosticDescriptor PlanOutdated = new(
+        "RI3311",
+        Text: "The servers have changed since the plan was shown.",
+        Cause: "Only the plan that was shown may run.",
+        Remedy: "Preview again, check the new plan, and run it.");
+
+    public static readonly DiagnosticDescriptor InvalidVoterCount = new(
+        "RI3528",
+        Text: "The number of Sentinels or ZooKeeper servers is even, or there are fewer than 3 Sentinels.",
+        Cause: "An even number tolerates no more failures than one fewer.",
+        Remedy: "Declare an odd number, and at least 3 Sentinels.");
+
+    public static readonly DiagnosticDescriptor TooFewReplicasToWrite = new(
+        "RI3531",
+        Text: "The setting min-replicas-to-write is greater than the number of replicas.",
+        Cause: "The master would refuse all writes.",
+        Remedy: "Decrease the setting, or declare more replicas.");
+
+    public static readonly DiagnosticDescriptor Unreachable = new(
+        "RI3540",
+        Text: "A server or a Sentinel is unreachable.",
+        Cause: "",
+        Remedy: "Check its pod and the log of its agent, and run the command again.");
+
+    public static readonly DiagnosticDescriptor TooManyRemovedAtOnce = new(
+        "RI3541",
+        Text: "Too few of the existing members, Sentinels or voters would stay.",
+        Cause: "The members that stay have to keep the data and the majority.",
+        Remedy: "Change the deployment in steps: add the new members and run up before you remove old ones, and remove "
+            + "less than half of the Sentinels at once.");
+}

@@ -1,0 +1,34 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>The errors about the state of a stack.</summary>
+public static class StateErrors
+{
+    public static readonly DiagnosticDescriptor NotInState = new(
+        "RI4703",
+        Text: "The deployment exists in the cluster, but isn't in the state of this stack. Nothing was changed.",
+        Cause: "",
+        Remedy: "Use the stack and the backend that deployed it, or choose another name. If its state is lost, follow "
+            + "docs/how-to/lost-state.md.");
+
+    public static readonly DiagnosticDescriptor CannotAdopt = new(
+        "RI4708",
+        Text: "A deployment can't be adopted, because it is declared with other shards, members or storage than it "
+            + "has, or because the Secret with its passwords is missing.",
+        Cause: "",
+        Remedy: "Declare what is deployed, and restore a missing Secret: see docs/how-to/lost-state.md.");
+
+    public static readonly DiagnosticDescriptor StackLocked = new(
+        "RI5002",
+        Text: "Another process has locked the stack.",
+        Cause: "",
+        Remedy: "Wait until that run has ended. If it no longer exists, run `redisinfra cancel`.");
+
+    public static readonly DiagnosticDescriptor WrongPassphrase = new(
+        "RI5005",
+        Text: "The passphrase that encrypts the secrets of the stack is missing or wrong.",
+        Cause: "",
+        Remedy: "Set PULUMI_CONFIG_PASSPHRASE, or set PULUMI_CONFIG_PASSPHRASE_FILE to a file that has the right "
+            + "passphrase.");
+}

@@ -1,0 +1,49 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>The errors about PVCs, volumes and the data folders on them.</summary>
+public static class StorageErrors
+{
+    public static readonly DiagnosticDescriptor ImmutableSetting = new(
+        "RI4607",
+        Text: "A setting would change that can't change while the deployment exists: its name, namespace, kind of "
+            + "storage, storage class, workload, cluster domain or master name, or a size that its volumes can't "
+            + "take.",
+        Cause: "",
+        Remedy: "Roll back the change, or declare another deployment with takeOver: see "
+            + "docs/how-to/change-topology.md.");
+
+    public static readonly DiagnosticDescriptor VolumeDeleted = new(
+        "RI4625",
+        Text: "A pod has to restart, and its PVC or PersistentVolume is being deleted, is gone, or was created "
+            + "again.",
+        Cause: "The new pod wouldn't get its files back.",
+        Remedy: "Leave the pod running, and don't drain its node. Save the data and repair the PVC as "
+            + "docs/how-to/deleted-pvc.md describes, then run up again.");
+
+    public static readonly DiagnosticDescriptor ForeignFolder = new(
+        "RI4830",
+        Text: "A member would start on a data folder of another deployment, member or installation, or on data that "
+            + "has no record of its owner.",
+        Cause: "",
+        Remedy: "Use another name or other storage, or decide about the files: see docs/how-to/existing-data.md.");
+
+    public static readonly DiagnosticDescriptor FolderNeedsMore = new(
+        "RI4833",
+        Text: "The data on an existing volume needs more memory, more databases or another version than is declared.",
+        Cause: "",
+        Remedy: "Declare what the data was written with, or decide about the files: see docs/how-to/existing-data.md.");
+
+    public static readonly DiagnosticDescriptor FolderInUse = new(
+        "RI4834",
+        Text: "A member would start on a data folder that a server of another deployment is using.",
+        Cause: "",
+        Remedy: "No server was started on that folder. Give this deployment another name, or other storage.");
+
+    public static readonly DiagnosticDescriptor FolderMissing = new(
+        "RI4836",
+        Text: "The data folder of a shard without replicas is missing, while those of the other shards exist.",
+        Cause: "The other members would continue with the data on their volumes.",
+        Remedy: "Put the folder back, or see docs/how-to/existing-data.md.");
+}

@@ -1,0 +1,26 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>Errors about ZooKeeper ensembles.</summary>
+public static class ZookeeperErrors
+{
+    public static readonly DiagnosticDescriptor ServerRenamed = new(
+        "RI3603",
+        Text: "A server has another name in the ensemble than declared.",
+        Cause: "One of the two would vote in the name of the other.",
+        Remedy: "Declare the existing name.");
+
+    public static readonly DiagnosticDescriptor ReconfigRefused = new(
+        "RI3605",
+        Text: "The ensemble refuses to change its voters.",
+        Cause: "It must let the user super change them with the declared password.",
+        Remedy: "Set the password that the pods were started with, and keep reconfigEnabled on.");
+
+    public static readonly DiagnosticDescriptor SplitEnsemble = new(
+        "RI3606",
+        Text: "The servers report several leaders or different configurations.",
+        Cause: "Unless all servers form one ensemble, clients see different data.",
+        Remedy: "Stop the clients, because each part accepts writes that the other lacks. Then compare the parts: see "
+            + "docs/reference/zookeeper.md#servers-with-old-files.");
+}

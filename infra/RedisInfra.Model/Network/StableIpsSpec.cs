@@ -1,0 +1,12 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Model.Network;
+
+/// <summary>A Service for each pod, whose IP never changes.</summary>
+/// <param name="Name">The name of the Secret that has the IP of each pod.</param>
+/// <param name="Pods">The names of the pods, which belong to StatefulSets.</param>
+/// <param name="Ports">The ports of each Service.</param>
+/// <param name="Labels">The labels of the Services and the Secret.</param>
+public sealed record StableIpsSpec(
+    string Name, ImmutableArray<string> Pods, ImmutableArray<TcpPort> Ports,
+    IReadOnlyDictionary<string, string> Labels);

@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>Servers that share the keys, as they are declared. Their data is compared with this before they restart.
+/// </summary>
+/// <param name="Image">The image of the servers.</param>
+/// <param name="MemoryLimit">The memory limit of each server in bytes.</param>
+public sealed record DataCheckSpec(string Image, long MemoryLimit)
+{
+    /// <summary>The component in messages.</summary>
+    public string Subject { get; init; } = "";
+
+    /// <summary>The label selector of the servers' pods and workloads.</summary>
+    public string Pods { get; init; } = "";
+
+    /// <summary>The kind of the workloads: StatefulSet or Deployment.</summary>
+    public string Kind { get; init; } = "StatefulSet";
+
+    /// <summary>The names of the members' pods, or the name of a Deployment.</summary>
+    public ImmutableArray<string> Members { get; init; } = [];
+
+    /// <summary>The volumes of each server.</summary>
+    public ImmutableArray<DataVolume> Volumes { get; init; } = [];
+
+    /// <summary>The Secret that tells the agents which data folders are theirs; null if no folder outlives its pod.
+    /// </summary>
+    public string? FoldersSecret { get; init; }
+
+    /// <inheritdoc cref="DeclaredServers.MaxMemory"/>
+    public long MaxMemory { get; init; }
+
+    /// <inheritdoc cref="DeclaredServers.Backlog"/>
+    public long? Backlog { get; init; }
+
+    /// <inheritdoc cref="DeclaredServers.Policy"/>
+    public string Policy { get; init; } = "noeviction";
+
+    /// <inheritdoc cref="DeclaredServers.Databases"/>
+    public int Databases { get; init; } = DeclaredServers.UsualDatabases;
+
+    /// <inheritdoc cref="DeclaredServers.Masters"/>
+    public int Masters { get; init; } = 1;
+
+    /// <inheritdoc cref="DeclaredServers.Persists"/>
+    public bool Persists { get; init; }
+
+    /// <inheritdoc cref="DeclaredServers.HasReplicas"/>
+    public bool HasReplicas { get; init; }
+
+    /// <summary>The paths of the declared modules.</summary>
+    public ImmutableArray<string> Modules { get; init; } = [];
+
+    /// <summary>The changes that may lose data: their codes or "always", separated by commas.</summary>
+    public string AllowDataLoss { get; init; } = "";
+
+    /// <summary>Whether a volume is a folder of an NFS server.</summary>
+    public bool IsOnNfs => Volumes.Any(volume => volume.IsOnNfs);
+
+    /// <summary>What is known about the servers before a test pod has run.</summary>
+    public DeclaredServers ToServers() => new()
+    {
+        Limit = MemoryLimit,
+        MaxMemory = MaxMemory,
+        Backlog = Backlog,
+        Policy = Policy,
+        Databases = Databases,
+        Masters = Masters,
+        Persists = Persists,
+        Folder = Volumes.Where(volume => volume.IsEphemeral).Min(volume => (long?)(volume.SizeLimit ?? long.MaxValue)),
+        HasReplicas = HasReplicas,
+        Version = ServerVersion.OfImage(Image),
+    };
+}

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>The configuration that servers have after a change, whichever arguments it comes from.</summary>
+public sealed record DeclaredServers
+{
+    /// <summary>The default of the directive databases.</summary>
+    public const int UsualDatabases = 16;
+
+    /// <summary>The memory limit of each, in bytes.</summary>
+    public long Limit { get; init; }
+
+    /// <summary>Their maxmemory in bytes; 0 for servers that aren't Redis.</summary>
+    public long MaxMemory { get; init; }
+
+    /// <summary>Their repl-backlog-size in bytes; null for that of the <see cref="MemoryBudget"/>.</summary>
+    public long? Backlog { get; init; }
+
+    /// <summary>Their maxmemory-policy.</summary>
+    public string Policy { get; init; } = "noeviction";
+
+    /// <summary>The number of their databases.</summary>
+    public int Databases { get; init; } = UsualDatabases;
+
+    /// <summary>The number of masters that share the keys.</summary>
+    public int Masters { get; init; } = 1;
+
+    /// <summary>Whether they write their data to files.</summary>
+    public bool Persists { get; init; }
+
+    /// <summary>
+    /// The size limit in bytes of a folder that is deleted with the pod, long.MaxValue for none; null if the files are
+    /// on a volume.
+    /// </summary>
+    public long? Folder { get; init; }
+
+    /// <summary>Whether they write their data to volumes that outlive the pods.</summary>
+    public bool IsOnVolume => Persists && Folder is null;
+
+    /// <summary>Whether each master has replicas.</summary>
+    public bool HasReplicas { get; init; }
+
+    /// <summary>Their version; null if it isn't known.</summary>
+    public ServerVersion? Version { get; init; }
+
+    /// <summary>The names of their modules; null unless a server was tried.</summary>
+    public ImmutableArray<string>? Modules { get; init; }
+
+    /// <summary>Whether the policy evicts any key.</summary>
+    public bool Evicts => Policy != "noeviction";
+
+    /// <summary>A number as redis.conf has it: "16", "1k" for 1000, "1kb" for 1024. Null for anything else.</summary>
+    public static long? AmountOf(string value)
+    {
+        var text = value.Trim(' ', '"', '\'').ToLowerInvariant();
+        var digits = text.TrimEnd('k', 'm', 'g', 'b');
+        var unit = text[digits.Length..];
+        var power = unit == "" ? 0 : "bkmg".IndexOf(unit[0]);
+        return long.TryParse(digits, out var number) ? (long)(number * Math.Pow(unit.Length == 2 ? 1024 : 1000, power))
+            : null;
+    }
+}

@@ -1,0 +1,28 @@
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>
+/// What a change does to data or pods. It travels from the provider to the command line as a message that names its
+/// kind: "4,096 slots move [effect: data]". An output couldn't carry it, because Check and Diff find effects too, and
+/// have no outputs. Users of plain <c>pulumi</c> also read the mark. Only this type writes and reads it.
+/// </summary>
+/// <param name="Kind">Its kind.</param>
+/// <param name="Text">What happens. Lines after the first are details.</param>
+public sealed record Effect(EffectKind Kind, string Text)
+{
+    /// <summary>A kind as on the command line: "data-loss".</summary>
+    public static string WordOf(EffectKind kind) =>
+        kind == EffectKind.DataLoss ? "data-loss" : $"{kind}".ToLowerInvariant();
+
+    /// <summary>The effect in a message, without its details; null if the message is none.</summary>
+    public static Effect? In(string message)
+    {
+        var first = message.Split('\n')[0];
+        return Enum.GetValues<EffectKind>().Where(kind => first.EndsWith(MarkOf(kind), StringComparison.Ordinal))
+            .Select(kind => new Effect(kind, first[..^MarkOf(kind).Length])).FirstOrDefault();
+    }
+
+    /// <summary>The message.</summary>
+    public override string ToString() => Text.Insert(Text.Split('\n')[0].Length, MarkOf(Kind));
+
+    private static string MarkOf(EffectKind kind) => $" [effect: {WordOf(kind)}]";
+}

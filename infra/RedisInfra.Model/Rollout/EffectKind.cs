@@ -1,0 +1,26 @@
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>The kinds of effects that a preview shows, in the order of their importance.</summary>
+public enum EffectKind
+{
+    /// <summary>Keys are deleted or evicted, or clients no longer find them.</summary>
+    DataLoss,
+
+    /// <summary>Something couldn't be checked, so any other effect may be missing.</summary>
+    Unknown,
+
+    /// <summary>Data moves, is restored, or stays behind on volumes that are kept.</summary>
+    Data,
+
+    /// <summary>Pods restart.</summary>
+    Restart,
+
+    /// <summary>An object is deleted and created again.</summary>
+    Replace,
+
+    /// <summary>Something was changed by hand.</summary>
+    Drift,
+
+    /// <summary>A backup is taken before the change.</summary>
+    Backup,
+}

@@ -1,0 +1,32 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>Decides whether a master refuses writes for lack of memory, or soon will. Pure.</summary>
+public static class FullMemory
+{
+    /// <summary>A full server falls a little below maxmemory whenever a client leaves.</summary>
+    private const int FullPercent = 99, NearlyPercent = 90;
+
+    /// <summary>An error, a warning, or null if there is room or the server can evict keys.</summary>
+    /// <param name="name">The server in messages.</param>
+    /// <param name="info">Its answer to INFO.</param>
+    public static Diagnostic? Check(string name, InfoText info)
+    {
+        var maxMemory = info.Number("maxmemory");
+        var policy = info.Text("maxmemory_policy");
+        var used = info.Number("used_memory") - info.Number("mem_not_counted_for_evict");
+        var canEvict = policy.StartsWith("allkeys", StringComparison.Ordinal)
+            || (policy.StartsWith("volatile", StringComparison.Ordinal) && info.ExpiringKeyCount > 0);
+        var hasRoom = maxMemory == 0 || used * 100 < maxMemory * NearlyPercent;
+        if (hasRoom || canEvict || info.Text("role") != "master")
+            return null;
+
+        var isFull = used * 100 >= maxMemory * FullPercent;
+        var error = isFull ? CommandLineErrors.MemoryFull : CommandLineErrors.MemoryNearlyFull;
+        return error.At(
+            name, $"The master uses {Amounts.Bytes(used)} of {Amounts.Bytes(maxMemory)} (maxmemory) with {policy}.");
+    }
+}

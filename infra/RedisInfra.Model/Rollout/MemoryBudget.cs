@@ -1,0 +1,55 @@
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>
+/// Divides the memory limit of a Redis server, so that nothing gets it killed. All amounts are bytes. The measurements
+/// are in docs/explanation/memory.md.
+/// </summary>
+/// <param name="Data">maxmemory. It includes the backlog.</param>
+/// <param name="Clients">maxmemory-clients: the buffers of all clients together.</param>
+/// <param name="Replication">The writes that a replica hasn't read yet.</param>
+public sealed record MemoryBudget(long Data, long Clients, long Replication)
+{
+    /// <summary>For the process, the pod's scripts, and writes that wait for the append-only file.</summary>
+    public const long Reserve = 32 << 20;
+
+    /// <summary>The same for a server that is loading: it has no clients yet.</summary>
+    private const long ReserveToLoad = 16 << 20;
+
+    private const long LargestBacklog = 16 << 20;
+
+    /// <summary>
+    /// What data can take, in percent of its size. Each page that changes during a fork is copied. Without a fork, the
+    /// allocator keeps as much when values of one size replace those of another.
+    /// </summary>
+    private const int PeakPercent = 210;
+
+    /// <param name="limit">The memory limit of the container.</param>
+    /// <param name="percent">The share of the data, if the user has set it.</param>
+    public static MemoryBudget Create(long limit, int? percent = null)
+    {
+        var buffers = limit / 10;
+        var data = (long)(percent is { } share
+            ? (Int128)limit * share / 100 : (Int128)(limit - Reserve - (2 * buffers)) * 100 / PeakPercent);
+        // A key that moves passes through the buffer of a client.
+        return new(data, Math.Max(buffers, data / 4), buffers);
+    }
+
+    /// <summary>repl-backlog-size for this maxmemory.</summary>
+    public static long Backlog(long maxMemory) => Math.Min(LargestBacklog, maxMemory / 8);
+
+    /// <summary>
+    /// The disk space that this much data can take. A server with persistence has a snapshot and an append-only file,
+    /// writes new ones beside them, and lets that file grow to 64 MiB. A replica always stores its first copy.
+    /// </summary>
+    public static long Files(long data, bool persists) => persists ? (64 << 20) + (4 * data) : data;
+
+    /// <summary>The most data that a server with this limit can load.</summary>
+    public static long Loadable(long limit) => (limit - ReserveToLoad) / 11 * 10;
+
+    /// <summary>
+    /// The largest key that MIGRATE may move. The source needs room for two more copies of it, and the destination for
+    /// three.
+    /// </summary>
+    /// <param name="maxMemory">The servers' maxmemory; 0 for no limit.</param>
+    public static long LargestKey(long maxMemory) => maxMemory > 0 ? maxMemory / 5 : long.MaxValue;
+}

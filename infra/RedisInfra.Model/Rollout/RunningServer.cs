@@ -1,0 +1,15 @@
+namespace RedisInfra.Model.Rollout;
+
+/// <summary>A server before a change.</summary>
+/// <param name="Pod">Its pod, and what it has.</param>
+/// <param name="Durability">What keeps its data now, as its workload says.</param>
+/// <param name="Limit">Its memory limit in bytes.</param>
+/// <param name="MaxMemory">The maxmemory that was declared for it, in bytes; 0 if that isn't known.</param>
+public sealed record RunningServer(PodData Pod, Durability Durability, long Limit, long MaxMemory)
+{
+    /// <summary>As <see cref="DeclaredServers.Folder"/>.</summary>
+    public long? Folder { get; init; }
+
+    /// <summary>Whether the change restarts it. Others only count because their keys may move.</summary>
+    public bool Restarts { get; init; } = true;
+}

@@ -1,0 +1,62 @@
+namespace RedisInfra.Model.Security;
+
+/// <summary>Lines of redis.conf for ACL users: "user NAME reset on #DIGEST RULES", or "user NAME reset off".</summary>
+public static class AclLines
+{
+    /// <summary>The word instead of the digests, for a user that needs no password.</summary>
+    public const string NoPassword = "nopass";
+
+    /// <summary>
+    /// The lines with which servers accept the users of both: a user has the new rules and the passwords of both. A
+    /// user who can't log in any more, or doesn't exist any more, keeps the old line.
+    /// </summary>
+    public static string Both(string old, string desired)
+    {
+        var before = Read(old);
+        var lines = new List<string[]>();
+        foreach (var (name, line) in Read(desired))
+            lines.Add(before.Remove(name, out var former) ? Both(former, line) : line);
+        return Text(lines.Concat(before.Values));
+    }
+
+    /// <summary>The lines whose rules are new, without passwords.</summary>
+    public static string NewRules(string old, string desired)
+    {
+        var before = Read(old);
+        return Text(
+            from user in Read(desired)
+            let rules = WithoutPasswords(user.Value)
+            where !before.TryGetValue(user.Key, out var former) || !rules.SequenceEqual(WithoutPasswords(former))
+            select rules);
+    }
+
+    /// <summary>A line without a password accepts everybody. A digest would undo that, and it has fewer rights.
+    /// </summary>
+    private static string[] Both(string[] old, string[] desired) => desired switch
+    {
+        _ when desired.Contains(NoPassword) => desired,
+        ["user", _, "reset", "on", .. var rest] when !old.Contains(NoPassword) =>
+            [.. desired[..^rest.Length], .. old.Where(IsPassword).Except(desired), .. rest],
+        _ => old,
+    };
+
+    private static IEnumerable<string> WithoutPasswords(string[] line) => line.Where(word => !IsPassword(word));
+
+    private static bool IsPassword(string word) => word.StartsWith('#') || word == NoPassword;
+
+    private static string Text(IEnumerable<IEnumerable<string>> lines) =>
+        string.Concat(lines.Select(line => string.Join(' ', line) + "\n"));
+
+    /// <summary>The words of each line by the user's name, in their order.</summary>
+    private static OrderedDictionary<string, string[]> Read(string text)
+    {
+        var lines = new OrderedDictionary<string, string[]>(StringComparer.Ordinal);
+        foreach (var line in text.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (line.Split(' ') is ["user", var name, ..] words)
+                lines[name] = words;
+        }
+
+        return lines;
+    }
+}

@@ -1,0 +1,13 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Model.Security;
+
+/// <summary>A certificate for servers that the deployment's own CA signs.</summary>
+/// <param name="Name">The name of the CA.</param>
+/// <param name="Names">The DNS names and IP addresses of the servers.</param>
+/// <param name="ValidityDays">The time until the certificate expires.</param>
+public sealed record GeneratedCertificateSpec(string Name, ImmutableArray<string> Names, int ValidityDays)
+{
+    /// <summary>Any string. When it changes, the CA and the certificate are replaced.</summary>
+    public string? Revision { get; init; }
+}

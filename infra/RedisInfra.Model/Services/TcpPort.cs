@@ -1,4 +1,0 @@
-namespace RedisInfra.Model.Services;
-
-/// <summary>A port of a Service, and the port of the pod to which it leads.</summary>
-public sealed record TcpPort(int Port, int TargetPort);

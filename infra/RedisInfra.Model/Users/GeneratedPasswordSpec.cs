@@ -1,5 +1,0 @@
-namespace RedisInfra.Model.Users;
-
-/// <summary>A password that is generated once.</summary>
-/// <param name="Key">The key of its copy in the deployment's Secret NAME-generated.</param>
-public sealed record GeneratedPasswordSpec(string Key);

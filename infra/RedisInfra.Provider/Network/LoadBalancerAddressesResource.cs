@@ -1,0 +1,108 @@
+using System.Text.Json.Nodes;
+using Pulumi.Experimental;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Network;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
+
+namespace RedisInfra.Provider.Network;
+
+/// <summary>
+/// redisinfra:index:LoadBalancerAddresses: waits until load balancers have given an address to each Service. Engines
+/// can't do it here: they also wait for a pod, and these pods must know the address before they start.
+/// </summary>
+internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.LoadBalancerAddresses, LoadBalancerAddressesSpec>
+{
+    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
+
+    protected override async Task RunAsync(
+        Change<Inputs<LoadBalancerAddressesSpec>> change, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        var services = inputs.Spec.Services.Keys.Order(StringComparer.Ordinal).ToList();
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var hosts = await Concurrently.SelectAsync(
+            services, service => WaitAsync(change, objects, service, cancellationToken));
+        var addresses = services.Zip(hosts, Address).ToList();
+        // A member that leaves still has slots, and its Service is deleted after its pod.
+        foreach (var (service, host) in Earlier(change).Where(old => !services.Contains(old.Service)))
+        {
+            if (await ReadAsync(inputs, objects, service, cancellationToken) is not null)
+                addresses.Add(Address(service, host));
+        }
+
+        change.Outputs["addresses"] = PropertyValues.List(addresses);
+    }
+
+    private async Task<string> WaitAsync(
+        Change<Inputs<LoadBalancerAddressesSpec>> change, IKubernetesObjects objects, string service,
+        CancellationToken cancellationToken)
+    {
+        var limit = change.TimeoutOr(s_limit);
+        var wait = new Wait($"an address of {service}", limit, s_askAgain, environment.Time);
+        while (true)
+        {
+            var found = await ReadAsync(change.Inputs, objects, service, cancellationToken);
+            if (HostOf(found) is { } host)
+                return host;
+            log.Progress(change.Urn, $"{service}: no address from the load balancer yet");
+            if (!await wait.TryPauseAsync(cancellationToken))
+            {
+                throw new DiagnosticException(KubernetesErrors.ControllerTimedOut.At(
+                    Where(change.Inputs, service),
+                    $"The Service has no address from a load balancer after {limit.TotalMinutes:0.#} min.",
+                    cause: "Clients outside of the Kubernetes cluster need a DNS name or an IPv4 address of each "
+                        + "member.",
+                    remedy: "Check the controller of your load balancers, or use node ports. Running up again "
+                        + "continues."));
+            }
+        }
+    }
+
+    private static async Task<JsonObject?> ReadAsync(
+        Inputs<LoadBalancerAddressesSpec> inputs, IKubernetesObjects objects, string service,
+        CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await objects.GetAsync(
+                new ObjectText("v1", "Service", inputs.Kubernetes.Namespace, service, ""), cancellationToken);
+        }
+        catch (KubeException exception)
+        {
+            throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
+                Where(inputs, service), $"The Service couldn't be read: {exception.Message.TrimEnd('.')}."));
+        }
+    }
+
+    /// <summary>A Service in messages.</summary>
+    private static string Where(Inputs<LoadBalancerAddressesSpec> inputs, string service) =>
+        $"Service \"{inputs.Kubernetes.Namespace}/{service}\"";
+
+    /// <summary>The DNS name or IPv4 address. Redis can't report an IPv6 address as a name.</summary>
+    private static string? HostOf(JsonObject? service) =>
+        (service?["status"]?["loadBalancer"]?["ingress"] as JsonArray ?? [])
+            .Select(entry => (string?)entry?["ip"] ?? (string?)entry?["hostname"])
+            .FirstOrDefault(host => !string.IsNullOrEmpty(host) && !host.Contains(':', StringComparison.Ordinal));
+
+    private static IEnumerable<(string Service, string Host)> Earlier(Change<Inputs<LoadBalancerAddressesSpec>> change)
+    {
+        if (change.OldOutputs.Find("addresses") is not { } old || !old.TryGetArray(out var items))
+            yield break;
+        foreach (var item in items)
+        {
+            if (item.TryGetMap(out var map) && map["service"].TryGetString(out var service)
+                && map["host"].TryGetString(out var host))
+            {
+                yield return (service, host);
+            }
+        }
+    }
+
+    private static PropertyValue Address(string service, string host) =>
+        PropertyValues.Map(("service", new PropertyValue(service)), ("host", new PropertyValue(host)));
+}

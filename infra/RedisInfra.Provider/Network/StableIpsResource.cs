@@ -1,0 +1,111 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using Pulumi;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Network;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Network;
+
+/// <summary>
+/// redisinfra:index:StableIps: a Service for each pod, and a Secret with their IPs. Unlike Services that an engine
+/// manages, they keep their IP when a pod is removed and declared again, and when somebody has deleted them.
+/// </summary>
+internal sealed class StableIpsResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.StableIps, StableIpsSpec>
+{
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        Inputs<StableIpsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var ips = await ListedAsync(objects, inputs, cancellationToken);
+        var services = await ServicesAsync(objects, inputs, cancellationToken);
+        yield return inputs.Outdated(ips, services).IsEmpty ? Drift.None : Drift.Work;
+    }
+
+    protected override async Task RunAsync(Change<Inputs<StableIpsSpec>> change, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        await ActAsync(inputs, "created", async () =>
+        {
+            var ips = await ListedAsync(objects, inputs, cancellationToken);
+            var services = await ServicesAsync(objects, inputs, cancellationToken);
+            foreach (var pod in inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Spec.Pods)
+                ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
+            await objects.ApplyAsync(inputs.ListWith(ips), cancellationToken);
+        });
+    }
+
+    protected override Task RemoveAsync(Urn urn, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
+        environment.CleanUpAsync(
+            inputs.Kubernetes,
+            objects => ActAsync(inputs, "deleted", async () =>
+            {
+                foreach (var service in await ServicesAsync(objects, inputs, cancellationToken))
+                    await objects.DeleteAsync(inputs.Place("Service", service.Name()), cancellationToken);
+                await objects.DeleteAsync(inputs.List, cancellationToken);
+            }),
+            why => WarnLeftAsync(urn, inputs, why), cancellationToken);
+
+    private Task WarnLeftAsync(Urn urn, Inputs<StableIpsSpec> inputs, string why)
+    {
+        var warning = KubernetesErrors.ObjectsLeftBehind.At(
+            inputs.Where, $"The Services and the Secret with the label {inputs.Selector} weren't deleted: {why}.",
+            remedy: $"{DestructiveAdvice.DeleteLeftovers(inputs.Kubernetes.Namespace)}.");
+        return log.WarnAsync(urn, warning.ToString());
+    }
+
+    /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
+    private async Task<string> ApplyAsync(
+        IKubernetesObjects objects, Change<Inputs<StableIpsSpec>> change, string pod, string? listed,
+        CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        var place = inputs.Place("Service", StableIpsObjects.ServiceNameOf(pod));
+        var ip = IpOf(await OwnAsync(objects, inputs, place, cancellationToken)) ?? listed;
+        try
+        {
+            await objects.ApplyAsync(inputs.ServiceOf(pod, ip), cancellationToken);
+        }
+        catch (KubeException exception) when (exception.Causes.Any(cause => cause.Field == "spec.clusterIPs"))
+        {
+            await objects.ApplyAsync(inputs.ServiceOf(pod, ip: null), cancellationToken);
+            var text = $"{pod} gets another IP, because its Service was deleted and {ip} isn't available.";
+            await log.WarnAsync(change.Urn, KubernetesErrors.MemberIpChanged.At(inputs.Where, text).ToString());
+        }
+
+        return IpOf(await objects.GetAsync(place, cancellationToken))
+            ?? throw new DiagnosticException(Failed(inputs, "created", $"{place.Words} has no IP"));
+    }
+
+    private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
+        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
+        objects.ListAsync("v1", "Service", inputs.Selector, cancellationToken);
+
+    private static async Task<Dictionary<string, string>> ListedAsync(
+        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
+        (await OwnAsync(objects, inputs, inputs.List, cancellationToken))?.SecretTexts().ToDictionary() ?? [];
+
+    /// <summary>Reads an object; null if it doesn't exist. Refuses one that something else has created.</summary>
+    private static async Task<JsonObject?> OwnAsync(
+        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, ObjectText place, CancellationToken cancellationToken)
+    {
+        var found = await objects.GetAsync(place, cancellationToken);
+        if (found is null || inputs.Owns(found))
+            return found;
+        throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+            inputs.Where, $"{place.Words} already exists, and doesn't have the label {inputs.Selector}.",
+            remedy: "Give the component another name or namespace. If the object belongs to it, add the label."));
+    }
+
+    private static string? IpOf(JsonObject? service) => (string?)service?["spec"]?["clusterIP"];
+
+    private static Task ActAsync(Inputs<StableIpsSpec> inputs, string verb, Func<Task> act) =>
+        act.ExplainedAsync(why => Failed(inputs, verb, why));
+
+    private static Diagnostic Failed(Inputs<StableIpsSpec> inputs, string verb, string why) =>
+        KubernetesErrors.RequestFailed.At(inputs.Where, $"The Services of the members couldn't be {verb}: {why}.");
+}

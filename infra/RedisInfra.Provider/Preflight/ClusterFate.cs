@@ -1,0 +1,26 @@
+using static RedisInfra.Provider.Shared.Variables;
+
+namespace RedisInfra.Provider.Preflight;
+
+/// <summary>
+/// What the user says has become of a cluster. The variables name identities, so one that stays set has no effect on
+/// other deployments, or on this one once it has a new identity.
+/// </summary>
+internal static class ClusterFate
+{
+    /// <summary>Whether the cluster doesn't exist any more.</summary>
+    public static bool IsGone(string identity) => Entries("REDISINFRA_CLUSTER_GONE").Contains(identity);
+
+    /// <summary>The identity of the cluster that has the objects of the recorded one now; usually its own.</summary>
+    public static string Successor(string identity) => Entries("REDISINFRA_CLUSTER_MOVED")
+        .Select(entry => entry.Split('=', StringSplitOptions.TrimEntries))
+        .FirstOrDefault(pair => pair is [var old, { Length: > 0 }] && old == identity)?[1] ?? identity;
+
+    /// <summary>The clusters that the user has declared to be gone, or to have moved to this one.</summary>
+    public static IEnumerable<string> Predecessors(string identity) => Entries("REDISINFRA_CLUSTER_MOVED")
+        .Select(entry => entry.Split('=')[0].Trim()).Where(old => Successor(old) == identity)
+        .Concat(Entries("REDISINFRA_CLUSTER_GONE"));
+
+    /// <summary>Whether the Kubernetes provider forgets the objects of clusters that don't answer.</summary>
+    public static bool ForgetsUnreachable => Entries("PULUMI_K8S_DELETE_UNREACHABLE") is ["true" or "1"];
+}

@@ -1,0 +1,50 @@
+using Pulumi;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Preflight;
+
+/// <summary>
+/// redisinfra:index:ClusterIdentityCheck: with a mark, it proves that the Kubernetes provider and this one use the same
+/// cluster, however each was configured. Without a mark, it only gives <see cref="IdentityGuard"/> a place in the order
+/// of deletes.
+/// </summary>
+internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environment)
+    : Resource<Components.ClusterIdentityCheck, ClusterIdentityCheckSpec>
+{
+    protected override async Task RunAsync(
+        Change<Inputs<ClusterIdentityCheckSpec>> change, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        if (inputs.Spec.Mark is not { } name)
+            return;
+        var mark = new ObjectText("v1", "ConfigMap", inputs.Kubernetes.Namespace, name, "");
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var found = await objects.GetAsync(mark, cancellationToken);
+        if ((string?)found?["metadata"]?["uid"] is { } uid && uid == inputs.Spec.MarkUid)
+            return;
+        throw new DiagnosticException(KubernetesErrors.ProvidersDisagree.At(
+            inputs.Spec.Subject,
+            $"The Kubernetes provider has created {mark.Words}, and the redisinfra provider doesn't find it."));
+    }
+
+    /// <summary>The last check is deleted before all other resources, so its refusal keeps all of them.</summary>
+    protected override async Task RemoveAsync(
+        Urn urn, Inputs<ClusterIdentityCheckSpec> inputs, CancellationToken cancellationToken)
+    {
+        if (inputs.Kubernetes.Deployment is null)
+            return;
+        var mark = inputs.Kubernetes.Own("ConfigMap", "mark");
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var found = await objects.GetAsync(mark, cancellationToken);
+        if (found?["metadata"]?["annotations"]?[ProtectedAnnotation.Key] is null)
+            return;
+        throw new DiagnosticException(KubernetesErrors.Protected.At(
+            inputs.Spec.Subject,
+            remedy: "If you do want to delete it, remove protect and run up first. If up can't get that far, run "
+                + $"kubectl annotate configmap -n {mark.Namespace} {mark.Name} {ProtectedAnnotation.Key}- instead."));
+    }
+}

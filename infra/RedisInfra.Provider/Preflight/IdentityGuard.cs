@@ -1,0 +1,197 @@
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
+
+namespace RedisInfra.Provider.Preflight;
+
+/// <summary>
+/// Stands before the operations of all resources. It records the identity of a resource's cluster among its outputs,
+/// and refuses to act on another cluster, or on one whose identity can't be read (ADR 0021).
+/// </summary>
+internal sealed class IdentityGuard(
+    ProviderEnvironment environment, EngineLog log, ClusterPins pins, ReadFacts readFacts)
+{
+    /// <summary>The output with the identity of the cluster, which all resources that are in one have.</summary>
+    private const string Output = "clusterIdentity";
+
+    /// <summary>The time in which Kubernetes gives a new namespace its ServiceAccount.</summary>
+    private static readonly TimeSpan s_filledWithin = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Longer than a login may take.</summary>
+    private static readonly TimeSpan s_answerWithin = TimeSpan.FromMinutes(2);
+
+    /// <summary>What a cluster says about its identity: either <paramref name="Found"/> or why there is none.</summary>
+    private sealed record Look(ClusterIdentity? Found, Diagnostic? Unread)
+    {
+        public ClusterIdentity Answer => Found ?? throw new UnreachableException(Unread!);
+    }
+
+    /// <summary>
+    /// A preview works without a cluster. But all resources of a component wait for its preflight, so one that can't be
+    /// checked is updated, which fails unless it can be checked then.
+    /// </summary>
+    public async Task<DiffResponse> DiffAsync(
+        DiffRequest request, Func<Task<DiffResponse>> diff, CancellationToken cancellationToken)
+    {
+        if (Recorded(request.OldOutputs) is not var (old, recorded)
+            || KubernetesSettings.In(request.NewInputs) is not { } declared)
+        {
+            return await diff();
+        }
+
+        var expected = ClusterFate.Successor(recorded);
+        var isPreflight = request.Type == ObjectSchema.For<Components.Preflight>().Token;
+        var settings = declared with { Namespace = old.Namespace };
+        var look = await LookAsync(settings, expected, Timeouts.Read, cancellationToken);
+        if (look.Found is { } found && found.Uid != expected)
+        {
+            var isCorrected = isPreflight && settings.Target != old.Target && await FailedCreation.IsProvedAsync(
+                environment, readFacts, old with { Identity = recorded },
+                DeploymentNeeds.From(request.OldOutputs), cancellationToken);
+            if (!isCorrected && !ClusterFate.IsGone(recorded))
+                found.Require(expected);
+            pins.Clear(settings);
+            return new DiffResponse { Changes = true, Replaces = ["kubernetes"] };
+        }
+
+        Pin(old, settings, expected);
+        var response = await diff();
+        if (isPreflight && look.Unread is { } unread)
+            await log.WarnAsync(request.Urn, EffectKind.Unknown, $"{unread with { Severity = Severity.Warning }}");
+        if (expected != recorded || (isPreflight && look.Unread is not null))
+            response.Changes = true;
+        return response;
+    }
+
+    /// <summary>Creates or updates a resource.</summary>
+    /// <param name="inputs">Its new inputs.</param>
+    /// <param name="oldOutputs">Its outputs so far; empty when it is new.</param>
+    /// <param name="preview">Whether nothing is changed.</param>
+    /// <param name="apply">Does it, and returns the outputs, to which the identity is added.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    public async Task ApplyAsync(
+        PropertyBag inputs, PropertyBag oldOutputs, bool preview,
+        Func<Task<IDictionary<string, PropertyValue>>> apply, CancellationToken cancellationToken)
+    {
+        if (preview || environment.ReadIdentity is null || KubernetesSettings.In(inputs) is not { } settings)
+        {
+            var outputs = await apply();
+            if (oldOutputs.Find(Output) is { } kept)
+                outputs[Output] = kept;
+            return;
+        }
+
+        string? identity = null;
+        if (Recorded(oldOutputs) is var (old, recorded))
+        {
+            var (expected, before) = (ClusterFate.Successor(recorded), settings with { Namespace = old.Namespace });
+            (await LookAsync(before, expected, s_answerWithin, cancellationToken)).Answer.Require(expected);
+            Pin(old, before, expected);
+            if (old.Namespace == settings.Namespace)
+                identity = expected;
+        }
+
+        // The namespace of a preflight may not exist before it has run.
+        identity ??= await AdoptAsync(settings, cancellationToken);
+        var made = await apply();
+        made[Output] = new PropertyValue(identity ?? await WaitAsync(settings, cancellationToken));
+    }
+
+    public async Task<ReadResponse> ReadAsync(
+        ReadRequest request, Func<Task<ReadResponse>> read, CancellationToken cancellationToken)
+    {
+        if (Recorded(request.Outputs) is not var (settings, recorded))
+            return await read();
+        if (!await IsThereAsync(settings, recorded, forgetsUnreachable: false, cancellationToken))
+            return new ReadResponse { Id = "" };
+        var response = await read();
+        if (response is { Id.Length: > 0, Outputs: { } outputs })
+        {
+            response.Outputs = new Dictionary<string, PropertyValue>(outputs)
+            {
+                [Output] = new(ClusterFate.Successor(recorded)),
+            };
+        }
+
+        return response;
+    }
+
+    public async Task DeleteAsync(DeleteRequest request, Func<Task> delete, CancellationToken cancellationToken)
+    {
+        if (Recorded(request.OldOutputs) is not var (settings, recorded)
+            || await IsThereAsync(settings, recorded, ClusterFate.ForgetsUnreachable, cancellationToken))
+        {
+            await delete();
+        }
+    }
+
+    /// <summary>True for the recorded cluster; false if the user says that it is gone. Refuses all else.</summary>
+    private async Task<bool> IsThereAsync(
+        KubernetesSettings settings, string recorded, bool forgetsUnreachable, CancellationToken cancellationToken)
+    {
+        var expected = ClusterFate.Successor(recorded);
+        var look = await LookAsync(settings, expected, s_answerWithin, cancellationToken);
+        if (look.Found?.Uid != expected && (ClusterFate.IsGone(recorded) || (forgetsUnreachable && look.Found is null)))
+            return false;
+        look.Answer.Require(expected);
+        pins.Set(settings, expected);
+        return true;
+    }
+
+    /// <summary>The identity for a resource without one: that of the others in this run, or the cluster's.</summary>
+    private async Task<string?> AdoptAsync(KubernetesSettings settings, CancellationToken cancellationToken)
+    {
+        var expected = pins.Pinned(settings).Identity;
+        var found = (await LookAsync(settings, expected, s_answerWithin, cancellationToken)).Answer;
+        if (expected is not null)
+            found.Require(expected);
+        if (found.Uid is not null)
+            pins.Set(settings, found.Uid);
+        return found.Uid;
+    }
+
+    private async Task<string> WaitAsync(KubernetesSettings settings, CancellationToken cancellationToken)
+    {
+        var wait = new Wait("the namespace to get its ServiceAccount", s_filledWithin, s_lookAgain, environment.Time);
+        do
+        {
+            if (await AdoptAsync(settings, cancellationToken) is { } identity)
+                return identity;
+        }
+        while (await wait.TryPauseAsync(cancellationToken));
+
+        throw new UnreachableException(ClusterIdentity.Unread(
+            settings.Namespace, "the namespace doesn't exist, or has no ServiceAccount \"default\""));
+    }
+
+    private async Task<Look> LookAsync(
+        KubernetesSettings settings, string? expected, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        Diagnostic? unread = null;
+        var found = await environment.AskAsync(
+            timeout, token => environment.ReadIdentity!(settings.Target, token),
+            why =>
+            {
+                unread = ClusterIdentity.Unread(settings.Namespace, why, expected);
+                return Task.CompletedTask;
+            },
+            cancellationToken);
+        return new Look(found, unread);
+    }
+
+    /// <summary>An update connects with the old settings, too.</summary>
+    private void Pin(KubernetesSettings old, KubernetesSettings settings, string identity)
+    {
+        pins.Set(old, identity);
+        pins.Set(settings, identity);
+    }
+
+    private static (KubernetesSettings Settings, string Identity)? Recorded(PropertyBag outputs) =>
+        outputs.Find(Output) is { } value && value.TryGetString(out var identity)
+        && KubernetesSettings.In(outputs) is { } settings ? (settings, identity) : null;
+}

@@ -1,0 +1,47 @@
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Waiting;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>Has a server write a new append-only file, which holds the keys and not their history.</summary>
+internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAgent agent)
+{
+    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
+
+    /// <exception cref="DiagnosticException">RI4814: it has failed, or hasn't ended in time.</exception>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var wait = new Wait($"the rewrite of the AOF of {agent.Pod}", s_limit, s_lookAgain, time);
+        // One that runs already may have begun before keys were deleted.
+        var hasFile = (await IdleAsync()).Number("aof_enabled") == 1;
+        // Nothing switches this off again by itself, and the next start converts the file if it has to.
+        var reply = await pods.CallAsync(agent, new AgentCall.RewriteAof(IsFirst: !hasFile), cancellationToken);
+        if (reply.Outcome != AgentOutcome.Done)
+            throw Failed($"the server answers {reply.Message.TrimEnd('.')}");
+        if ((await IdleAsync()).Text("aof_last_bgrewrite_status") != "ok")
+            throw Failed("the server reports an error");
+
+        async Task<InfoText> IdleAsync()
+        {
+            do
+            {
+                var report = (await pods.CallAsync(agent, new AgentCall.Describe(), cancellationToken)).Server;
+                var info = InfoText.Parse(report?.Info ?? "");
+                if (info.Text("aof_rewrite_in_progress") == "0" && info.Text("aof_rewrite_scheduled") == "0")
+                    return info;
+            }
+            while (await wait.TryPauseAsync(cancellationToken));
+
+            throw Failed($"the rewrite hasn't ended after {s_limit.TotalMinutes} min");
+        }
+    }
+
+    private DiagnosticException Failed(string why) => new(DataErrors.AofRewriteFailed.At(
+        agent.Pod, $"The server must write a new AOF before it restarts, and that has failed: {why}."));
+}

@@ -1,0 +1,184 @@
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>
+/// redisinfra:index:DataCheck: comes before the workloads of servers, and refuses a change after which they would lose
+/// data or wouldn't start (ADR 0024). The engine calls its check in a preview, and again in the update.
+/// </summary>
+internal sealed class DataCheckResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.DataCheck, DataCheckSpec>
+{
+    /// <summary>The input that the check sets.</summary>
+    private const string ChangeName = "change";
+
+    protected override async Task<PropertyBag> CheckAsync(
+        CheckRequest request, Inputs<DataCheckSpec>? inputs, List<CheckFailure> failures,
+        CancellationToken cancellationToken)
+    {
+        if (failures.Count > 0)
+            return request.NewInputs;
+        var bag = request.NewInputs.Remove(ForcedUpdate.Name).SetItem(ChangeName, ChangeOf(request));
+        var urn = request.Urn;
+        var old = DeclaredChange.From(request.OldInputs);
+        if (DeclaredChange.From(bag) is not { } declared)
+        {
+            if (old is not null)
+                await log.UncheckedAsync(urn, new Unchecked("the data", "some arguments aren't known yet"));
+            return bag;
+        }
+
+        // A preview of a new deployment works without a cluster. The update insists on an answer.
+        var hasFolderWork = false;
+        var restart = await environment.AskAsync(
+            old is null ? Timeouts.Preview : Timeouts.Plan,
+            async token =>
+            {
+                await using var review = await RestartReview.OpenAsync(environment, declared, token);
+                hasFolderWork = review.Folders is { } folders && await CheckFoldersAsync(urn, folders, failures, token);
+                return await review.LookAsync(old, token);
+            },
+            why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
+            cancellationToken);
+        if (restart is not null)
+            await ReportAsync(urn, restart, failures);
+        var mayRestartPods = restart is not { Pods.Count: 0 };
+        return mayRestartPods || hasFolderWork ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
+    }
+
+    /// <summary>Only the update needs the consent. An unknown value would hide the order of restarts.</summary>
+    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
+        PropertyBag bag, Inputs<DataCheckSpec>? inputs) =>
+        [("allowsLoss", new(DeclaredChange.From(bag)?.Consent?.AllowsEmptyRestart ?? false))];
+
+    /// <summary>Looks again, because a check goes on without an answer, and may not start a test pod.</summary>
+    protected override async Task RunAsync(Change<Inputs<DataCheckSpec>> change, CancellationToken cancellationToken)
+    {
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        Action<string> report = text => log.Progress(change.Urn, $"test pod: {text}");
+        var declared = DeclaredChange.From(change.Inputs.Bag)!;
+        var old = change.Old is null ? null : DeclaredChange.From(change.Old.Bag);
+        await using var review = await RestartReview.OpenAsync(environment, declared, either.Token);
+        var restart = await review.LookAsync(old, either.Token);
+        Refuse(restart.Risks);
+        if (restart.NeedsTestPod)
+        {
+            restart = await review.TryAsync(restart, report, either.Token);
+            Refuse(restart.Risks);
+        }
+
+        if (review.Folders is { } folders)
+            await AssignFoldersAsync(change.Urn, folders, restart, either.Token);
+        await review.PrepareAsync(restart, either.Token);
+
+        // The test pod and the rewrites can take minutes. For a single server this is the last look, because Kubernetes
+        // itself deletes its pod.
+        if (restart.Pods.Count > 0)
+            Refuse((await review.LookAtDataAsync(old, either.Token)).Risks);
+
+        void Refuse(IEnumerable<Risk> risks)
+        {
+            var refusals = risks.Select(declared.Consent!.Refusal).OfType<Diagnostic>()
+                .Select(refusal => refusal with { Remedy = $"No pod was restarted. {refusal.Remedy}" }).ToList();
+            if (refusals.Count > 0)
+                throw new DiagnosticException(refusals);
+        }
+    }
+
+    /// <summary>Its workloads are deleted before it, so no agent needs the assignment any more.</summary>
+    protected override async Task RemoveAsync(
+        Urn urn, Inputs<DataCheckSpec> inputs, CancellationToken cancellationToken)
+    {
+        if (FolderReview.SecretOf(DeclaredChange.From(inputs.Bag)!) is not { } secret)
+            return;
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        await objects.DeleteAsync(secret, cancellationToken);
+    }
+
+    /// <returns>Whether the update has to read folders, or to write another assignment.</returns>
+    private async Task<bool> CheckFoldersAsync(
+        Urn urn, FolderReview folders, List<CheckFailure> failures, CancellationToken cancellationToken)
+    {
+        var observation = await folders.ObserveAsync(cancellationToken);
+        if (observation.Uninspected.Count > 0)
+        {
+            await ReportUninspectedAsync(urn, folders, observation);
+            return true;
+        }
+
+        if (observation.Current is null)
+            return true;
+        var plan = await folders.PlanAsync(observation, _ => { }, cancellationToken);
+        failures.AddRange(plan.Refusals.Select(refusal => new CheckFailure("", $"{refusal}")));
+        foreach (var effect in plan.Effects)
+            await log.WarnAsync(urn, effect.Kind, effect.Text);
+        return FolderReview.Differs(observation.Current, plan.Assignment);
+    }
+
+    /// <summary>A preview creates no pod. The update refuses what does not fit, unless that is allowed.</summary>
+    private Task ReportUninspectedAsync(Urn urn, FolderReview folders, FolderObservation observation)
+    {
+        var members = Amounts.List(observation.Uninspected.Select(found => found.Member));
+        var text = $"before any server starts, up checks whose data the existing volumes of {members} have";
+        return folders.HasConsent
+            ? log.WarnAsync(urn, EffectKind.Unknown, $"{text}. The declared codes may allow it to give that data up")
+            : log.InfoAsync(urn, text);
+    }
+
+    private async Task AssignFoldersAsync(
+        Urn urn, FolderReview folders, Restart restart, CancellationToken cancellationToken)
+    {
+        var observation = await folders.ObserveAsync(cancellationToken);
+        Action<string> report = text => log.Progress(urn, $"existing volumes: {text}");
+        var plan = await folders.PlanAsync(observation, report, cancellationToken);
+        if (plan.Refusals.Count > 0)
+            throw new DiagnosticException(plan.Refusals);
+        foreach (var effect in plan.Effects)
+            await log.WarnAsync(urn, effect.Kind, effect.Text);
+        var assignment = plan.Assignment with { CheckedMaxMemory = restart.LoweredMaxMemory };
+        await folders.SaveAsync(observation, assignment, cancellationToken);
+    }
+
+    private async Task ReportAsync(Urn urn, Restart restart, List<CheckFailure> failures)
+    {
+        foreach (var risk in restart.Risks)
+        {
+            // While the change isn't known, neither is its code: the update asks for it.
+            if ((risk.Kind == RiskKind.Outage ? risk.Finding : restart.Inputs.Consent?.Refusal(risk)) is { } refusal)
+            {
+                failures.Add(new CheckFailure("", $"{refusal}"));
+                continue;
+            }
+
+            await log.WarnAsync(
+                urn, risk.Kind == RiskKind.Loss ? EffectKind.DataLoss : EffectKind.Unknown,
+                $"{risk.Finding.Text} {risk.Finding.Cause}".TrimEnd() + $" ({risk.Finding.Code})");
+        }
+
+        var slowPod = restart.Servers.Where(server => server is { Restarts: true, Pod.IsEphemeral: false })
+            .Select(server => server.Pod).FirstOrDefault(FinalSave.MayBeTooSlow);
+        if (slowPod is not null && restart.Inputs.Servers.IsOnVolume)
+            await log.WarnAsync(urn, $"{FinalSave.Warning(slowPod)}");
+        if (DataRules.Conversion(restart.Inputs.Servers, restart.Servers) is { } conversion)
+            await log.InfoAsync(urn, EffectKind.Data, conversion);
+        if (restart.Open is { } open)
+            await log.InfoAsync(urn, EffectKind.Unknown, $"a test pod shows, before any restart, {open}");
+        await log.UncheckedAsync(urn, restart.Gaps);
+    }
+
+    /// <summary>The id stays while the workloads do, so an interrupted change continues with the same consent.
+    /// </summary>
+    private static PropertyValue ChangeOf(CheckRequest request)
+    {
+        if (DeclaredChange.From(request.NewInputs)?.Digests is not { } digests)
+            return PropertyValue.Computed;
+        var last = request.OldInputs.Text(ChangeName);
+        var isSame = PropertyValues.Same(request.OldInputs.Find("workloads"), request.NewInputs.Find("workloads"));
+        return new(last is not null && isSame ? last : Consent.Next(last ?? request.Urn, digests.Values.Order()));
+    }
+}

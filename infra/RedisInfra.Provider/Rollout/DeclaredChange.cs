@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
+using RedisInfra.Provider.Shared;
+using Args = RedisInfra.Components.DataCheck.Args;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>The servers that a DataCheck declares, and the consent of the user to the change.</summary>
+/// <param name="Spec">The declared servers.</param>
+/// <param name="Kubernetes">The cluster.</param>
+/// <param name="Pod">Their pod template.</param>
+internal sealed record DeclaredChange(DataCheckSpec Spec, KubernetesSettings Kubernetes, DeclaredPod Pod)
+{
+    /// <summary>The servers in messages.</summary>
+    public string Subject => Spec.Subject;
+
+    /// <summary>The declared configuration. A test pod may correct its version and add its modules.</summary>
+    public DeclaredServers Servers { get; init; } = Spec.ToServers();
+
+    /// <summary>The digest of each workload's template, by its name; null while they aren't known.</summary>
+    public ImmutableDictionary<string, string>? Digests { get; init; }
+
+    /// <summary>What is allowed; null while the change isn't known.</summary>
+    public Consent? Consent { get; init; }
+
+    /// <summary>
+    /// Null while too little is known. Digests and annotations may be unknown: they say that pods restart, but not how.
+    /// </summary>
+    public static DeclaredChange? From(PropertyBag bag)
+    {
+        var template = MapIn(bag, "template");
+        var spec = bag.Read<DataCheckSpec>(SpecJson.InputName);
+        var podSpec = template.Read<JsonObject>("spec");
+        var kubernetes = KubernetesSettings.In(bag);
+        if (spec is null || podSpec is null || kubernetes is null)
+            return null;
+
+        var metadata = MapIn(template, "metadata");
+        var pod = new DeclaredPod(
+            metadata.Read<JsonObject>("labels") ?? [], metadata.Read<JsonObject>("annotations") ?? [], podSpec);
+        var change = bag.Read<string>(nameof(Args.Change));
+        return new(spec, kubernetes, pod)
+        {
+            Digests = bag.Read<ImmutableDictionary<string, string>>(nameof(Args.Workloads)),
+            Consent = change is null ? null : new Consent(spec.AllowDataLoss, change),
+        };
+    }
+
+    private static PropertyBag MapIn(PropertyBag bag, string name) =>
+        bag.Find(name) is { } value && value.TryGetMap(out var map) ? map : PropertyBag.Empty;
+}

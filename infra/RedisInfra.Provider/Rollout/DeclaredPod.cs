@@ -1,0 +1,192 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Servers;
+using RedisInfra.Provider.Storage;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>The pod template of servers, and the pods with which it is tried. Pure.</summary>
+internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonObject Spec)
+{
+    private const decimal TestPodMemory = 128 << 20;
+    private const int MaxLifetimeSeconds = 900;
+
+    /// <summary>The volumes with files that a server reads when it starts. All others have data, or places in it.
+    /// </summary>
+    private static readonly string[] s_files = ["config", PodLayout.Access, PodLayout.Agent];
+
+    public bool IsRedis => (string?)ServerOf(Spec)["name"] == ServerContainers.Redis;
+
+    /// <summary>The user that it runs as; null if the cluster chooses one.</summary>
+    public JsonNode? User => Spec["securityContext"]?["runAsUser"];
+
+    /// <summary>What the user has added that can keep a server from starting, as a text for comparisons.</summary>
+    public string Additions => string.Join(
+        ' ',
+        [
+            .. AddedInitContainers(Spec), .. AddedVolumes, ServerOf(Spec)["env"], Spec["runtimeClassName"],
+            Spec["serviceAccountName"], Spec["affinity"]?["nodeAffinity"], User is null,
+            .. Items(ServerOf(Spec)["volumeMounts"]).Where(mount => !ReservedNames.Volumes.Contains(NameOf(mount))),
+        ]);
+
+    private IEnumerable<JsonObject> AddedVolumes =>
+        Items(Spec["volumes"]).Where(volume => !ReservedNames.Volumes.Contains(NameOf(volume)));
+
+    /// <summary>The container of a pod's spec that runs its server; an empty one if there is none.</summary>
+    public static JsonObject ServerOf(JsonNode? spec)
+    {
+        var all = Items(spec?["containers"]).ToList();
+        var name = ServerContainers.Among(all.Select(container => (string?)container["name"]));
+        return all.Find(container => (string?)container["name"] == name) ?? [];
+    }
+
+    public static string ImageOf(JsonNode? spec) => (string?)ServerOf(spec)["image"] ?? "";
+
+    /// <summary>The server's requests or limits of memory in bytes, or of CPU in cores; 0 if it has none.</summary>
+    public static decimal Amount(JsonNode? spec, string side, string resource) => Of(ServerOf(spec), side, resource);
+
+    /// <summary>
+    /// The same for all containers that run together. One that isn't declared doesn't count: a service mesh adds it to
+    /// the new pod, too.
+    /// </summary>
+    public decimal Total(JsonNode? spec, string side, string resource) => Running(spec)
+        .IntersectBy(Running(Spec).Select(NameOf), NameOf).Sum(container => Of(container, side, resource));
+
+    /// <summary>As <see cref="RedisInfra.Model.Rollout.DeclaredServers.Folder"/>; the smallest, if there are two.</summary>
+    public static long? FolderOf(JsonNode? spec) => Items(spec?["volumes"])
+        .Where(volume => (string?)volume["name"] is "data" or "log" && volume["emptyDir"] is not null)
+        .Min(volume => (long?)(StorageSize.Amount((string?)volume["emptyDir"]!["sizeLimit"]) ?? long.MaxValue));
+
+    public static IEnumerable<JsonObject> Items(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
+
+    /// <summary>Null if the template has no such volume, for example because a claim template provides it.</summary>
+    public JsonObject? VolumeNamed(string name) =>
+        Items(Spec["volumes"]).FirstOrDefault(volume => NameOf(volume) == name);
+
+    /// <summary>The pod as its workload would create it, for a dry run.</summary>
+    public JsonObject AsPod(string @namespace, string name) => Pod(
+        @namespace, name, Items(Spec["volumes"]),
+        volume => new() { ["name"] = volume, ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = name } });
+
+    /// <summary>
+    /// A small pod that is ready if the server starts. No Service or workload selects it. It has no sidecars, because
+    /// they would take its empty server for a real one.
+    /// </summary>
+    public JsonObject AsTestPod(string @namespace, string name)
+    {
+        var pod = Pod(
+            @namespace, name,
+            Items(Spec["volumes"]).Where(volume => s_files.Contains(NameOf(volume))).Concat(AddedVolumes),
+            volume => new() { ["name"] = volume, ["emptyDir"] = new JsonObject() });
+        MakeShortLived(pod, instance: name, component: "trial");
+        var spec = pod["spec"]!.AsObject();
+        var (server, agent) = (ServerOf(spec), PodAgent.ContainerIn(spec)?.DeepClone());
+        var before = AddedInitContainers(spec).Where(container => container["restartPolicy"] is null).ToList();
+        (spec["containers"] as JsonArray)?.RemoveAll(container => container != server);
+        spec.Remove("initContainers");
+        Remove(server, "lifecycle", "ports", "startupProbe", "livenessProbe");
+        foreach (var mount in Mounts([server, agent, .. before]).Where(mount => NameOf(mount) is "data" or "log"))
+            Remove(mount, "subPath", "subPathExpr");
+        // The kubelet only misses a ConfigMap or a Secret that is mounted.
+        foreach (var volume in AddedVolumes.Where(one =>
+            (one["configMap"] ?? one["secret"] ?? one["projected"]) is not null))
+        {
+            server["volumeMounts"]!.AsArray()
+                .Add(new JsonObject { ["name"] = NameOf(volume), ["mountPath"] = $"/trial/{NameOf(volume)}" });
+        }
+
+        var (requests, limits) = (server["resources"]!["requests"]!, server["resources"]!["limits"]!);
+        var memory = $"{Math.Min(TestPodMemory, Amount(spec, "limits", "memory"))}";
+        (requests["memory"], limits["memory"], requests["cpu"]) = (memory, memory, "10m");
+        server["terminationMessagePolicy"] = "FallbackToLogsOnError";
+        if (agent is null)
+            return pod;
+        Remove(agent["lifecycle"] as JsonObject ?? [], "preStop");
+        spec["initContainers"] = new JsonArray([.. before.Select(container => container.DeepClone()), agent]);
+        // ZooKeeper needs the other servers, so only its images are tried. A pod that has ended well counts as ready.
+        if (IsRedis)
+        {
+            agent["args"] = new JsonArray(ServerKind.TestPod.Command());
+        }
+        else
+        {
+            agent["startupProbe"] = AgentStartupProbe();
+            server["command"] = new JsonArray("sh", "-c", "java -version");
+        }
+
+        return pod;
+    }
+
+    /// <summary>
+    /// Changes a copy of the declared pod so that it runs once and not for long, no Service or workload selects it, and
+    /// the places of the servers' pods don't matter to it.
+    /// </summary>
+    public static void MakeShortLived(JsonObject pod, string instance, string component)
+    {
+        var labels = pod["metadata"]!["labels"]!;
+        labels["app.kubernetes.io/instance"] = instance;
+        labels["app.kubernetes.io/component"] = component;
+
+        var spec = pod["spec"]!.AsObject();
+        spec["restartPolicy"] = "Never";
+        spec["terminationGracePeriodSeconds"] = 0;
+        spec["activeDeadlineSeconds"] = MaxLifetimeSeconds;
+        spec.Remove("topologySpreadConstraints");
+        Remove(spec["affinity"] as JsonObject ?? [], "podAffinity", "podAntiAffinity");
+    }
+
+    /// <summary>For a pod without a server whose readiness would show that the agent has started.</summary>
+    public static JsonObject AgentStartupProbe() => new()
+    {
+        ["httpGet"] = new JsonObject { ["path"] = PodLayout.LivePath, ["port"] = PodLayout.ProbePort },
+        ["periodSeconds"] = 1,
+        ["timeoutSeconds"] = 5,
+        ["failureThreshold"] = 120,
+    };
+
+    /// <param name="namespace">Its namespace.</param>
+    /// <param name="name">Its name.</param>
+    /// <param name="volumes">The volumes that it keeps.</param>
+    /// <param name="other">Creates each other volume that is mounted.</param>
+    private JsonObject Pod(
+        string @namespace, string name, IEnumerable<JsonObject> volumes, Func<string, JsonObject> other)
+    {
+        var (spec, kept) = (Spec.DeepClone(), volumes.Select(volume => volume.DeepClone()).ToList());
+        var mounted = Mounts([ServerOf(spec), PodAgent.ContainerIn(spec)]).Select(NameOf);
+        spec["volumes"] = new JsonArray(
+            [.. kept, .. mounted.Except(kept.Select(volume => (string)volume["name"]!)).Select(other)]);
+        return new JsonObject
+        {
+            ["apiVersion"] = "v1",
+            ["kind"] = "Pod",
+            ["metadata"] = new JsonObject
+            {
+                ["name"] = name,
+                ["namespace"] = @namespace,
+                ["labels"] = Labels.DeepClone(),
+                ["annotations"] = Annotations.DeepClone(),
+            },
+            ["spec"] = spec,
+        };
+    }
+
+    private static string NameOf(JsonNode item) => (string?)item["name"] ?? "";
+
+    private static IEnumerable<JsonObject> Mounts(IEnumerable<JsonNode?> containers) =>
+        containers.SelectMany(container => Items(container?["volumeMounts"]));
+
+    private static IEnumerable<JsonObject> AddedInitContainers(JsonNode spec) =>
+        Items(spec["initContainers"]).Where(container => !ReservedNames.Containers.Contains(NameOf(container)));
+
+    private static IEnumerable<JsonObject> Running(JsonNode? spec) => Items(spec?["initContainers"])
+        .Where(container => container["restartPolicy"] is not null).Concat(Items(spec?["containers"]));
+
+    private static decimal Of(JsonObject? container, string side, string resource) =>
+        StorageSize.Amount((string?)container?["resources"]?[side]?[resource]) ?? 0;
+
+    private static void Remove(JsonObject value, params string[] names) =>
+        Array.ForEach(names, name => value.Remove(name));
+}

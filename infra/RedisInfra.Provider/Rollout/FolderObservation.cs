@@ -1,0 +1,13 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Storage;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>What can be found out about the data folders of a group of servers without creating a pod.</summary>
+/// <param name="Current">The assignment in the Secret; null if there is none.</param>
+/// <param name="Answers">The pods whose agents have described their folders.</param>
+/// <param name="Uninspected">The members that are about to start on volumes that nobody has looked at.</param>
+internal sealed record FolderObservation(
+    FolderAssignment? Current,
+    IReadOnlyList<(JsonObject Pod, IReadOnlyList<FolderReport> Folders)> Answers,
+    IReadOnlyList<(string Member, IReadOnlyDictionary<string, string> Claims)> Uninspected);

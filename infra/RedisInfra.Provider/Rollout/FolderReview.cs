@@ -1,0 +1,171 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Storage;
+using RedisInfra.Provider.Preflight;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>
+/// Looks at the data folders that members are about to start on, asks <see cref="FolderPlanner"/>, and writes the
+/// assignment that the agents mount (ADR 0031).
+/// </summary>
+internal sealed class FolderReview(
+    ProviderEnvironment environment, DeclaredChange inputs, IKubernetesObjects objects, IKubernetesPods pods)
+{
+    private string Namespace => inputs.Kubernetes.Namespace;
+
+    /// <summary>Whether allowDataLoss has a word that could apply to a folder.</summary>
+    public bool HasConsent => Consent.MayApplyToFolders(inputs.Spec.AllowDataLoss);
+
+    /// <summary>The Secret with the assignment; null if no folder outlives its pod.</summary>
+    public static ObjectText? SecretOf(DeclaredChange inputs) =>
+        inputs.Spec.FoldersSecret is { } name
+            ? new("v1", "Secret", inputs.Kubernetes.Namespace, name, "")
+            : null;
+
+    /// <summary>Whether the agents would be told anything new.</summary>
+    public static bool Differs(FolderAssignment? current, FolderAssignment next) =>
+        current is null || ToJson(current) != ToJson(next);
+
+    /// <summary>Asks the agents that haven't accepted their folders. It creates nothing.</summary>
+    public async Task<FolderObservation> ObserveAsync(CancellationToken cancellationToken)
+    {
+        var current = await ReadAssignmentAsync(cancellationToken);
+        var existing = (await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, cancellationToken))
+            .Where(pod => pod["metadata"]?["deletionTimestamp"] is null && MemberOf(pod) is not null).ToList();
+        // A ready pod has accepted its folders. It only has to say which installation that is if the Secret is gone.
+        var asked = existing.Where(pod => current is null || !PodDiagnosis.IsReady(pod));
+        var replies = await Concurrently.SelectAsync(asked, async pod => (Pod: pod, Folders: await AskAsync(pod)));
+        var answers = replies.Where(reply => reply.Folders is not null).Select(reply => (reply.Pod, reply.Folders!))
+            .ToList();
+
+        var unseen = inputs.Spec.Members.Except(answers.Select(answer => MemberOf(answer.Pod)!));
+        if (current is not null)
+        {
+            // The agents of members that exist guard their own folders, so a dead node holds up no update here.
+            var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
+            unseen = unseen.Except(existing.Select(pod => MemberOf(pod)!)).Except(workloads.SelectMany(MembersOf));
+        }
+
+        var volumes = await Concurrently.SelectAsync(
+            unseen, async member => (Member: member, Claims: await FindClaimsAsync(member, cancellationToken)));
+        return new(current, answers, [.. volumes.Where(found => found.Claims.Count > 0)]);
+
+        Task<IReadOnlyList<FolderReport>?> AskAsync(JsonObject pod) => environment.AskAsync(
+            Timeouts.Read,
+            async token => (await pods.CallAsync(PodAgent.From(pod), new AgentCall.DescribeFolders(), token)).Folders,
+            _ => Task.CompletedTask, cancellationToken);
+    }
+
+    /// <summary>Runs a pod for each member that is about to start on an existing volume, and plans.</summary>
+    /// <exception cref="DiagnosticException">A folder can't be read.</exception>
+    public async Task<FolderPlan> PlanAsync(
+        FolderObservation observation, Action<string> report, CancellationToken cancellationToken)
+    {
+        var inspected = await Concurrently.SelectAsync(
+            observation.Uninspected, found => InspectAsync(found.Member, found.Claims, report, cancellationToken));
+        List<FolderReport> folders =
+            [.. observation.Answers.SelectMany(answer => answer.Folders), .. inspected.SelectMany(found => found)];
+
+        var cluster = environment.ReadIdentity is null ? null
+            : (await environment.ReadIdentity(inputs.Kubernetes.Target, cancellationToken)).Uid;
+        var owner = new FolderOwner(cluster ?? "", Namespace, inputs.Kubernetes.Deployment ?? "");
+        var survey = new FolderSurvey(owner, folders, NewInstallation())
+        {
+            Members = inputs.Spec.Members,
+            Current = observation.Current,
+            FormerClusters = [.. ClusterFate.Predecessors(owner.Cluster)],
+        };
+        return FolderPlanner.Plan(inputs.Subject, survey, inputs.Servers, inputs.Spec.AllowDataLoss);
+    }
+
+    /// <summary>Writes the assignment, and has the kubelet pass it to the agents that wait for it.</summary>
+    public async Task SaveAsync(
+        FolderObservation observation, FolderAssignment assignment, CancellationToken cancellationToken)
+    {
+        if (!Differs(observation.Current, assignment))
+            return;
+        var data = new JsonObject
+        {
+            [PodLayout.Assignment] = Convert.ToBase64String(Encoding.UTF8.GetBytes(ToJson(assignment))),
+        };
+        await objects.ApplyAsync(
+            SecretOf(inputs)!.With(DeploymentLabels.Common(inputs.Kubernetes), "data", data), cancellationToken);
+
+        var waiting = observation.Answers.Where(answer => answer.Folders.Any(folder => !folder.IsAccepted));
+        await Concurrently.ForEachAsync(waiting, answer => environment.TryAsync(
+            Timeouts.Read, token => pods.RefreshAsync(answer.Pod.Name(), $"{Guid.NewGuid():N}", token),
+            _ => Task.CompletedTask, cancellationToken));
+    }
+
+    private static string ToJson(FolderAssignment assignment) =>
+        JsonSerializer.Serialize(assignment, FolderJson.Default.FolderAssignment);
+
+    /// <summary>A Secret that somebody has damaged counts as missing, so the folders are read again.</summary>
+    private async Task<FolderAssignment?> ReadAssignmentAsync(CancellationToken cancellationToken)
+    {
+        var secret = await objects.GetAsync(SecretOf(inputs)!, cancellationToken);
+        var json = secret?.SecretTexts().ToDictionary().GetValueOrDefault(PodLayout.Assignment);
+        return FolderAssignment.Parse(json) is { } found && found.Owner.Namespace == Namespace ? found : null;
+    }
+
+    private string NewInstallation()
+    {
+        var time = environment.Time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
+        return $"{time}-{$"{Guid.NewGuid():N}"[..6]}";
+    }
+
+    /// <summary>Null for a pod that isn't declared. The pod of a Deployment has a random name.</summary>
+    private string? MemberOf(JsonObject pod) => inputs.Spec.Kind == "Deployment"
+        ? inputs.Spec.Members.FirstOrDefault()
+        : inputs.Spec.Members.FirstOrDefault(member => member == pod.Name());
+
+    private IEnumerable<string> MembersOf(JsonObject workload) => Enumerable
+        .Range(0, (int?)workload["spec"]?["replicas"] ?? 1)
+        .Select(ordinal => inputs.Spec.Kind == "Deployment" ? workload.Name() : $"{workload.Name()}-{ordinal}");
+
+    /// <summary>The PVCs of a member that have a volume already, by the name under which its pod mounts them.</summary>
+    private async Task<IReadOnlyDictionary<string, string>> FindClaimsAsync(
+        string member, CancellationToken cancellationToken)
+    {
+        Dictionary<string, string> claims = [];
+        foreach (var volume in inputs.Spec.Volumes.Where(volume => !volume.IsEphemeral))
+        {
+            var name = volume.ClaimOf(member);
+            var address = new ObjectText("v1", "PersistentVolumeClaim", Namespace, name, "");
+            var claim = await objects.GetAsync(address, cancellationToken);
+            if (claim?["spec"]?["volumeName"] is not null && claim["metadata"]?["deletionTimestamp"] is null)
+                claims[volume.Name] = name;
+        }
+
+        return claims;
+    }
+
+    private async Task<IReadOnlyList<FolderReport>> InspectAsync(
+        string member, IReadOnlyDictionary<string, string> claims, Action<string> report,
+        CancellationToken cancellationToken)
+    {
+        var pod = InspectionPod.Create(inputs.Pod, Namespace, member, claims);
+        var agent = PodAgent.From(inputs.Pod.AsPod(Namespace, pod.Name()));
+        var (reply, failure) = await new TestPod(environment, objects, pods).CallAsync(
+            pod, token => pods.CallAsync(agent, new AgentCall.DescribeFolders(), token), report, cancellationToken);
+        if (reply?.Folders is { } folders)
+            return folders;
+
+        var reason = (failure ?? reply!.Message).TrimEnd('.');
+        throw new DiagnosticException(DataErrors.TestPodFailed.At(
+            inputs.Subject,
+            $"{member} would start on an existing volume, and the pod that reads that volume has failed: {reason}.",
+            remedy: "No server was started on that volume. Correct the cause, and run up again."));
+    }
+}

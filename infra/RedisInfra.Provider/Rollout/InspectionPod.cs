@@ -1,0 +1,73 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>
+/// The pod that reads the data folders of a member before that member's own pod exists. It is the declared pod with
+/// only the agent in it. No Service or workload selects it. Pure.
+/// </summary>
+internal static class InspectionPod
+{
+    /// <summary>Volumes of Secrets that may not exist yet, and that an inspection doesn't read.</summary>
+    private static readonly string[] s_unneeded = ["set", "ips", PodLayout.Founded, PodLayout.Assignment];
+
+    /// <param name="declared">The declared pod.</param>
+    /// <param name="namespace">Its namespace.</param>
+    /// <param name="member">The member.</param>
+    /// <param name="claims">The member's PVCs that have a volume, by the name under which the pod mounts them.</param>
+    public static JsonObject Create(
+        DeclaredPod declared, string @namespace, string member, IReadOnlyDictionary<string, string> claims)
+    {
+        var pod = declared.AsPod(@namespace, $"{member}-inspect");
+        var instance = $"{declared.Labels["app.kubernetes.io/instance"]}-inspect";
+        DeclaredPod.MakeShortLived(pod, instance, component: "inspect");
+
+        var spec = pod["spec"]!.AsObject();
+        var agent = Inspector(PodAgent.ContainerIn(spec)!);
+        var before = DeclaredPod.Items(spec["initContainers"]).Where(CreatesNfsFolder)
+            .Select(container => container.DeepClone().AsObject()).ToList();
+        List<JsonObject> containers = [.. before, agent];
+        containers.ForEach(container => NameMember(container, member));
+        var mounted = containers.SelectMany(container => DeclaredPod.Items(container["volumeMounts"]))
+            .Select(mount => (string)mount["name"]!).Distinct();
+
+        spec["volumes"] = new JsonArray([.. mounted.Select(name => Volume(declared, name, claims))]);
+        spec["initContainers"] = new JsonArray([.. before]);
+        spec["containers"] = new JsonArray(agent);
+        return pod;
+    }
+
+    private static JsonObject Inspector(JsonObject sidecar)
+    {
+        var agent = sidecar.DeepClone().AsObject();
+        agent["args"] = new JsonArray(PodLayout.InspectCommand);
+        agent["startupProbe"] = DeclaredPod.AgentStartupProbe();
+        agent.Remove("restartPolicy");
+        agent.Remove("lifecycle");
+        return agent;
+    }
+
+    private static bool CreatesNfsFolder(JsonObject container) =>
+        (string?)container["name"] is { } name && ReservedNames.Containers.Contains(name)
+        && name.EndsWith(PodLayout.FolderCommand, StringComparison.Ordinal);
+
+    /// <summary>The name of the folder on an NFS export follows from this variable.</summary>
+    private static void NameMember(JsonObject container, string member)
+    {
+        var variable = DeclaredPod.Items(container["env"]).First(variable => (string?)variable["name"] == "POD_NAME");
+        variable.Remove("valueFrom");
+        variable["value"] = member;
+    }
+
+    private static JsonObject Volume(DeclaredPod declared, string name, IReadOnlyDictionary<string, string> claims)
+    {
+        if (claims.TryGetValue(name, out var claim))
+            return new() { ["name"] = name, ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = claim } };
+        var volume = declared.VolumeNamed(name);
+        var isNeeded = volume is not null && volume["persistentVolumeClaim"] is null && !s_unneeded.Contains(name);
+        return isNeeded ? volume!.DeepClone().AsObject() : new() { ["name"] = name, ["emptyDir"] = new JsonObject() };
+    }
+}

@@ -1,0 +1,180 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Storage;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>
+/// Asks the cluster and the servers about the pods that a change restarts. Which pods these are is read from the
+/// cluster too, so it is also right after an interrupted update or a lost state.
+/// </summary>
+internal sealed class RestartReview(
+    ProviderEnvironment environment, DeclaredChange inputs, IKubernetesObjects objects, IKubernetesPods pods)
+    : IAsyncDisposable
+{
+    private string Namespace => inputs.Kubernetes.Namespace;
+
+    /// <summary>The review of the servers' data folders; null if no folder outlives its pod.</summary>
+    public FolderReview? Folders =>
+        FolderReview.SecretOf(inputs) is null ? null : new FolderReview(environment, inputs, objects, pods);
+
+    public static async Task<RestartReview> OpenAsync(
+        ProviderEnvironment environment, DeclaredChange inputs, CancellationToken cancellationToken) => new(
+        environment, inputs, await environment.OpenObjects(inputs.Kubernetes, cancellationToken),
+        await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
+
+    public async ValueTask DisposeAsync()
+    {
+        await objects.DisposeAsync();
+        await pods.DisposeAsync();
+    }
+
+    /// <summary>Finds what restarts, and what speaks against it. It creates nothing.</summary>
+    public async Task<Restart> LookAsync(DeclaredChange? old, CancellationToken cancellationToken)
+    {
+        var restart = await LookAtDataAsync(old, cancellationToken);
+        var restarting = restart.Pods;
+        if (restarting.Count == 0)
+            return restart;
+
+        var gaps = restart.Gaps.ToList();
+        Risk?[] risks =
+        [
+            .. restart.Risks, await DryRunAsync(gaps, cancellationToken),
+            // A cluster that chooses the user chooses the same one again.
+            inputs.Spec.IsOnNfs && (inputs.Pod.User ?? old?.Pod.User) is not null
+                ? PodRules.OtherUser(inputs.Subject, inputs.Pod, restarting) : null,
+            await WithAllAsync(
+                "ResourceQuota", quotas => PodRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas)),
+            !restarting.Any(pod => PodRules.NeedsOtherNode(inputs.Pod, pod)) ? null
+                : await WithAllAsync("Node", nodes => PodRules.Nodes(inputs.Subject, inputs.Pod, nodes)),
+        ];
+        return restart with { Risks = [.. risks.OfType<Risk>()], Gaps = gaps };
+
+        async Task<Risk?> WithAllAsync(string kind, Func<IReadOnlyList<JsonObject>, Risk?> check)
+        {
+            try
+            {
+                return check(await objects.ListAsync("v1", kind, null, cancellationToken));
+            }
+            catch (KubeException exception) when (exception.IsForbidden)
+            {
+                gaps.Add(new Unchecked($"the room for the new pods in each {kind}", exception.Message));
+                return null;
+            }
+        }
+    }
+
+    /// <summary>The part of <see cref="LookAsync"/> that is about the servers' data and volumes.</summary>
+    public async Task<Restart> LookAtDataAsync(DeclaredChange? old, CancellationToken cancellationToken)
+    {
+        var all = await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, cancellationToken);
+        var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
+        var restarting = all.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
+        if (restarting.Count == 0)
+            return new(inputs, old, []);
+
+        var servers = await Concurrently.SelectAsync(all, AskAsync);
+        var volumeRisks = await VolumeRisksAsync(restarting, cancellationToken);
+        return new(inputs, old, restarting)
+        {
+            Servers = servers,
+            Risks = [.. volumeRisks, .. DataRules.FindRisks(inputs.Subject, inputs.Servers, servers)],
+            Gaps = [.. Unchecked.Create("the data", DataRules.Unasked(servers))],
+        };
+
+        JsonObject? WorkloadOf(JsonObject pod) => workloads.FirstOrDefault(workload => Owns(workload.Name(), pod));
+
+        async Task<RunningServer> AskAsync(JsonObject pod) => new(
+            await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken),
+            DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key)) ?? Durability.Volume,
+            (long)DeclaredPod.Amount(pod["spec"], "limits", "memory"), old?.Servers.MaxMemory ?? 0)
+        { Restarts = restarting.Contains(pod), Folder = DeclaredPod.FolderOf(pod["spec"]) };
+    }
+
+    /// <summary>Starts a server without data, and compares the data with what that server really is.</summary>
+    public async Task<Restart> TryAsync(
+        Restart restart, Action<string> report, CancellationToken cancellationToken)
+    {
+        var (found, failure) = await new TestPod(environment, objects, pods).RunAsync(
+            inputs.Pod.AsTestPod(Namespace, NameFor("trial")), inputs.Pod.IsRedis, report, cancellationToken);
+        if (failure is not null)
+        {
+            Risk failed = new(RiskKind.Doubt, DataErrors.TestPodFailed.At(
+                inputs.Subject,
+                $"A test pod with the new image, agent and settings has failed: {failure.TrimEnd('.')}.",
+                remedy: "Correct the cause, or roll back the change. If the change also has new passwords, the servers "
+                    + "have them already, and the binding Secrets get them when up succeeds."));
+            return restart with { Risks = [failed] };
+        }
+
+        var real = found is null ? inputs.Servers
+            : inputs.Servers with { Version = found.Version, Modules = found.Modules };
+        return restart with
+        {
+            Inputs = inputs with { Servers = real },
+            Risks = DataRules.FindRisks(inputs.Subject, real, restart.Servers),
+        };
+    }
+
+    /// <summary>Makes the files fit for the restart, one server after another.</summary>
+    public async Task PrepareAsync(Restart restart, CancellationToken cancellationToken)
+    {
+        foreach (var name in DataRules.MustRewrite(restart.Inputs.Servers, restart.Servers))
+        {
+            var pod = await objects.GetAsync(new("v1", "Pod", Namespace, name, ""), cancellationToken)
+                ?? throw new IOException($"{name} is being replaced. Run up again when it is ready");
+            await new AofRewrite(environment.Time, pods, PodAgent.From(pod)).RunAsync(cancellationToken);
+        }
+    }
+
+    private async Task<IEnumerable<Risk>> VolumeRisksAsync(
+        IEnumerable<JsonObject> restarting, CancellationToken cancellationToken)
+    {
+        var found = await Concurrently.SelectAsync(
+            restarting,
+            async pod => (Pod: pod.Name(), Faults: await VolumeFaults.FindAsync(objects, pod, cancellationToken)));
+        return found
+            .SelectMany(entry => entry.Faults, (entry, fault) => (entry.Pod, Fault: fault))
+            .DistinctBy(entry => entry.Fault) // On NFS, all pods may share one PVC.
+            .Select(entry => new Risk(RiskKind.Outage, entry.Fault.Refusal(entry.Pod)));
+    }
+
+    private async Task<Risk?> DryRunAsync(List<Unchecked> gaps, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await objects.TryAsync(inputs.Pod.AsPod(Namespace, NameFor("dry-run")), cancellationToken);
+            return null;
+        }
+        catch (KubeException exception) when (exception.Status == 0 || exception.IsMissingPermission)
+        {
+            gaps.Add(new Unchecked("whether Kubernetes accepts the new pods", exception.Message));
+            return null;
+        }
+        catch (KubeException exception)
+        {
+            return PodRules.Refused(inputs.Subject, exception);
+        }
+    }
+
+    private string NameFor(string purpose) =>
+        $"{inputs.Digests?.Keys.Min(StringComparer.Ordinal) ?? inputs.Kubernetes.Deployment}-{purpose}";
+
+    /// <summary>Pods of workloads that aren't declared any more are removed, and don't restart.</summary>
+    private bool Restarts(JsonObject pod, JsonObject? workload) => inputs.Digests is not { } digests
+        || digests.Any(declared => Owns(declared.Key, pod)
+            && (workload is null || Annotation(workload, TemplateAnnotation.Key) != declared.Value
+                || (StuckPods.SetOf(pod) is not null && StuckPods.IsOutdated(pod, workload))));
+
+    private static bool Owns(string workload, JsonObject pod) =>
+        pod.Name().StartsWith($"{workload}-", StringComparison.Ordinal);
+
+    private static string? Annotation(JsonObject? value, string key) =>
+        (string?)value?["metadata"]?["annotations"]?[key];
+}

@@ -1,0 +1,35 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Pulumi.Experimental;
+using RedisInfra.Model.Security;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Security;
+
+/// <summary>The outputs of a GeneratedCertificate as one text, for the generated values of its deployment.</summary>
+internal static class CertificateCopy
+{
+    public const string Key = "certificate";
+
+    /// <summary>The output with the revision for which the CA was created.</summary>
+    public const string Revision = "revision";
+
+    private const string Declared = "declared";
+
+    private static readonly string[] s_outputs =
+        [Revision, .. ObjectSchema.For<Components.GeneratedCertificate>().Outputs];
+
+    public static string Serialize(GeneratedCertificateSpec spec, PropertyBag outputs) => JsonSerializer.Serialize(
+        s_outputs.Where(name => outputs.Text(name) is not null).ToDictionary(name => name, name => outputs.Text(name))
+            .Append(new(Declared, TextOf(spec))).ToDictionary());
+
+    public static PropertyBag Read(string copy) => JsonSerializer.Deserialize<Dictionary<string, string>>(copy)!
+        .ToImmutableDictionary(output => output.Key, output => new PropertyValue(output.Value));
+
+    /// <summary>Whether these outputs are from a copy, whose certificate has the declared names and lifetime.</summary>
+    public static bool Fits(GeneratedCertificateSpec spec, PropertyBag outputs) =>
+        outputs.Text(Declared) == TextOf(spec);
+
+    private static string TextOf(GeneratedCertificateSpec spec) =>
+        string.Join(' ', [spec.ValidityDays, .. spec.Names.Cast<object>()]);
+}

@@ -1,0 +1,115 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Security;
+
+namespace RedisInfra.Provider.Security;
+
+/// <summary>The content of a Credentials.</summary>
+/// <param name="Users">The files with the users that servers accept.</param>
+/// <param name="Files">The files with the passwords with which pods log in.</param>
+internal sealed record CredentialsContent(
+    ImmutableSortedDictionary<string, string> Users, ImmutableSortedDictionary<string, string> Files)
+{
+    /// <summary>The file that changes with every other one. Pods confirm it.</summary>
+    public const string RevisionFile = "revision";
+
+    private const string Deployment = "deployment";
+    private const int RevisionLength = 16;
+
+    /// <summary>The passwords that twemproxy accepts, and with which it logs in to the shards.</summary>
+    private const string Shared = "password";
+
+    /// <summary>
+    /// The files that say what servers accept, like the users, and how those of two contents are joined. All other
+    /// files are for logging in.
+    /// </summary>
+    private static readonly Dictionary<string, Func<string, string, string>> s_accepted = new()
+    {
+        ["ports"] = (old, desired) => Joined(' ', old, desired),
+        ["proxy-ports"] = (old, desired) => Joined(' ', old, desired),
+        ["ca.crt"] = (old, desired) => desired.Contains(old, StringComparison.Ordinal) ? desired : $"{desired}\n{old}",
+        [Shared] = (old, desired) => Joined('\n', old, desired),
+    };
+
+    /// <summary>Whether a file has settings. Pods don't depend on each other's, so they change at once.</summary>
+    public static bool IsSettings(string file) => file.EndsWith("settings", StringComparison.Ordinal);
+
+    /// <summary>
+    /// Whether both belong to the same deployment. A second state would give running servers other passwords.
+    /// </summary>
+    public bool IsOfSameDeployment(CredentialsContent other) =>
+        Files.GetValueOrDefault(Deployment) == other.Files.GetValueOrDefault(Deployment);
+
+    /// <summary>
+    /// Whether a change to <paramref name="desired"/> restarts twemproxy: HAProxy starts or stops in front of it, or
+    /// isn't there while the password changes.
+    /// </summary>
+    public bool ClosesConnections(CredentialsContent desired)
+    {
+        static bool HasFront(CredentialsContent one) =>
+            one.Files.GetValueOrDefault("proxy-ports", "").Contains("haproxy", StringComparison.Ordinal);
+        return HasFront(this) != HasFront(desired)
+            || (!HasFront(desired) && Files.GetValueOrDefault(Shared) != desired.Files.GetValueOrDefault(Shared));
+    }
+
+    /// <summary>The digest of the content. It contains random passwords, so it reveals nothing.</summary>
+    public string Revision => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(
+        Users.Concat(Files).Select(file => $"{file.Key}\0{file.Value}\0")))))[..RevisionLength];
+
+    /// <summary>
+    /// The contents that lead from this one to <paramref name="desired"/> while clients and pods use the servers: first
+    /// servers accept both, then pods use the new passwords, and at last servers refuse the old ones. A stopped change
+    /// continues from the content that it reached, also back to where it began. That content may come first again,
+    /// because nobody knows whether all pods have confirmed it.
+    /// </summary>
+    public IEnumerable<CredentialsContent> To(CredentialsContent desired)
+    {
+        var both = desired.Users.ToImmutableSortedDictionary(
+            file => file.Key, file => AclLines.Both(Users.GetValueOrDefault(file.Key, ""), file.Value),
+            StringComparer.Ordinal);
+        var accepted = desired.Files.SetItems(
+            from file in desired.Files
+            where s_accepted.ContainsKey(file.Key)
+            select KeyValuePair.Create(
+                file.Key, s_accepted[file.Key](Files.GetValueOrDefault(file.Key, ""), file.Value)));
+        var used = accepted.SetItems(
+            from file in Files
+            where desired.Files.ContainsKey(file.Key) && (file.Key == Shared || !s_accepted.ContainsKey(file.Key))
+            where !IsSettings(file.Key)
+            // The first certificate can't wait: servers need it to open the port that others use in the next step.
+            where file is not { Key: "tls.crt" or "tls.key", Value: "" }
+            select file);
+        return new CredentialsContent[] { new(both, used), new(both, accepted), desired }.DistinctBy(step =>
+            step.Revision);
+    }
+
+    /// <summary>The data of the Secret. The revision is a whole line, because the shell's read expects one.</summary>
+    public JsonObject Data => new(Users.Concat(Files).Append(new(RevisionFile, Line)).Select(
+        file => KeyValuePair.Create(file.Key, (JsonNode?)Encoded(file.Value))));
+
+    /// <summary>Whether a Secret has this content.</summary>
+    public bool IsIn(JsonObject secret) =>
+        Data.All(file => ((string?)secret["data"]?[file.Key] ?? "") == (string?)file.Value);
+
+    private string Line => Revision + "\n";
+
+    /// <summary>Reads a Secret.</summary>
+    /// <param name="secret">The Secret.</param>
+    /// <param name="users">The names of the files with users.</param>
+    public static CredentialsContent Read(JsonObject secret, IEnumerable<string> users)
+    {
+        var files = secret.SecretTexts().Where(file => file.Key != RevisionFile)
+            .ToLookup(file => users.Contains(file.Key));
+        return new CredentialsContent(
+            files[true].ToImmutableSortedDictionary(StringComparer.Ordinal),
+            files[false].ToImmutableSortedDictionary(StringComparer.Ordinal));
+    }
+
+    private static string Joined(char separator, string old, string desired) =>
+        string.Join(separator, desired.Split(separator).Union(old.Split(separator))).Trim(separator);
+
+    private static string Encoded(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
+}

@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using RedisInfra.Model.Security;
+using RedisInfra.Provider.Shared;
+using Args = RedisInfra.Components.Credentials.Args;
+
+namespace RedisInfra.Provider.Security;
+
+/// <summary>The Secret that the inputs of Credentials declare.</summary>
+internal static class CredentialsObjects
+{
+    extension(Inputs<CredentialsSpec> inputs)
+    {
+        /// <summary>The place of the Secret.</summary>
+        public ObjectText Secret =>
+            new("v1", "Secret", inputs.Kubernetes.Namespace, inputs.Require<string>(nameof(Args.Name)), "");
+
+        /// <summary>The Secret in messages.</summary>
+        public string Where => $"Secret \"{inputs.Secret.Namespace}/{inputs.Secret.Name}\"";
+
+        /// <summary>The declared content.</summary>
+        public CredentialsContent Content =>
+            new(Sorted(inputs, nameof(Args.Users)), Sorted(inputs, nameof(Args.Files)));
+
+        /// <summary>The Secret with this content.</summary>
+        public ObjectText With(CredentialsContent content)
+        {
+            var secret = inputs.Secret.With(JsonSerializer.SerializeToNode(inputs.Spec.Labels)!, "data", content.Data);
+            secret["type"] = "Opaque";
+            return ObjectText.FromManifest(secret);
+        }
+    }
+
+    private static ImmutableSortedDictionary<string, string> Sorted(Inputs<CredentialsSpec> inputs, string name) =>
+        (inputs.Find<Dictionary<string, string>>(name) ?? []).ToImmutableSortedDictionary(StringComparer.Ordinal);
+}

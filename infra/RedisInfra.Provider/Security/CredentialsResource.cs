@@ -1,0 +1,173 @@
+using System.Runtime.CompilerServices;
+using Pulumi;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Security;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Security;
+
+/// <summary>
+/// redisinfra:index:Credentials: a Secret that pods mount and whose changes reach them while they run. A change is
+/// several contents, one after the other, and each only when all running pods use the one before.
+/// </summary>
+internal sealed class CredentialsResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.Credentials, CredentialsSpec>
+{
+    private const string Progress = "running pods get the new users, certificates and settings";
+
+    public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
+    {
+        var inputs = Require(OldOf(request.Inputs, request.Outputs));
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        if (await objects.GetAsync(inputs.Secret, cancellationToken) is null)
+            return new ReadResponse { Id = "" };
+        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var answers = await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken);
+        var drift = ServerDrift.From(answers);
+        foreach (var warning in drift.Warnings)
+            await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
+        await log.UncheckedAsync(request.Urn, drift.Unchecked);
+        // A broken pod must not stop the refresh that finds what it lacks.
+        if (ServerDrift.Unseen(answers.Where(answer => answer.IsReady)).FirstOrDefault() is { } unseen)
+            throw new DiagnosticException(unseen.At(request.Urn) with { Severity = Severity.Error });
+        return await base.ReadAsync(request, cancellationToken);
+    }
+
+    /// <summary>
+    /// Finds changes by hand, and a change that failed half way: the engine doesn't know of it when the stack file is
+    /// set back.
+    /// </summary>
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        Inputs<CredentialsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var found = await objects.GetAsync(inputs.Secret, cancellationToken);
+        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        yield return found is not null && inputs.Content.IsIn(found)
+            ? ServerDrift.From(await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken))
+            : Drift.Work;
+    }
+
+    protected override async Task PreviewAsync(
+        Change<Inputs<CredentialsSpec>> change, CancellationToken cancellationToken)
+    {
+        if (change.Old is not { } old || old.Content.Revision == change.Inputs.Content.Revision)
+            return;
+        await log.InfoAsync(change.Urn, Progress + (old.Content.ClosesConnections(change.Inputs.Content)
+            ? ": clients of twemproxy are disconnected once" : ": nothing restarts"));
+    }
+
+    protected override Task RunAsync(
+        Change<Inputs<CredentialsSpec>> change, CancellationToken cancellationToken) => ActAsync(
+        change.Inputs, "written", async () =>
+        {
+            var inputs = change.Inputs;
+            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+            await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+            var credentials = new CredentialRotation(environment, pods, inputs);
+            var now = await objects.GetAsync(inputs.Secret, cancellationToken) is { } found
+                ? CredentialsContent.Read(found, inputs.Content.Users.Keys)
+                : null;
+            if (change.Old is null && now?.IsOfSameDeployment(inputs.Content) is false)
+            {
+                throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+                    inputs.Where, "The Secret already exists, with the passwords of other servers.",
+                    remedy: "Run up with the state that created it, or choose another name or namespace."));
+            }
+
+            if (now is not null)
+                await CheckAsync(inputs, credentials, now, cancellationToken);
+            List<CredentialsContent> steps = [.. now?.To(inputs.Content) ?? [inputs.Content]];
+            var revision = inputs.Content.Revision;
+            var isUnchanged = now?.Revision == revision && change.Old?.Content.Revision == revision;
+            foreach (var (index, step) in steps.Index())
+            {
+                await objects.ApplyAsync(inputs.With(step).Marked(change.Urn.ToString()), cancellationToken);
+                log.Progress(change.Urn, Progress);
+                var failed = await credentials.SpreadAsync(step.Revision, isUnchanged, cancellationToken);
+                await JudgeAsync(change, failed, index + 1, steps.Count);
+            }
+        });
+
+    protected override Task RemoveAsync(Urn urn, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken) =>
+        ActAsync(inputs, "deleted", async () =>
+        {
+            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+            await objects.DeleteAsync(inputs.Secret, cancellationToken);
+        });
+
+    /// <summary>
+    /// Has a running server check users and settings before anything is written: with one that Redis refuses, no server
+    /// would start any more.
+    /// </summary>
+    private static async Task CheckAsync(
+        Inputs<CredentialsSpec> inputs, CredentialRotation credentials, CredentialsContent now,
+        CancellationToken cancellationToken)
+    {
+        if (await credentials.CheckAsync(now, cancellationToken) is not { } answer)
+            return;
+        if (answer.IsRefused)
+        {
+            throw new DiagnosticException(SecurityErrors.ChangeRejected.At(
+                inputs.Where, $"Redis refuses {answer.Why.TrimEnd('.')}.",
+                cause: "Servers wouldn't start with that.",
+                remedy: "Nothing was changed. Correct it, and run up again."));
+        }
+
+        throw new DiagnosticException(SecurityErrors.ChangeNotConfirmed.At(
+            inputs.Where, $"No running server could check the new rules and settings ({answer.Pod}: {answer.Why}).",
+            remedy: "Nothing was changed. Find out why, and run up again."));
+    }
+
+    /// <summary>
+    /// Stops at a step that pods haven't confirmed. If the declared content is that of the last successful update,
+    /// broken pods don't stop it: this resource comes before the workloads, whose update may repair them.
+    /// </summary>
+    private async Task JudgeAsync(
+        Change<Inputs<CredentialsSpec>> change, IReadOnlyList<PodAnswer> failed, int step, int steps)
+    {
+        var isKept = change.Old?.Content.Revision == change.Inputs.Content.Revision;
+        // The first step of the way back still has what the pod refused.
+        var mayRefuse = isKept && step == 1 && steps > 1;
+        if (!mayRefuse && failed.FirstOrDefault(answer => answer.IsRefused) is { } refusal)
+        {
+            throw new DiagnosticException(SecurityErrors.ChangeRejected.At(
+                change.Inputs.Where,
+                $"{refusal.Pod} refuses the new users, certificates or settings, and keeps the old ones: "
+                + $"{refusal.Why.TrimEnd('.')}."));
+        }
+
+        var silent = failed.Where(answer => !answer.IsRefused).ToList();
+        if (silent.All(answer => isKept && !answer.IsReady))
+        {
+            await log.UncheckedAsync(change.Urn, ServerDrift.Unseen(silent));
+            return;
+        }
+
+        var who = Amounts.List(silent.Select(answer => answer.Pod));
+        var left = step < steps ? "Servers still accept the old passwords"
+            : $"{who} may still use the old passwords, rules and settings";
+        throw new DiagnosticException(SecurityErrors.ChangeNotConfirmed.At(
+            change.Inputs.Where,
+            $"{who} didn't confirm the users, certificates and settings ({silent[0].Why}). Step {step} of {steps} is "
+            + $"written, and the other pods use it. {left}.",
+            remedy: isKept ? "Find out why. Running up again continues." : null));
+    }
+
+    private static async Task ActAsync(Inputs<CredentialsSpec> inputs, string verb, Func<Task> act)
+    {
+        try
+        {
+            await act();
+        }
+        catch (Exception exception) when (exception is KubeException or IOException)
+        {
+            throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
+                inputs.Where, $"The Secret couldn't be {verb}: {exception.Message.TrimEnd('.')}."));
+        }
+    }
+}

@@ -1,0 +1,51 @@
+using System.Runtime.CompilerServices;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Security;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Security;
+
+/// <summary>
+/// redisinfra:index:GeneratedPassword: the initial password, unless the deployment has a copy of an earlier one. From
+/// then on the state decides, and an update restores the copy.
+/// </summary>
+internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLog log)
+    : Resource<Components.GeneratedPassword, GeneratedPasswordSpec>
+{
+    private const string ResultName = "result";
+
+    public override async IAsyncEnumerable<Drift> WatchAsync(
+        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var inputs = Require(request.NewInputs);
+        var copy = await copies.FindAsync(inputs.Kubernetes, inputs.Spec.Key, cancellationToken);
+        yield return copy == request.OldOutputs.Text(ResultName) ? Drift.None : Drift.Work;
+    }
+
+    protected override Task PreviewAsync(
+        Change<Inputs<GeneratedPasswordSpec>> change, CancellationToken cancellationToken)
+    {
+        if (change.OldOutputs.Find(ResultName) is { } password)
+            change.Outputs[ResultName] = password;
+        return Task.CompletedTask;
+    }
+
+    protected override async Task RunAsync(
+        Change<Inputs<GeneratedPasswordSpec>> change, CancellationToken cancellationToken)
+    {
+        var key = change.Inputs.Spec.Key;
+        var settings = change.Inputs.Kubernetes;
+        var password = change.OldOutputs.Text(ResultName) ?? await copies.FindAsync(settings, key, cancellationToken);
+        if (change.IsNew && password is not null)
+            await log.InfoAsync(change.Urn, "keeps the password that the deployment has already");
+        password ??= change.Inputs.Require<string>(nameof(Components.GeneratedPassword.Args.Initial));
+        await copies.KeepAsync(settings, key, password, cancellationToken);
+        change.Outputs[ResultName] = new PropertyValue(password).WithSecret(true);
+    }
+
+    protected override Task RemoveAsync(
+        Urn urn, Inputs<GeneratedPasswordSpec> inputs, CancellationToken cancellationToken) =>
+        copies.ForgetAsync(inputs.Kubernetes, inputs.Spec.Key, cancellationToken);
+}

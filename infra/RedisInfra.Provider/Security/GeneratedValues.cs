@@ -1,0 +1,106 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Security;
+
+/// <summary>
+/// The Secret NAME-generated, with a copy of each password and certificate that was generated for a deployment. A new
+/// resource takes its value from there, so a new state never gives running servers other ones (ADR 0023).
+/// </summary>
+internal sealed class GeneratedValues(ProviderEnvironment environment)
+{
+    /// <summary>The last part of the Secret's name.</summary>
+    public const string Role = "generated";
+
+    /// <summary>Resources change the Secret one after another, because each writes all of it.</summary>
+    private static readonly SemaphoreSlim s_turn = new(1);
+
+    /// <summary>What this run has written. A replaced resource is deleted after its successor was created.</summary>
+    private readonly HashSet<(ObjectText Secret, string Key)> _written = [];
+
+    /// <summary>The copy of a value; null if there is none.</summary>
+    public async Task<string?> FindAsync(KubernetesSettings settings, string key, CancellationToken cancellationToken)
+    {
+        string? found = null;
+        await UseAsync(
+            settings, "read", (_, values) => Task.FromResult(found = values.GetValueOrDefault(key)), cancellationToken);
+        return found;
+    }
+
+    public Task KeepAsync(KubernetesSettings settings, string key, string value, CancellationToken cancellationToken) =>
+        ChangeAsync(
+            settings,
+            values =>
+            {
+                values[key] = value;
+                _written.Add((PlaceOf(settings), key));
+            },
+            cancellationToken);
+
+    /// <summary>Removes a copy. The Secret is deleted with the last one.</summary>
+    public Task ForgetAsync(KubernetesSettings settings, string key, CancellationToken cancellationToken) =>
+        ChangeAsync(
+            settings,
+            values =>
+            {
+                if (!_written.Contains((PlaceOf(settings), key)))
+                    values.Remove(key);
+            },
+            cancellationToken);
+
+    private async Task ChangeAsync(
+        KubernetesSettings settings, Action<Dictionary<string, string>> change, CancellationToken cancellationToken)
+    {
+        await s_turn.WaitAsync(cancellationToken);
+        try
+        {
+            await UseAsync(
+                settings, "changed",
+                (objects, values) =>
+                {
+                    change(values);
+                    return values.Count == 0
+                        ? objects.DeleteAsync(PlaceOf(settings), cancellationToken)
+                        : objects.ApplyAsync(SecretOf(settings, values), cancellationToken);
+                },
+                cancellationToken);
+        }
+        finally
+        {
+            s_turn.Release();
+        }
+    }
+
+    private Task UseAsync(
+        KubernetesSettings settings, string verb, Func<IKubernetesObjects, Dictionary<string, string>, Task> use,
+        CancellationToken cancellationToken)
+    {
+        var place = PlaceOf(settings);
+        return KubernetesFailures.ExplainedAsync(
+            async () =>
+            {
+                await using var objects = await environment.OpenObjects(settings, cancellationToken);
+                var found = await objects.GetAsync(place, cancellationToken);
+                if (found is not null && !DeploymentLabels.IsOf(found, settings))
+                {
+                    throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+                        place.Words, "The Secret already exists, and doesn't have the labels of this deployment."));
+                }
+
+                await use(objects, new(found?.SecretTexts() ?? []));
+            },
+            why => KubernetesErrors.RequestFailed.At(place.Words, $"The Secret couldn't be {verb}: {why}."));
+    }
+
+    private static ObjectText PlaceOf(KubernetesSettings settings) => settings.Own("Secret", Role);
+
+    private static JsonObject SecretOf(KubernetesSettings settings, Dictionary<string, string> values) =>
+        PlaceOf(settings).With(
+            DeploymentLabels.Common(settings), "data",
+            new JsonObject(values.Select(value => KeyValuePair.Create(
+                value.Key, (JsonNode?)Convert.ToBase64String(Encoding.UTF8.GetBytes(value.Value))))));
+}

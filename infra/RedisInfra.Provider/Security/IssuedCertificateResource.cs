@@ -1,0 +1,130 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Security;
+using RedisInfra.Provider.Preflight;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
+
+namespace RedisInfra.Provider.Security;
+
+/// <summary>
+/// redisinfra:index:IssuedCertificate: a Certificate of cert-manager. Pods mount its Secret, so the resource waits
+/// until the Secret has a certificate that servers can use.
+/// </summary>
+internal sealed class IssuedCertificateResource(ProviderEnvironment environment, EngineLog log)
+    : Resource<Components.IssuedCertificate, IssuedCertificateSpec>
+{
+    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_askTimeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>Refuses a cluster without cert-manager. A cluster that doesn't answer is asked again later.</summary>
+    protected override async Task<PropertyBag> CheckAsync(
+        CheckRequest request, Inputs<IssuedCertificateSpec>? inputs, List<CheckFailure> failures,
+        CancellationToken cancellationToken)
+    {
+        var isServed = inputs is null || await environment.AskAsync(
+            s_askTimeout,
+            async token =>
+            {
+                await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
+                return await IsServedAsync(objects, inputs, token);
+            },
+            _ => Task.FromResult(true), cancellationToken);
+        if (!isServed)
+            failures.Add(new CheckFailure("", NotServed(inputs!).ToString()));
+        return request.NewInputs;
+    }
+
+    /// <summary>Finds a Certificate or a Secret that was deleted.</summary>
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        Inputs<IssuedCertificateSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var isThere = await IsServedAsync(objects, inputs, cancellationToken)
+            && await objects.GetAsync(inputs.Certificate, cancellationToken) is not null
+            && await objects.GetAsync(inputs.Secret, cancellationToken) is not null;
+        yield return isThere ? Drift.None : Drift.Work;
+    }
+
+    protected override Task RunAsync(
+        Change<Inputs<IssuedCertificateSpec>> change, CancellationToken cancellationToken) =>
+        ActAsync(change.Inputs, "issued", async () =>
+        {
+            var inputs = change.Inputs;
+            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+            if (!await IsServedAsync(objects, inputs, cancellationToken))
+                throw new DiagnosticException(NotServed(inputs));
+            await objects.ApplyAsync(inputs.Certificate.Marked(change.Urn.ToString()), cancellationToken);
+            var files = await WaitAsync(change, objects, cancellationToken);
+            change.Outputs["caCertificate"] = new PropertyValue(files.Files![CertificateFact.Authority]);
+        });
+
+    /// <summary>cert-manager leaves the Secret, which has a private key.</summary>
+    protected override Task RemoveAsync(
+        Urn urn, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
+        ActAsync(inputs, "deleted", async () =>
+        {
+            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+            if (await IsServedAsync(objects, inputs, cancellationToken))
+                await objects.DeleteAsync(inputs.Certificate, cancellationToken);
+            await objects.DeleteAsync(inputs.Secret, cancellationToken);
+        });
+
+    private async Task<CertificateFact> WaitAsync(
+        Change<Inputs<IssuedCertificateSpec>> change, IKubernetesObjects objects, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        var limit = change.TimeoutOr(s_limit);
+        var wait = new Wait($"the certificate {inputs.Certificate.Name}", limit, s_askAgain, environment.Time);
+        while (true)
+        {
+            var files = CertificateFact.Read(
+                inputs.Secret.Name, await objects.GetAsync(inputs.Secret, cancellationToken));
+            if (files.ProblemFor(inputs.Spec.Hosts, environment.Time.GetUtcNow()) is not var (why, _))
+                return files;
+            log.Progress(change.Urn, $"{inputs.Certificate.Name}: waiting for cert-manager");
+            if (!await wait.TryPauseAsync(cancellationToken))
+            {
+                var output = Output(await objects.GetAsync(inputs.Certificate, cancellationToken));
+                throw new DiagnosticException(KubernetesErrors.ControllerTimedOut.At(
+                    inputs.Where, $"There is no usable certificate after {limit.TotalMinutes:0.#} min: {why}.",
+                    cause: output is null ? "cert-manager reports no reason." : $"cert-manager reports: {output}.",
+                    remedy: "Correct the issuer. Running up again continues."));
+            }
+        }
+    }
+
+    /// <summary>The message of the condition that isn't met.</summary>
+    private static string? Output(JsonObject? certificate) =>
+        (certificate?["status"]?["conditions"] as JsonArray ?? [])
+            .Where(condition => (string?)condition?["type"] == "Ready" && (string?)condition?["status"] != "True")
+            .Select(condition => ((string?)condition?["message"])?.TrimEnd('.')).FirstOrDefault();
+
+    private static Task<bool> IsServedAsync(
+        IKubernetesObjects objects, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
+        objects.IsServedAsync(inputs.Certificate.ApiVersion, inputs.Certificate.Kind, cancellationToken);
+
+    private static Diagnostic NotServed(Inputs<IssuedCertificateSpec> inputs) => KubernetesErrors.MissingFeature.At(
+        inputs.Where, $"The cluster has no {inputs.Certificate.ServedAs}, which tls.issuer needs.",
+        remedy: "Install cert-manager, or remove tls.issuer: the deployment then has a CA of its own.");
+
+    private static async Task ActAsync(Inputs<IssuedCertificateSpec> inputs, string verb, Func<Task> act)
+    {
+        try
+        {
+            await act();
+        }
+        catch (KubeException exception)
+        {
+            throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
+                inputs.Where, $"The certificate couldn't be {verb}: {exception.Message.TrimEnd('.')}."));
+        }
+    }
+}

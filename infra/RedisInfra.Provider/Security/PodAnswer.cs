@@ -1,0 +1,20 @@
+using RedisInfra.Model.Pods;
+
+namespace RedisInfra.Provider.Security;
+
+/// <summary>The reply of a pod, or the reason why there is none.</summary>
+/// <param name="Pod">The pod's name.</param>
+/// <param name="IsReady">Whether the pod is ready. One that isn't may need an update to work again.</param>
+/// <param name="Reply">Its reply.</param>
+internal sealed record PodAnswer(string Pod, bool IsReady, AgentReply Reply)
+{
+    public bool IsDone => Reply.Outcome == AgentOutcome.Done;
+
+    public bool IsRefused => Reply.Outcome == AgentOutcome.Refused;
+
+    /// <summary>Whether no server runs: its container waits, for example for a master.</summary>
+    public bool HasNoServer => !IsReady && Reply.Outcome == AgentOutcome.NoServer;
+
+    /// <summary>The reason why the pod didn't do it.</summary>
+    public string Why => Reply.Message == "" ? "its server doesn't answer" : Reply.Message;
+}

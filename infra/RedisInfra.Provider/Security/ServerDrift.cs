@@ -1,0 +1,41 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Security;
+
+/// <summary>Users and settings that somebody has changed in running servers.</summary>
+internal static class ServerDrift
+{
+    /// <summary>Reads the answers of pods. A difference that several pods have is reported once.</summary>
+    public static Drift From(IReadOnlyList<PodAnswer> answers)
+    {
+        Diagnostic[] found =
+        [
+            .. from answer in answers
+               from change in answer.Reply.Drift ?? []
+               group answer.Pod by change into pods
+               select Warning(Amounts.List(pods), pods.Key),
+        ];
+        var unseen = Unseen(answers).ToList();
+        var mustRevert = found.Any(warning => warning.Is(SecurityErrors.ManualChange));
+        return new Drift(unseen.Count > 0 || mustRevert, [.. found])
+        {
+            Unchecked = [.. unseen],
+        };
+    }
+
+    /// <summary>The pods that didn't do what they were asked.</summary>
+    public static IEnumerable<Unchecked> Unseen(IEnumerable<PodAnswer> answers) => Unchecked.Create(
+        "the users and settings",
+        answers.Where(answer => !answer.IsDone).Select(answer => (answer.Pod, answer.Why)));
+
+    private static Diagnostic Warning(string pods, ManualChange change)
+    {
+        var changed = $"The {(change.IsUser ? "user" : "setting")} {change.Name} was changed by hand";
+        return change.UnsafeValue is { } value
+            ? SecurityErrors.ManualChangeKept.At(pods, $"{changed}, from {value}.")
+            : SecurityErrors.ManualChange.At(pods, $"{changed}.");
+    }
+}

@@ -1,0 +1,25 @@
+using Pulumi;
+using Pulumi.Experimental;
+using RedisInfra.Model.Shared;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>
+/// What a Drain does for one kind of deployment. It runs before the workloads change, and is deleted after them.
+/// </summary>
+internal abstract class DrainStrategy<TSpec>(ClaimKeeper claims) : TopologyStrategy<Components.Drain, TSpec>
+    where TSpec : class, ITopologySpec<TSpec>
+{
+    /// <summary>The pods that the workloads must have once the drain has succeeded.</summary>
+    protected virtual IEnumerable<string> SafePods(TSpec spec) => spec.Pods;
+
+    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
+        PropertyBag bag, TopologyInputs<TSpec>? inputs)
+    {
+        var spec = SpecIn(bag);
+        yield return ("safePods", spec is null ? PropertyValue.Computed : PropertyValues.Texts(SafePods(spec)));
+    }
+
+    protected override Task RemoveAsync(Urn urn, TopologyInputs<TSpec> inputs, CancellationToken cancellationToken) =>
+        claims.EndAsync(urn, inputs.Where, inputs.Kubernetes, inputs.Spec.Pods, cancellationToken);
+}

@@ -1,0 +1,36 @@
+using Pulumi;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Shared;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>What a Drain or a Topology does for one kind of deployment.</summary>
+internal abstract class TopologyStrategy<TDeclaration, TSpec>()
+    : Resource<TDeclaration, TSpec, TopologyInputs<TSpec>>(TopologyInputs<TSpec>.From), IStrategy
+    where TDeclaration : CustomResource where TSpec : class, ITopologySpec<TSpec>
+{
+    public string Kind => TSpec.Kind;
+
+    /// <summary>Whether another name in the record means other servers, so that the resource is replaced.</summary>
+    protected virtual bool IsIdentifiedByName => false;
+
+    /// <summary>Not every kind has every output, so each strategy names its own in <c>Expect</c>.</summary>
+    protected override IEnumerable<string> ComputedOutputs => [];
+
+    public override DiffResponse Diff(DiffRequest request)
+    {
+        var diff = base.Diff(request);
+        if (IsIdentifiedByName && HasOtherName(BaselineOf(request), request.NewInputs))
+            diff.Replaces = [SpecJson.InputName, .. diff.Replaces ?? []];
+        return diff;
+    }
+
+    /// <summary>The record with incomplete hosts, which is known earlier than the other inputs; null until then.
+    /// </summary>
+    protected static TSpec? SpecIn(PropertyBag bag) => bag.Read<TSpec>(SpecJson.InputName);
+
+    private static bool HasOtherName(PropertyBag old, PropertyBag declared) =>
+        SpecIn(declared) is { } spec && spec.Name != SpecIn(old)?.Name;
+
+    protected override string IdOf(PropertyBag bag, TopologyInputs<TSpec> inputs) => inputs.Id;
+}

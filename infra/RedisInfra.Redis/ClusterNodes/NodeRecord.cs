@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.Slots;
+
+namespace RedisInfra.Redis.ClusterNodes;
+
+/// <summary>One line of <c>CLUSTER NODES</c> or nodes.conf: one node's view of another, or of itself.</summary>
+/// <param name="Id">The node's id; a temporary one while <see cref="NodeFlags.Handshake"/> is set.</param>
+/// <param name="Ip">Its IP; empty if the node that answered doesn't know its own yet.</param>
+/// <param name="Port">The port clients use.</param>
+/// <param name="BusPort">The port of the cluster bus.</param>
+/// <param name="Hostname">The announced host name, or null (from Redis 7 on).</param>
+/// <param name="Flags">Its flags.</param>
+/// <param name="Master">The master it replicates, or null.</param>
+/// <param name="ConfigEpoch">The epoch of its slot claims (for a replica: its master's).</param>
+/// <param name="IsConnected">Whether the bus link to it is up.</param>
+/// <param name="Slots">The slots it owns.</param>
+/// <param name="OpenSlots">Slots that are being moved; only for <see cref="NodeFlags.Myself"/>.</param>
+public sealed record NodeRecord(
+    NodeId Id, string Ip, int Port, int BusPort, string? Hostname, NodeFlags Flags, NodeId? Master, long ConfigEpoch,
+    bool IsConnected, SlotSet Slots, ImmutableArray<OpenSlot> OpenSlots)
+{
+    /// <summary>What later versions add to the address, as it was printed: ",tls-port=0,shard-id=…".</summary>
+    public string AuxiliaryFields { get; init; } = "";
+
+    /// <summary>When it last answered a ping, in milliseconds since 1970; 0 if it never has.</summary>
+    public long PongReceivedMs { get; init; }
+
+    /// <summary>Where other members reach it: by its IP, because they may not be able to resolve its name.</summary>
+    public ServerAddress Address => new(Ip, Port);
+
+    /// <summary>Whether it owns slots.</summary>
+    public bool HasSlots => !Slots.IsEmpty;
+
+    /// <summary>Whether slots are being moved from or to it. Its replicas don't know that.</summary>
+    public bool HasOpenSlots => !OpenSlots.IsEmpty;
+
+    /// <summary>Whether this is the node that answered.</summary>
+    public bool IsMyself => Flags.HasFlag(NodeFlags.Myself);
+
+    /// <summary>Whether it is a master.</summary>
+    public bool IsMaster => Flags.HasFlag(NodeFlags.Master);
+
+    /// <summary>Whether it is a replica.</summary>
+    public bool IsReplica => Flags.HasFlag(NodeFlags.Replica);
+
+    /// <summary>Whether it is being met, so that its id is temporary.</summary>
+    public bool IsHandshake => Flags.HasFlag(NodeFlags.Handshake);
+
+    /// <summary>Whether clients find both at the same name and port.</summary>
+    public bool IsNamedLike(NodeRecord other) => !string.IsNullOrEmpty(Hostname) && Hostname == other.Hostname
+        && Port == other.Port;
+
+    /// <summary>Whether it is down or suspected to be.</summary>
+    public bool IsFailing => (Flags & (NodeFlags.Failed | NodeFlags.PossiblyFailed)) != 0;
+}

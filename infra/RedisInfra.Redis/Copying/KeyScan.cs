@@ -1,0 +1,34 @@
+using RedisInfra.Redis.Resp;
+
+namespace RedisInfra.Redis.Copying;
+
+/// <summary>
+/// Lists the keys of one server in parts. Keys that exist all the time are included; some may be listed twice.
+/// </summary>
+/// <param name="server">The server.</param>
+/// <param name="pattern">As for SCAN; null for all keys.</param>
+internal sealed class KeyScan(KeyServer server, string? pattern = null)
+{
+    private string _cursor = "0";
+
+    /// <summary>Whether all keys have been listed.</summary>
+    public bool IsDone { get; private set; }
+
+    /// <exception cref="RedisErrorException">The server refused the command.</exception>
+    public async Task<List<ReadOnlyMemory<byte>>> NextAsync(CancellationToken token)
+    {
+        var reply = await server.ExecuteAsync(
+            RespCommand.Create(["SCAN", _cursor, "COUNT", "1000", .. pattern is null ? [] : new[] { "MATCH", pattern }]),
+            token);
+        _cursor = reply.Items[0].Text;
+        IsDone = _cursor == "0";
+        return [.. reply.Items[1].Items.Select(key => key.Bytes)];
+    }
+
+    /// <summary>Calls <paramref name="act"/> with each part until the end.</summary>
+    public async Task EachAsync(Action<IEnumerable<ReadOnlyMemory<byte>>> act, CancellationToken token)
+    {
+        while (!IsDone)
+            act(await NextAsync(token));
+    }
+}

@@ -1,0 +1,14 @@
+namespace RedisInfra.Redis.Diagnostics;
+
+/// <summary>The severity of a <see cref="Diagnostic"/>.</summary>
+public enum Severity
+{
+    /// <summary>Useful to know; nothing is stopped.</summary>
+    Info,
+
+    /// <summary>Allowed, but probably a mistake; nothing is stopped.</summary>
+    Warning,
+
+    /// <summary>Refused: nothing is changed until it is fixed.</summary>
+    Error,
+}

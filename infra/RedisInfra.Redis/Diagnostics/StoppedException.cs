@@ -1,0 +1,33 @@
+namespace RedisInfra.Redis.Diagnostics;
+
+/// <summary>
+/// Work that had begun didn't reach its end. Unlike after a refusal, something may have changed, and running the
+/// command again continues.
+/// </summary>
+public abstract class StoppedException : Exception
+{
+    /// <summary>Creates an exception whose message has one finding a line.</summary>
+    /// <param name="findings">What was done and what is left, followed by related findings.</param>
+    /// <param name="inner">What stopped the work. If it has findings of its own, they are added.</param>
+    protected StoppedException(IReadOnlyList<Diagnostic> findings, Exception? inner)
+        : base(string.Join(Environment.NewLine, findings.Concat(FindingsIn(inner))), inner) =>
+        Diagnostics = [.. findings, .. FindingsIn(inner)];
+
+    /// <summary>All findings. The first one describes the state.</summary>
+    public IReadOnlyList<Diagnostic> Diagnostics { get; }
+
+    /// <summary>A sentence that says why work has stopped, and never repeats another finding.</summary>
+    public static string Explain(Exception cause) =>
+        FindingsIn(cause).Count > 0 ? "The following errors say why." : Explain(cause.Message);
+
+    /// <summary>A sentence that says why work has stopped.</summary>
+    /// <param name="reason">A clause, or the message of a foreign error.</param>
+    public static string Explain(string reason) => $"Reason: {reason.TrimEnd('.')}.";
+
+    private static IReadOnlyList<Diagnostic> FindingsIn(Exception? exception) => exception switch
+    {
+        DiagnosticException refusal => refusal.Diagnostics,
+        StoppedException stopped => stopped.Diagnostics,
+        _ => [],
+    };
+}

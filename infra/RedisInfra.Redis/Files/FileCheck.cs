@@ -1,0 +1,10 @@
+namespace RedisInfra.Redis.Files;
+
+/// <summary>The result of reading all files that a server loads.</summary>
+/// <param name="Damage">What is damaged, and how much of it; null if nothing is.</param>
+/// <param name="Truncation">The file and the length after which the rest can be loaded; null if nothing would help.</param>
+public sealed record FileCheck(string? Damage, (string File, long Length)? Truncation = null)
+{
+    /// <summary>Nothing is damaged.</summary>
+    public static FileCheck Intact { get; } = new(Damage: null);
+}

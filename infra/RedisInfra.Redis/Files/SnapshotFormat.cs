@@ -1,0 +1,82 @@
+using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
+
+namespace RedisInfra.Redis.Files;
+
+/// <summary>Checks a snapshot (RDB) of any version by its first and last bytes.</summary>
+public static class SnapshotFormat
+{
+    private const int ChecksumBytes = 8;
+    private const byte End = 0xFF;
+
+    /// <summary>CRC-64/Jones, reflected: for each byte, followed by 0 to 7 zeros.</summary>
+    private static readonly ulong[] s_table = Table();
+
+    /// <summary>Whether the file begins like a snapshot of Redis or Valkey.</summary>
+    public static bool IsSnapshot(Stream file)
+    {
+        Span<byte> head = stackalloc byte[6];
+        file.Position = 0;
+        file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
+        file.Position = 0;
+        return head.StartsWith("REDIS"u8) || head.StartsWith("VALKEY"u8);
+    }
+
+    /// <summary>Whether it is whole and has the right checksum, or was written without one.</summary>
+    public static bool IsIntact(Stream file)
+    {
+        if (file.Length <= ChecksumBytes || !IsSnapshot(file))
+            return false;
+        var (buffer, crc, last) = (new byte[16 * 1024], 0UL, (byte)0);
+        for (var left = file.Length - ChecksumBytes; left > 0; left -= buffer.Length)
+        {
+            var part = buffer.AsSpan(0, (int)Math.Min(left, buffer.Length));
+            file.ReadExactly(part);
+            (crc, last) = (Checksum(part, crc), part[^1]);
+        }
+
+        file.ReadExactly(buffer, 0, ChecksumBytes);
+        var written = BinaryPrimitives.ReadUInt64LittleEndian(buffer);
+        return last == End && (written == crc || written == 0);
+    }
+
+    /// <summary>What sha256sum prints for the file.</summary>
+    public static string Sha256(Stream file)
+    {
+        file.Position = 0;
+        return Convert.ToHexStringLower(SHA256.HashData(file));
+    }
+
+    /// <summary>The checksum of these bytes, after others whose checksum is <paramref name="crc"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static ulong Checksum(ReadOnlySpan<byte> bytes, ulong crc = 0)
+    {
+        var table = s_table;
+        for (; bytes.Length >= 8; bytes = bytes[8..])
+        {
+            var word = crc ^ BinaryPrimitives.ReadUInt64LittleEndian(bytes);
+            crc = table[0x700 + (byte)word] ^ table[0x600 + (byte)(word >> 8)] ^ table[0x500 + (byte)(word >> 16)]
+                ^ table[0x400 + (byte)(word >> 24)] ^ table[0x300 + (byte)(word >> 32)]
+                ^ table[0x200 + (byte)(word >> 40)] ^ table[0x100 + (byte)(word >> 48)] ^ table[(byte)(word >> 56)];
+        }
+
+        foreach (var value in bytes)
+            crc = table[(byte)crc ^ value] ^ (crc >> 8);
+        return crc;
+    }
+
+    private static ulong[] Table()
+    {
+        var table = new ulong[8 * 256];
+        for (var entry = 0; entry < table.Length; entry++)
+        {
+            table[entry] = entry < 256
+                ? Enumerable.Range(0, 8).Aggregate((ulong)entry, (crc, _) =>
+                    (crc >> 1) ^ ((crc & 1) * 0x95AC9329AC4BC9B5))
+                : table[(byte)table[entry - 256]] ^ (table[entry - 256] >> 8);
+        }
+
+        return table;
+    }
+}

@@ -1,0 +1,114 @@
+using System.Globalization;
+
+namespace RedisInfra.Redis.Info;
+
+/// <summary>
+/// The fields of <c>INFO</c> and <c>CLUSTER INFO</c>: "name:value" lines, with "# Section" lines between.
+/// </summary>
+public sealed class InfoText
+{
+    /// <summary>
+    /// The port that a backup reports while it gets a snapshot. Servers list it among their replicas, but it is none.
+    /// Sentinels skip it, too, because no such port exists.
+    /// </summary>
+    public const string PortOfBackups = "65536";
+
+    private const string CommandPrefix = "cmdstat_";
+
+    private static readonly string[] s_notData =
+        ["used_memory_startup", "mem_total_replication_buffers", "mem_clients_normal", "mem_aof_buffer"];
+
+    private readonly Dictionary<string, string> _fields;
+
+    private InfoText(Dictionary<string, string> fields) => _fields = fields;
+
+    /// <summary>Number of keys in all databases, from the lines <c>db0:keys=…</c>.</summary>
+    public long KeyCount => InAllDatabases("keys");
+
+    /// <summary>Whether the server is loading its files, from the section persistence.</summary>
+    public bool IsLoading => Number("loading") != 0;
+
+    /// <summary>What the server holds. It needs the sections keyspace, memory and persistence.</summary>
+    public ServerContents Contents => new(
+        KeyCount, HasFunctions: Number("number_of_libraries") > 0 || Number("number_of_functions") > 0, IsLoading);
+
+    /// <summary>Number of keys with an expiry in all databases.</summary>
+    public long ExpiringKeyCount => InAllDatabases("expires");
+
+    /// <summary>Number of hashes with fields that expire, as Redis or Valkey calls them.</summary>
+    public long ExpiringHashCount => InAllDatabases("subexpiry") + InAllDatabases("keys_with_volatile_items");
+
+    /// <summary>The memory of keys and values: without the process itself, and without buffers.</summary>
+    public long DataMemory => Math.Max(0, Number("used_memory") - s_notData.Sum(Number));
+
+    /// <summary>The numbers of the databases that have keys.</summary>
+    public IEnumerable<int> Databases => _fields.Keys.Where(name => IsNumbered(name, "db"))
+        .Select(name => int.TryParse(name.AsSpan("db".Length), CultureInfo.InvariantCulture, out var n) ? n : 0);
+
+    /// <summary>
+    /// The fields of each connected replica, such as ip, state and offset, from the lines <c>slave0:…</c> of a master.
+    /// </summary>
+    public IEnumerable<InfoText> Replicas => _fields.Where(entry => IsNumbered(entry.Key, "slave"))
+        .Select(entry => Parse(entry.Value.Replace(',', '\n').Replace('=', ':')))
+        .Where(replica => replica.Text("port") != PortOfBackups);
+
+    /// <summary>The commands that have run since the start, from <c>INFO commandstats</c>: "xgroup|create".</summary>
+    public IEnumerable<string> Commands => _fields.Keys
+        .Where(name => name.StartsWith(CommandPrefix, StringComparison.Ordinal))
+        .Select(name => name[CommandPrefix.Length..]);
+
+    /// <summary>The memory in use, and what the replication backlog takes of maxmemory when writes fill it.</summary>
+    public long CommittedMemory => Number("used_memory") + (Number("repl_backlog_active")
+        * Math.Max(0, Number("repl_backlog_size") - Number("repl_backlog_histlen")));
+
+    /// <summary>Reads the text; a later field of the same name wins.</summary>
+    public static InfoText Parse(string text)
+    {
+        var fields = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var line in text.Split('\n',
+            StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        {
+            var colon = line.IndexOf(':');
+            if (line[0] != '#' && colon > 0)
+                fields[line[..colon]] = line[(colon + 1)..];
+        }
+        return new InfoText(fields);
+    }
+
+    /// <summary>A field's text, or "" if the server doesn't have it.</summary>
+    public string Text(string name) => _fields.GetValueOrDefault(name, "");
+
+    /// <summary>A field's number, or 0 if the server doesn't have it.</summary>
+    public long Number(string name) =>
+        long.TryParse(Text(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value
+            : 0;
+
+    /// <summary>How often a command has run since the start, from <c>INFO commandstats</c>.</summary>
+    public long Calls(string command) => Part(Text(CommandPrefix + command), "calls");
+
+    /// <summary>The same without the calls that ended with an error.</summary>
+    public long SuccessfulCalls(string command) => Calls(command) - Part(Text(CommandPrefix + command), "failed_calls");
+
+    /// <summary>How many replies have had an error code since the start, from <c>INFO errorstats</c>.</summary>
+    public long Errors(string code) => Part(Text($"errorstat_{code}"), "count");
+
+    private long InAllDatabases(string name) =>
+        _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, name));
+
+    /// <summary>Redis 8 also has fields such as <c>db0_distrib_strings_sizes</c>.</summary>
+    private static bool IsNumbered(string name, string what) => name.Length > what.Length
+        && name.StartsWith(what, StringComparison.Ordinal) && name[what.Length..].All(char.IsAsciiDigit);
+
+    private static long Part(string value, string name)
+    {
+        foreach (var part in value.Split(','))
+        {
+            if (part.StartsWith(name + "=", StringComparison.Ordinal)
+                && long.TryParse(part.AsSpan(name.Length + 1), CultureInfo.InvariantCulture, out var number))
+            {
+                return number;
+            }
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,46 @@
+using RedisInfra.Redis.Resp;
+
+namespace RedisInfra.Redis.Info;
+
+/// <summary>
+/// A text of RedisInfra that must travel with a server's data. It is a comment in a library of functions, which Redis
+/// saves and replicates like a key. But it is never evicted or flushed, and no client of twemproxy can reach it.
+/// </summary>
+/// <param name="Library">The name of the library.</param>
+public sealed record ServerMarker(string Library)
+{
+    private const string Comment = "-- ";
+
+    /// <summary>The ring that proxies may use.</summary>
+    public static ServerMarker Fence { get; } = new("redisinfra_ring");
+
+    /// <summary>The phase of a move.</summary>
+    public static ServerMarker Move { get; } = new("redisinfra_ring_move");
+
+    /// <summary>The restore that has found the server empty, and hasn't finished.</summary>
+    public static ServerMarker Restore { get; } = new("redisinfra_restore");
+
+    /// <summary>The source whose keys the server has taken over.</summary>
+    public static ServerMarker Takeover { get; } = new("redisinfra_takeover");
+
+    /// <summary>Whether a library is a note, and so says nothing about another deployment.</summary>
+    public static bool IsMarker(string library) => library.StartsWith("redisinfra_", StringComparison.Ordinal);
+
+    /// <summary>The command whose reply <see cref="TextOf"/> reads.</summary>
+    public RespCommand Read => RespCommand.Create("FUNCTION", "LIST", "LIBRARYNAME", Library, "WITHCODE");
+
+    /// <summary>The command that deletes it. It fails if there is none.</summary>
+    public RespCommand Delete => RespCommand.Create("FUNCTION", "DELETE", Library);
+
+    /// <summary>The text; "" if the server has none.</summary>
+    public static string TextOf(RespValue reply) => reply.Items is not [{ Items: [.., var code] }] ? "" : string.Join(
+        '\n',
+        code.Text.Split('\n').Where(line => line.StartsWith(Comment, StringComparison.Ordinal))
+            .Select(line => line[Comment.Length..]));
+
+    /// <summary>The command that replaces it. Redis refuses a library without a function.</summary>
+    public RespCommand Write(string text) => RespCommand.Create(
+        "FUNCTION", "LOAD", "REPLACE",
+        $"#!lua name={Library}\n{string.Concat(text.Split('\n').Select(line => $"{Comment}{line}\n"))}"
+        + $"redis.register_function('{Library}', function() end)");
+}

@@ -1,0 +1,12 @@
+namespace RedisInfra.Redis.Info;
+
+/// <summary>What a running server says about its data.</summary>
+/// <param name="Info">Its answer to INFO.</param>
+/// <param name="ClusterNodes">Its answer to CLUSTER NODES; "" outside of a Redis Cluster.</param>
+/// <param name="SavesSnapshots">Whether it has rules for snapshots, so that it also saves one when it stops.</param>
+/// <param name="Databases">The number of its databases; 0 if it doesn't say.</param>
+public sealed record ServerReport(string Info, string ClusterNodes, bool SavesSnapshots, int Databases)
+{
+    /// <summary>The restore that has begun at it, and hasn't finished; "" if there is none.</summary>
+    public string Restore { get; init; } = "";
+}

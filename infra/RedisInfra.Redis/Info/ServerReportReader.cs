@@ -1,0 +1,35 @@
+using System.Globalization;
+using RedisInfra.Redis.Resp;
+
+namespace RedisInfra.Redis.Info;
+
+/// <summary>Asks a server what it holds. The agent does this, and the provider while the agent is down.</summary>
+public static class ServerReportReader
+{
+    /// <summary>Reads the report of a running server.</summary>
+    /// <param name="kind">The kind of the server. It decides which commands are sent.</param>
+    /// <param name="send">Sends a command, and throws if the reply is an error.</param>
+    /// <param name="sendMany">Sends commands, and returns errors among the replies.</param>
+    /// <exception cref="RedisErrorException">The server refuses to say what it holds.</exception>
+    public static async Task<ServerReport> ReadAsync(
+        ServerKind kind, Func<string[], Task<RespValue>> send, Func<RespCommand[], Task<RespValue[]>> sendMany)
+    {
+        var info = await send(["INFO"]);
+        var save = await ReadSettingAsync("save") ?? "";
+        var databases = int.Parse(await ReadSettingAsync("databases") ?? "0", CultureInfo.InvariantCulture);
+        var nodes = kind == ServerKind.Cluster ? await ReadNodesAsync() : "";
+        var notes = await sendMany([ServerMarker.Restore.Read]);
+        return new(info.Text, nodes, SavesSnapshots: save != "", databases) { Restore = ServerMarker.TextOf(notes[0]) };
+
+        // The server may refuse this while it loads its data.
+        async Task<string> ReadNodesAsync() =>
+            await sendMany([RespCommand.Create("CLUSTER", "NODES")]) is [{ IsError: false } reply] ? reply.Text : "";
+
+        async Task<string?> ReadSettingAsync(string name)
+        {
+            if (kind == ServerKind.Sentinel)
+                return null; // It has no CONFIG command.
+            return await send(["CONFIG", "GET", name]) is { Items: [_, var value] } ? value.Text : null;
+        }
+    }
+}

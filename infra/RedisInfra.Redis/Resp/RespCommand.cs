@@ -1,0 +1,102 @@
+using System.Buffers.Text;
+using System.Text;
+
+namespace RedisInfra.Redis.Resp;
+
+/// <summary>
+/// A command, encoded once. Its name is for messages; its arguments may be secrets and are never shown.
+/// </summary>
+public sealed class RespCommand
+{
+    private const int NameBytes = 96;
+
+    private static readonly string[] s_containers = ["CLUSTER", "CONFIG", "FUNCTION", "CLIENT", "ACL", "MEMORY"];
+
+    private RespCommand(byte[] encoded) => Encoded = encoded;
+
+    /// <summary>Its word, or two for commands that have subcommands: <c>CLUSTER NODES</c>.</summary>
+    /// <remarks>It is read from the bytes, because few of the commands that copy keys are ever named.</remarks>
+    public string Name => field ??= ReadName();
+
+    /// <summary>The bytes as they are sent.</summary>
+    internal byte[] Encoded { get; }
+
+    /// <summary>A command of texts.</summary>
+    public static RespCommand Create(params ReadOnlySpan<string> words)
+    {
+        var arguments = new ReadOnlyMemory<byte>[words.Length];
+        for (var i = 0; i < words.Length; i++)
+            arguments[i] = Encoding.UTF8.GetBytes(words[i]);
+        return Encode(arguments);
+    }
+
+    /// <summary>A command whose last argument is binary.</summary>
+    public static RespCommand OfBinary(IEnumerable<string> words, ReadOnlyMemory<byte> last) =>
+        Encode([.. words.Select(word => (ReadOnlyMemory<byte>)Encoding.UTF8.GetBytes(word)), last]);
+
+    /// <summary>A command of texts and then binary arguments, such as keys.</summary>
+    public static RespCommand OfBinary(IReadOnlyList<string> words, IEnumerable<ReadOnlyMemory<byte>> rest) =>
+        Encode([.. words.Select(word => (ReadOnlyMemory<byte>)Encoding.UTF8.GetBytes(word)), .. rest]);
+
+    /// <summary>
+    /// A transaction: carried out whole, even when this process is killed while it sends, or not at all. The last reply
+    /// holds those of the commands, errors among them.
+    /// </summary>
+    public static IReadOnlyList<RespCommand> Together(IEnumerable<RespCommand> commands) =>
+        [Create("MULTI"), .. commands, Create("EXEC")];
+
+    /// <summary>The command's name.</summary>
+    public override string ToString() => Name;
+
+    /// <summary>A command of texts, numbers, bytes and parts of replies.</summary>
+    internal static RespCommand FromWords(params ReadOnlySpan<RespWord> words)
+    {
+        var arguments = new ReadOnlyMemory<byte>[words.Length];
+        for (var i = 0; i < words.Length; i++)
+            arguments[i] = words[i].Bytes;
+        return Encode(arguments);
+    }
+
+    private string ReadName()
+    {
+        var lines = Encoding.UTF8.GetString(Encoded, 0, Math.Min(Encoded.Length, NameBytes)).ToUpperInvariant()
+            .Split("\r\n");
+        return lines is [_, _, var first, _, var second, ..] && s_containers.Contains(first)
+            ? $"{first} {second}" : lines[2];
+    }
+
+    private static RespCommand Encode(ReadOnlyMemory<byte>[] arguments)
+    {
+        if (arguments.Length == 0)
+            throw new ArgumentException("a command has at least one word", nameof(arguments));
+        var size = HeadBytes(arguments.Length);
+        foreach (var argument in arguments)
+            size += HeadBytes(argument.Length) + argument.Length + 2;
+        var encoded = new byte[size];
+        var rest = Head(encoded, '*', arguments.Length);
+        foreach (var argument in arguments)
+        {
+            rest = Head(rest, '$', argument.Length);
+            argument.Span.CopyTo(rest);
+            rest = EndLine(rest[argument.Length..]);
+        }
+
+        return new RespCommand(encoded);
+
+        static int HeadBytes(int number) => number < 10 ? 4 : 1 + HeadBytes(number / 10);
+    }
+
+    /// <returns>The room after it.</returns>
+    private static Span<byte> Head(Span<byte> room, char type, int number)
+    {
+        room[0] = (byte)type;
+        Utf8Formatter.TryFormat(number, room[1..], out var digits);
+        return EndLine(room[(1 + digits)..]);
+    }
+
+    private static Span<byte> EndLine(Span<byte> room)
+    {
+        "\r\n"u8.CopyTo(room);
+        return room[2..];
+    }
+}

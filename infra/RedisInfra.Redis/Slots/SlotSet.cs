@@ -1,0 +1,140 @@
+using System.Collections;
+
+namespace RedisInfra.Redis.Slots;
+
+/// <summary>An immutable set of hash slots with set algebra. Its text form lists ranges: <c>0-5460,10923</c>.</summary>
+public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
+{
+    /// <summary>
+    /// The first slot of each range and the one after its last, in order. A bitmap would take 2 KiB for each line of
+    /// each member's CLUSTER NODES.
+    /// </summary>
+    private readonly int[] _edges;
+
+    private SlotSet(int[] edges)
+    {
+        _edges = edges;
+        for (var i = 0; i < edges.Length; i += 2)
+            Count += edges[i + 1] - edges[i];
+    }
+
+    /// <summary>No slot.</summary>
+    public static SlotSet Empty { get; } = new([]);
+
+    /// <summary>All 16384 slots.</summary>
+    public static SlotSet All { get; } = FromRanges(new SlotRange(0, SlotRange.SlotCount - 1));
+
+    /// <summary>Number of slots in the set.</summary>
+    public int Count { get; }
+
+    /// <summary>Whether the set is empty.</summary>
+    public bool IsEmpty => Count == 0;
+
+    /// <summary>The set's slots as the fewest ranges, in order.</summary>
+    public IEnumerable<SlotRange> Ranges
+    {
+        get
+        {
+            for (var i = 0; i < _edges.Length; i += 2)
+                yield return new SlotRange(_edges[i], _edges[i + 1] - 1);
+        }
+    }
+
+    /// <summary>The slots of <paramref name="ranges"/>; they may overlap.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">A range isn't valid.</exception>
+    public static SlotSet FromRanges(params IEnumerable<SlotRange> ranges)
+    {
+        var edges = new List<int>();
+        foreach (var range in ranges)
+        {
+            if (!range.IsValid)
+                throw new ArgumentOutOfRangeException(nameof(ranges), $"{range} is not a range of slots");
+            Add(edges, range.First, range.Last + 1);
+        }
+        return new SlotSet([.. edges]);
+    }
+
+    /// <summary>The given slots.</summary>
+    public static SlotSet FromSlots(params IEnumerable<int> slots) => FromRanges(slots.Select(slot => new SlotRange(slot, slot)));
+
+    /// <summary>Reads <c>0-5460,10923</c>; spaces separate as commas do; an empty text is the empty set.</summary>
+    /// <exception cref="FormatException">A part isn't a slot range.</exception>
+    public static SlotSet Parse(string text) =>
+        FromRanges(text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries).Select(SlotRange.Parse));
+
+    /// <summary>Whether the set contains <paramref name="slot"/>.</summary>
+    public bool Contains(int slot) => int.IsOddInteger(EdgesUpTo(Array.BinarySearch(_edges, slot)));
+
+    /// <summary>Slots in either set.</summary>
+    public SlotSet Union(SlotSet other) => Combine(other, (a, b) => a || b);
+
+    /// <summary>Slots in both sets.</summary>
+    public SlotSet Intersect(SlotSet other) => Combine(other, (a, b) => a && b);
+
+    /// <summary>Slots of this set that aren't in the other.</summary>
+    public SlotSet Except(SlotSet other) => Combine(other, (a, b) => a && !b);
+
+    /// <summary>Whether the sets share a slot.</summary>
+    public bool Overlaps(SlotSet other) => !Intersect(other).IsEmpty;
+
+    /// <inheritdoc/>
+    public bool Equals(SlotSet? other) => ReferenceEquals(this, other)
+        || (other is not null && Count == other.Count && _edges.AsSpan().SequenceEqual(other._edges));
+
+    /// <inheritdoc/>
+    public override bool Equals(object? obj) => Equals(obj as SlotSet);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        var hash = new HashCode();
+        foreach (var edge in _edges)
+            hash.Add(edge);
+        return hash.ToHashCode();
+    }
+
+    /// <inheritdoc/>
+    public IEnumerator<int> GetEnumerator()
+    {
+        foreach (var range in Ranges)
+        {
+            for (var slot = range.First; slot <= range.Last; slot++)
+                yield return slot;
+        }
+    }
+
+    /// <summary>The set's ranges, joined by commas.</summary>
+    public override string ToString() => string.Join(',', Ranges);
+
+    IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    /// <summary>The number of edges up to a slot, from a binary search for it. It is odd inside of a range.</summary>
+    private static int EdgesUpTo(int found) => found >= 0 ? found + 1 : ~found;
+
+    /// <summary>A range replaces the edges that it touches. Its own only count outside of other ranges.</summary>
+    private static void Add(List<int> edges, int first, int end)
+    {
+        var from = EdgesUpTo(edges.BinarySearch(first - 1));
+        var to = EdgesUpTo(edges.BinarySearch(end));
+        edges.RemoveRange(from, to - from);
+        if (int.IsEvenInteger(to))
+            edges.Insert(from, end);
+        if (int.IsEvenInteger(from))
+            edges.Insert(from, first);
+    }
+
+    private SlotSet Combine(SlotSet other, Func<bool, bool, bool> holds)
+    {
+        var edges = new List<int>();
+        for (int i = 0, j = 0; i < _edges.Length || j < other._edges.Length;)
+        {
+            var own = i < _edges.Length ? _edges[i] : int.MaxValue;
+            var theirs = j < other._edges.Length ? other._edges[j] : int.MaxValue;
+            i += own <= theirs ? 1 : 0;
+            j += theirs <= own ? 1 : 0;
+            if (holds(int.IsOddInteger(i), int.IsOddInteger(j)) != int.IsOddInteger(edges.Count))
+                edges.Add(Math.Min(own, theirs));
+        }
+        return new SlotSet([.. edges]);
+    }
+}

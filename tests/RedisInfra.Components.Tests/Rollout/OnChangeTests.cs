@@ -1,0 +1,142 @@
+using System.Reflection;
+using Pulumi;
+
+namespace RedisInfra.Components.Tests.Rollout;
+
+/// <summary>
+/// Changes every argument of every topology, and compares the preview with what the argument declares. The tests of
+/// each topology make sure that its list has every argument.
+/// </summary>
+[Trait("Category", "Default")]
+public sealed class OnChangeTests
+{
+    private static readonly RedisStorage.Nfs s_nfs = new() { Server = "nfs.example", Path = "/a" };
+
+    private static readonly string[] s_ofRing =
+        ["Pool.Shards", "Pool.Weights", "Pool.Hash", "Pool.HashTag", "Pool.Distribution"];
+
+    private static readonly Dictionary<string, Action<RedisServerArgs>> s_inRecords = new()
+    {
+        ["Storage.Size"] = args => args.Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(9) },
+        ["Storage.StorageClass"] = args => args.Storage = new RedisStorage.Claims { StorageClass = "fast" },
+        ["Storage.RetentionPolicy"] = args => args.Storage = new RedisStorage.Claims { RetentionPolicy = "Delete" },
+        ["Storage.Server"] = args => args.Storage = s_nfs with { Server = "other.example" },
+        ["Storage.Path"] = args => args.Storage = s_nfs with { Path = "/b" },
+        ["Storage.ExportPerMember"] = args => args.Storage = s_nfs with { ExportPerMember = true },
+        ["Storage.MountOptions"] = args => args.Storage = s_nfs with { MountOptions = new() { "hard", "sync" } },
+        ["Storage.SizeLimit"] = args => args.Storage = new RedisStorage.Ephemeral { SizeLimit = Quantity.Gibibytes(9) },
+    };
+
+    /// <summary>Another value for arguments that can't be left out.</summary>
+    private static readonly Dictionary<string, Action<dynamic>> s_others = new()
+    {
+        ["Storage.Server"] = args => args.Storage = s_nfs,
+        ["Storage.Path"] = args => args.Storage = s_nfs,
+        ["External.Type"] = args => args.External =
+            new RedisExternalArgs { Type = RedisServiceType.NodePort, Host = "nodes.example", FirstNodePort = 30400 },
+        ["Backups.ScratchSize"] = args => args.Backups.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
+        ["Restore.ScratchSize"] = args => args.Restore.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
+        ["Restore.Files"] = args => args.Restore.Files = (string[])["other.rdb"],
+        ["TakeOver.Service"] = args => args.TakeOver.Service = "third",
+        ["TakeOver.Nodes"] = args => args.TakeOver.Nodes = (string[])["third:6379"],
+        ["TakeOver.NutcrackerFile"] = args => args.TakeOver.NutcrackerFile = "third.yml",
+        ["TakeOver.Deployment"] = args => args.TakeOver.Deployment = "third",
+        ["External.Host"] = args => args.External.Host = (Input<string>)"other.example",
+        ["External.FirstNodePort"] = args => args.External.FirstNodePort = 30600,
+    };
+
+    [Fact]
+    public async Task Preview_EachArgumentChanged_IsWhatItDeclares()
+    {
+        var seen = new List<(PropertyInfo Argument, ArgumentChange Change, ChangeKind Kinds)>();
+        foreach (var change in All())
+            seen.Add((change.Argument, change, await change.PreviewAsync()));
+
+        var wrong = from one in seen
+                    group one by $"{one.Argument.DeclaringType!.Name}.{one.Argument.Name}" into same
+                    let declared = same.First().Argument.GetCustomAttribute<OnChangeAttribute>()?.Kinds
+                    let found = same.Aggregate(default(ChangeKind), (all, one) => all | one.Kinds)
+                    where found != declared
+                    select $"{same.Key} does {found}, but declares {declared}: "
+                        + string.Join("; ", same.DistinctBy(one => one.Kinds).Select(one => (one.Change, one.Kinds)));
+        Assert.True(!wrong.Any(), string.Join('\n', wrong));
+    }
+
+    private static IEnumerable<ArgumentChange> All() =>
+    [
+        .. Of(() => new RedisClusterArgs(), Cluster.ArgsTests.Changes),
+        .. Of(() => new RedisSentinelArgs(), Sentinel.ArgsTests.Changes),
+        .. Of(() => new RedisStandaloneArgs(), Standalone.ArgsTests.Changes),
+        .. Of(Twemproxy.Variants.Default, Twemproxy.ArgsTests.Changes),
+        .. Of(() => new ZookeeperEnsembleArgs(), Zookeeper.ArgsTests.Changes),
+        .. Of<RedisServerArgs>(() => new RedisClusterArgs(), s_inRecords),
+        .. Of<RedisServerArgs>(() => new RedisStandaloneArgs(), s_inRecords),
+
+        // Changes that do something else than the first of their argument.
+        .. Of(() => new RedisStandaloneArgs(), new()
+        {
+            ["Config"] = args => args.Config = new() { ["databases"] = "32" },
+            ["Persistence"] = args => args.Persistence = RedisPersistence.None,
+            ["Storage.Size"] = args => args.Storage = s_nfs with { Size = Quantity.Gibibytes(9) },
+            ["Tls"] = args => args.Tls = new(),
+        }),
+        .. Of(Twemproxy.Variants.Default, new()
+        {
+            ["Pool.Config"] = args => args.Pools[0].Config = new() { ["tcp-backlog"] = "600" },
+            ["Pool.Persistence"] = args => args.Pools[0].Persistence = RedisPersistence.None,
+            ["Pool.ClientCommands"] = args => args.Pools[0].ClientCommands = ["GET"],
+            ["Tls"] = args => args.Tls = new(),
+        }),
+        .. Of(
+            () => Pool(pool => pool.OnRingChange = TwemproxyRingChange.Remap),
+            Twemproxy.ArgsTests.Changes.Where(change => s_ofRing.Contains(change.Key)).ToDictionary()),
+        .. Of(() => Pool(pool => pool.ReplicasPerShard = 1), new()
+        {
+            ["Pool.ReplicasPerShard"] = args => args.Pools[0].ReplicasPerShard = 2,
+        }),
+        new("Tls.Issuer", () => new RedisStandaloneArgs(), args =>
+            ((RedisStandaloneArgs)args).Tls = new() { Issuer = "a" })
+        {
+            Other = args => ((RedisStandaloneArgs)args).Tls!.Issuer = "other",
+        },
+        .. Of(() => new ZookeeperEnsembleArgs(), new() { ["Tls"] = args => args.Tls = new() }),
+        .. Of(() => new RedisClusterArgs(), new() { ["Tls"] = args => args.Tls = new() }),
+        .. Of(() => new RedisSentinelArgs(), new() { ["Tls"] = args => args.Tls = new() }),
+        .. Of(() => new RedisClusterArgs(), new() { ["External"] = args => args.External = new() }),
+        .. Of(() => new RedisSentinelArgs(), new() { ["External"] = args => args.External = new() }),
+        .. Of(
+            () => new RedisStandaloneArgs { Monitoring = new() },
+            Monitoring.ArgsTests.Changes.Where(change => change.Key != "Resources").ToDictionary(
+                change => $"Monitoring.{change.Key}",
+                change => new Action<RedisStandaloneArgs>(args => change.Value(args.Monitoring!)))),
+        .. Of(
+            () => new RedisStandaloneArgs { Backups = Backups.ArgsTests.Usual() },
+            Backups.ArgsTests.Changes.ToDictionary(
+                change => $"Backups.{change.Key}",
+                change => new Action<RedisStandaloneArgs>(args => change.Value(args.Backups!)))),
+        .. Of(
+            () => new RedisStandaloneArgs { Restore = Backups.RestoreTests.Usual() },
+            Backups.RestoreTests.Changes.ToDictionary(
+                change => $"Restore.{change.Key}",
+                change => new Action<RedisStandaloneArgs>(args => change.Value(args.Restore!)))),
+        .. Of(
+            () => new RedisStandaloneArgs { TakeOver = new() { Service = "old" } },
+            Takeover.TakeoverTests.Changes.ToDictionary(
+                change => $"TakeOver.{change.Key}",
+                change => new Action<RedisStandaloneArgs>(args => change.Value(args.TakeOver!)))),
+    ];
+
+    private static TwemproxyPoolArgs Pool(Action<TwemproxyRingArgs> change)
+    {
+        var args = Twemproxy.Variants.Default();
+        change(args.Pools[0]);
+        return args;
+    }
+
+    private static IEnumerable<ArgumentChange> Of<T>(Func<T> create, Dictionary<string, Action<T>> changes)
+        where T : ComponentArgs => changes.Select(
+        change => new ArgumentChange(change.Key, create, args => change.Value((T)args))
+        {
+            Other = s_others.GetValueOrDefault(change.Key),
+        });
+}

@@ -1,0 +1,51 @@
+using RedisInfra.Components.Tests.Harness;
+
+namespace RedisInfra.Components.Tests.Servers;
+
+public sealed class DataLossTests
+{
+    private static readonly RedisStorage s_claims = new RedisStorage.Claims();
+    private static readonly RedisStorage s_nfs = new RedisStorage.Nfs { Server = "nfs", Path = "/export" };
+
+    /// <summary>What a preview says of each persistence, as a file.</summary>
+    [Fact]
+    public void Of_EveryPersistence_IsSaid()
+    {
+        (string Name, RedisPersistence Value)[] all =
+        [
+            ("none", RedisPersistence.None),
+            ("rdb", RedisPersistence.Rdb()),
+            ("rdb, no rule of one change", RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(1), 100))),
+            ("aof everysec", RedisPersistence.Aof()),
+            ("aof always", RedisPersistence.Aof(AofSync.Always)),
+            ("aof by the system", RedisPersistence.Aof(AofSync.BySystem)),
+            ("both", RedisPersistence.Both()),
+        ];
+        (string Name, RedisStorage Value)[] places =
+            [("claims", s_claims), ("nfs", s_nfs), ("ephemeral", new RedisStorage.Ephemeral())];
+        Snapshots.CheckText("data-loss", string.Join('\n', all.SelectMany(persistence => places.Select(
+            place => $"{persistence.Name} on {place.Name}: {DataLoss.From(place.Value, persistence.Value).Text}"))));
+    }
+
+    [Fact]
+    public void Of_Rules_BoundsTimeByTheSoonestOfOneChange()
+    {
+        var loss = DataLoss.From(s_claims, RedisPersistence.Rdb(
+            new RedisSnapshotRule(TimeSpan.FromHours(1), 1), new RedisSnapshotRule(TimeSpan.FromMinutes(5), 1),
+            new RedisSnapshotRule(TimeSpan.FromMinutes(1), 10)));
+
+        Assert.Equal(TimeSpan.FromMinutes(5), loss.WhenKilled);
+        Assert.Null(DataLoss.From(
+            s_claims, RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(1), 2))).WhenKilled);
+    }
+
+    [Fact]
+    public void Of_BothAndAof_AreTheSame()
+    {
+        foreach (var sync in new[] { AofSync.EverySecond, AofSync.Always, AofSync.BySystem })
+        {
+            Assert.Equal(
+                DataLoss.From(s_claims, RedisPersistence.Aof(sync)), DataLoss.From(s_claims, RedisPersistence.Both(sync)));
+        }
+    }
+}

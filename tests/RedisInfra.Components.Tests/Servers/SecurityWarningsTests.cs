@@ -1,0 +1,65 @@
+namespace RedisInfra.Components.Tests.Servers;
+
+public sealed class SecurityWarningsTests
+{
+    [Theory]
+    [InlineData("~* &* +@all -@dangerous", true)]
+    [InlineData("allchannels +PUBLISH", true)]
+    [InlineData("&__sentinel__:* +@pubsub", true)]
+    [InlineData("&*:h?llo +@fast", true)]
+    [InlineData("&[_a]* +publish", true)]
+    [InlineData("+@read (&* +publish)", true)]
+    [InlineData("~* +@all", false)]
+    [InlineData("&app.* +@all", false)]
+    [InlineData("&* +@all -publish", false)]
+    [InlineData("&* resetchannels +@all", false)]
+    [InlineData("+publish (&* +subscribe)", false)]
+    public void MayPublishHello_Rules_NeedTheCommandAndTheChannel(string rules, bool expected) =>
+        Assert.Equal(expected, SecurityWarnings.MayPublishHello(rules));
+
+    [Fact]
+    public async Task Warnings_Defaults_AreNone() => Assert.Empty(await CodesAsync(new()));
+
+    [Fact]
+    public async Task Warnings_RiskyArguments_AreAllReported() => Assert.Equal(
+        ["RI2390", "RI2391", "RI2392", "RI2393", "RI2391"],
+        [
+            .. await CodesAsync(new() { Config = { ["Enable-Debug-Command"] = "local" } }),
+            .. await CodesAsync(new() { NetworkPolicy = false, Config = { ["enable-module-command"] = "no" } }),
+            .. await CodesAsync(new() { Users = [new() { Name = "app", Rules = "&* +@all" }] }),
+            .. await CodesAsync(new() { Tls = new() { Issuer = "all", IssuerKind = "ClusterIssuer" } }),
+            .. await CodesAsync(new() { NetworkPolicy = false, Tls = new() }),
+        ]);
+
+    [Fact]
+    public async Task Warnings_VulnerableImages_NameEachArgumentOnce()
+    {
+        const string Old = "redis:7.4.2";
+        Violations[] topologies =
+        [
+            SecurityWarnings.OfCluster(new RedisClusterArgs { Image = Old }, new("cluster")),
+            SecurityWarnings.OfSentinelSet(new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
+            SecurityWarnings.Check(new RedisStandaloneArgs { Image = Old }, new("standalone")),
+            TwemproxyValidation.Warn("cache", new() { Image = Old, Proxy = new() { Image = Old } }),
+            SecurityWarnings.OfEnsemble(new() { Image = "zookeeper:3.9.3" }, new("zookeeper")),
+        ];
+
+        var warnings = await Task.WhenAll(topologies.Select(found => found.AllAsync()));
+
+        Assert.Equal([1, 2, 1, 2, 1], warnings.Select(found => found.Count(warning => warning.Code == "RI2070")));
+    }
+
+    [Theory]
+    [InlineData("primaryauth")]
+    [InlineData("primaryuser")]
+    public void Find_NameOfValkey_IsRefusedToo(string name) => Assert.NotNull(ManagedDirectives.Create().Find(name));
+
+    private static async Task<List<string>> CodesAsync(RedisClusterArgs args)
+    {
+        var found = new Violations("cache");
+        SecurityWarnings.OfCluster(args, found);
+        SecurityWarnings.OfSentinelSet(new() { Users = args.Users }, found);
+        SecurityWarnings.OfEnsemble(new() { NetworkPolicy = args.NetworkPolicy, Tls = args.Tls }, found);
+        return [.. (await found.AllAsync()).Select(warning => warning.Code).Distinct()];
+    }
+}

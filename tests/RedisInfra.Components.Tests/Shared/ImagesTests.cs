@@ -1,0 +1,71 @@
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using RedisInfra.Components.Tests.Harness;
+
+namespace RedisInfra.Components.Tests.Shared;
+
+public sealed class ImagesTests
+{
+    /// <summary>The docs say that these versions are tested.</summary>
+    [Theory]
+    [InlineData(Images.Redis, "REDIS_VERSION=")]
+    [InlineData(Images.Valkey, "VALKEY_VERSION=")]
+    [InlineData(Images.Rclone, "RCLONE_VERSION=")]
+    [InlineData(Images.HaProxy, "HAPROXY_VERSION=")]
+    [InlineData(Images.Zookeeper, "ZOOKEEPER_VERSION=")]
+    public void Default_HasTheMinorVersionOfTheLab_AndNoKnownVulnerability(string image, string inLab)
+    {
+        var minor = Regex.Match(image, @":(\d+\.\d+)\.\d+").Groups[1].Value;
+
+        Assert.Matches($@"{inLab}{Regex.Escape(minor)}\b", LabSettings());
+        Assert.Empty(Warnings(image));
+    }
+
+    [Theory]
+    [InlineData("docker.io/library/redis:7.4.2", "7.4.11")]
+    [InlineData("mirror.example:5000/bitnami/redis:8.8.1-debian-12-r3", "8.8.2")]
+    [InlineData("redis:8.10.0@sha256:0123", "8.10.1")]
+    [InlineData("redis:7.0.15-alpine", "7.2.16")]
+    [InlineData("redis:8.0", "8.2.9")]
+    [InlineData("valkey/valkey:9.1.0", "9.1.1")]
+    [InlineData("zookeeper:3.9.3-jre-17", "3.9.5")]
+    [InlineData("zookeeper:3.7.2", "3.8.6")]
+    public void Check_AVulnerableVersion_NamesTheNearestFixThatIsNotOlder(string image, string fix) =>
+        Assert.Contains($"Use {fix} or newer", Assert.Single(Warnings(image)).ToString());
+
+    [Theory]
+    [InlineData("redis:7.4.11")]
+    [InlineData("redis:7.4")]
+    [InlineData("redis:8")]
+    [InlineData("redis:9.0.0")]
+    [InlineData("redis@sha256:0123")]
+    [InlineData("redis:6379/cache:1.0.0")]
+    [InlineData("oliver006/redis_exporter:v1.92.1")]
+    public void Check_AFixedOrUnknownVersion_DoesNotWarn(string image) => Assert.Empty(Warnings(image));
+
+    [Theory]
+    [InlineData(RedisEngine.Redis, "valkey/valkey:9.1.2", true)]
+    [InlineData(RedisEngine.Redis, "mirror.example/redis:valkey-8.1", true)]
+    [InlineData(RedisEngine.Valkey, "redis@sha256:0123", true)]
+    [InlineData(RedisEngine.Valkey, "redis/redis-stack-server:7.4.0-v3", true)]
+    [InlineData(RedisEngine.Valkey, "mirror.example/redis/valkey:9.1.2", false)]
+    [InlineData(RedisEngine.Valkey, "mirror.example/cache:1", false)]
+    public async Task CheckImage_OfTheOtherEngine_IsRefused(RedisEngine engine, string image, bool isRefused)
+    {
+        var found = new Violations("cache");
+
+        Engines.CheckImage(new RedisClusterArgs { Engine = engine, Image = image }, found);
+
+        Assert.Equal(isRefused ? ["RI2020 Image"] : [], (await found.AllAsync()).Places());
+    }
+
+    private static Violations Warnings(string image)
+    {
+        var found = new Violations("cache");
+        Vulnerabilities.Check("Image", image, found);
+        return found;
+    }
+
+    private static string LabSettings([CallerFilePath] string here = "") =>
+        File.ReadAllText(Path.GetFullPath(Path.Combine(here, "../../../../infra/lab/image.sh")));
+}

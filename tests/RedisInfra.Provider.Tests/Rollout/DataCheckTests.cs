@@ -1,0 +1,220 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Tests.Storage;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Tests.Rollout;
+
+/// <summary>An update was interrupted after the check: the state has the new inputs, but the old pod runs.</summary>
+public sealed class DataCheckTests
+{
+    private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:DataCheck::cache-data-check");
+    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "apps/v1/StatefulSet", "v1/ResourceQuota" } };
+    private readonly FakeEngine _engine = new();
+    private readonly RedisInfraProvider _provider;
+    private string _info = "aof_enabled:1\naof_last_write_status:ok\ndb0:keys=5";
+
+    public DataCheckTests()
+    {
+        var pods = new FakePods { Agent = (_, _) => FakePods.Reporting($"role:master\n{_info}\n") };
+        _provider = new(
+            _engine,
+            new ProviderEnvironment(TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(pods), default)
+            {
+                OpenObjects = (_, _) => _cluster.IsThere
+                    ? Task.FromResult<IKubernetesObjects>(_cluster) : throw new IOException("nobody answers"),
+            });
+        Runs("old");
+        var pod = _cluster.Add("Pod", "cache-0");
+        pod["spec"] = JsonNode.Parse("""{ "containers": [{ "name": "redis", "image": "redis:8.8" }] }""");
+        pod["status"] = JsonNode.Parse("""
+            { "phase": "Running", "conditions": [{ "type": "Ready", "status": "True" }],
+              "containerStatuses": [{ "name": "redis", "state": { "running": {} } }] }
+            """);
+    }
+
+    [Fact]
+    public async Task Diff_UntilThePodHasRestarted_IsAnUpdate()
+    {
+        var interrupted = await CheckAsync(Inputs());
+        Assert.True(await DiffersAsync(interrupted, await CheckAsync(interrupted)));
+
+        Runs("new");
+
+        Assert.False(await DiffersAsync(interrupted, await CheckAsync(interrupted)));
+    }
+
+    /// <summary>A refresh calls no check, and compares the state with itself.</summary>
+    [Fact]
+    public async Task Diff_RefreshAfterAForcedUpdate_FindsNoChange()
+    {
+        var state = await CheckAsync(Inputs());
+
+        Assert.False(await DiffersAsync(state, state));
+    }
+
+    [Fact]
+    public async Task Update_ClusterDoesNotAnswer_Fails()
+    {
+        var interrupted = await CheckAsync(Inputs());
+        _cluster.IsThere = false;
+
+        var again = await CheckAsync(interrupted);
+
+        Assert.Equal(EffectKind.Unknown, Effect.In(Assert.Single(_engine.Lines).Message)?.Kind);
+        Assert.True(await DiffersAsync(interrupted, again));
+        await Assert.ThrowsAsync<IOException>(() => _provider.Update(
+            new UpdateRequest(s_urn, "cache", interrupted, again, TimeSpan.Zero, [], false, interrupted), default));
+    }
+
+    [Fact]
+    public async Task Check_AllowedLoss_IsAnEffect()
+    {
+        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
+
+        await CheckAsync(Inputs(), "always");
+
+        var effect = Effect.In(Assert.Single(_engine.Lines).Message)!;
+        Assert.Equal(EffectKind.DataLoss, effect.Kind);
+        Assert.StartsWith("cache-0 must restart, and 5 keys", effect.Text);
+    }
+
+    [Theory]
+    [InlineData(VolumeFaultKind.ClaimTerminating, "kubectl patch pv pv-cache-data")]
+    [InlineData(VolumeFaultKind.ClaimMissing, "PVC cache-data no longer exists")]
+    [InlineData(VolumeFaultKind.ClaimReplaced, "PVC cache-data was deleted and created again")]
+    [InlineData(VolumeFaultKind.VolumeTerminating, "PersistentVolume pv-cache-data of PVC cache-data is being deleted")]
+    [InlineData(VolumeFaultKind.VolumeMissing, "the PersistentVolume of PVC cache-data no longer exists")]
+    public async Task Check_VolumeWasDeleted_IsRefusedDespiteReplicasAndConsent(VolumeFaultKind kind, string text)
+    {
+        _cluster.Mount("cache-0", "cache-data");
+        _cluster.Break("cache-data", kind);
+        var inputs = Inputs().WithSpec("allowDataLoss", new("always")).WithSpec("hasReplicas", new(true));
+
+        var refusal = Assert.Single(await RefusalsAsync(inputs));
+
+        Assert.StartsWith("RI4625 cache-0: ", refusal);
+        Assert.Contains(text, refusal);
+    }
+
+    [Fact]
+    public async Task Check_LogPvcOfZookeeperIsBeingDeleted_IsRefused()
+    {
+        _cluster.Standing["Pod prod/cache-0"]["spec"]!["containers"]![0]!["name"] = "zookeeper";
+        _cluster.Mount("cache-0", "log-cache-0", volume: "log");
+        _cluster.Break("log-cache-0", VolumeFaultKind.ClaimTerminating);
+
+        Assert.StartsWith("RI4625 ", Assert.Single(await RefusalsAsync(Inputs())));
+    }
+
+    /// <summary>The way out of the refusal ends with such a pod.</summary>
+    [Fact]
+    public async Task Check_PodWaitsForItsMissingPvc_IsAccepted()
+    {
+        _cluster.Mount("cache-0", "cache-data");
+        _cluster.Break("cache-data", VolumeFaultKind.ClaimMissing);
+        _cluster.Standing["Pod prod/cache-0"]["spec"]!.AsObject().Remove("nodeName");
+
+        Assert.Empty(await RefusalsAsync(Inputs()));
+    }
+
+    [Theory]
+    [InlineData("PersistentVolume", 0)]
+    [InlineData("PersistentVolumeClaim", 1)]
+    public async Task Check_NoPermissionToRead_IsUnknownOnlyForThePvc(string kind, int warnings)
+    {
+        _cluster.Mount("cache-0", "cache-data");
+        _cluster.Forbidden = [kind];
+
+        await CheckAsync(Inputs());
+
+        Assert.Equal(warnings, _engine.Unchecked.Count());
+    }
+
+    [Fact]
+    public async Task Update_PvcIsDeletedAfterTheFirstLook_IsRefused()
+    {
+        _cluster.Mount("cache-0", "cache-data");
+        var inputs = await CheckAsync(Inputs());
+        _cluster.Tried = () => _cluster.Break("cache-data", VolumeFaultKind.ClaimTerminating);
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs));
+
+        Assert.StartsWith("RI4625 ", refused.Message);
+    }
+
+    [Fact]
+    public async Task Update_EmptyServerGetsKeysAfterTheFirstLook_NeedsConsent()
+    {
+        _info = "aof_enabled:1\naof_last_write_status:err";
+        var inputs = await CheckAsync(Inputs());
+        _cluster.Tried = () => _info += "\ndb0:keys=5";
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs));
+
+        Assert.StartsWith("RI4801 ", refused.Message);
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("change-00000000", false)]
+    [InlineData("always", true)]
+    public async Task Update_AnyChange_TellsTheRolloutWhetherALossIsAllowed(string allowed, bool expected)
+    {
+        var outputs = (await UpdateAsync(await CheckAsync(Inputs(), allowed))).Outputs!;
+
+        Assert.Equal(new PropertyValue(expected), outputs["allowsLoss"]);
+    }
+
+    [Fact]
+    public async Task Update_CodeOfTheRefusalIsAllowed_TellsTheRollout()
+    {
+        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
+        var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
+
+        var outputs = (await UpdateAsync(await CheckAsync(Inputs(), code))).Outputs!;
+
+        Assert.Equal(new PropertyValue(true), outputs["allowsLoss"]);
+    }
+
+    private Task<UpdateResponse> UpdateAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
+        _provider.Update(new UpdateRequest(s_urn, "cache", inputs, inputs, TimeSpan.Zero, [], false, inputs), default);
+
+    private async Task<IEnumerable<string>> RefusalsAsync(ImmutableDictionary<string, PropertyValue> inputs)
+    {
+        var answer = await _provider.Check(new CheckRequest(s_urn, Inputs(), inputs, []), default);
+        return answer.Failures!.Select(failure => failure.Reason);
+    }
+
+    private void Runs(string digest) => _cluster.Add("StatefulSet", "cache")["metadata"]!["annotations"] =
+        new JsonObject { [TemplateAnnotation.Key] = digest };
+
+    private async Task<ImmutableDictionary<string, PropertyValue>> CheckAsync(
+        ImmutableDictionary<string, PropertyValue> old, string allowed = "")
+    {
+        var answer = await _provider.Check(
+            new CheckRequest(s_urn, old, Inputs().WithSpec("allowDataLoss", new(allowed)), []), default);
+        Assert.Empty(answer.Failures!.Select(failure => failure.Reason));
+        return answer.Inputs!.ToImmutableDictionary();
+    }
+
+    private async Task<bool> DiffersAsync(
+        ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs) =>
+        (await _provider.Diff(new DiffRequest(s_urn, "cache", old, inputs, [], old), default)).Changes is true;
+
+    private static ImmutableDictionary<string, PropertyValue> Inputs() => Bags.Of(
+        ("spec", InputValues.Write(new DataCheckSpec("redis:8.8", MemoryLimit: 0)
+        {
+            Subject = "cache",
+            Pods = "app.kubernetes.io/instance=cache",
+            Persists = true,
+        })),
+        ("kubernetes", Bags.Deployment()), ("workloads", Bags.Map(("cache", new("new")))),
+        ("template", Bags.Map(("spec", Bags.Map(
+            ("containers", Bags.List(Bags.Map(("name", new("redis")), ("image", new("redis:8.8"))))))))));
+}

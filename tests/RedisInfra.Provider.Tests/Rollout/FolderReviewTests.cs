@@ -1,0 +1,153 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Storage;
+using RedisInfra.Provider.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Tests.Rollout;
+
+/// <summary>Which members are asked or inspected before pods are created.</summary>
+public sealed class FolderReviewTests
+{
+    private const string Template = $$"""
+        {
+          "initContainers": [
+            { "name": "seed" },
+            { "name": "agent", "restartPolicy": "Always", "command": ["dotnet", "{{PodLayout.AgentProgram}}"],
+              "env": [{ "name": "POD_NAME", "valueFrom": {} }],
+              "volumeMounts": [{ "name": "data" }, { "name": "access" }, { "name": "assignment" }] }
+          ],
+          "containers": [{ "name": "redis", "volumeMounts": [{ "name": "data" }] }],
+          "volumes": [
+            { "name": "access", "secret": { "secretName": "cache-access" } },
+            { "name": "assignment", "secret": { "secretName": "cache-folders" } }
+          ]
+        }
+        """;
+
+    private static readonly FolderOwner s_owner = new("", "prod", "cache");
+
+    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "v1/Secret", "apps/v1/StatefulSet" } };
+    private readonly Dictionary<string, string> _installations = [];
+    private readonly List<JsonObject> _inspections = [];
+
+    public FolderReviewTests() => _cluster.WhyNotReady = pod =>
+    {
+        _inspections.Add(pod);
+        return null;
+    };
+
+    [Fact]
+    public async Task Plan_NoVolumeExists_CreatesNoPod()
+    {
+        _cluster.Add("PersistentVolumeClaim", "data-cache-0");
+
+        var plan = await UpAsync("cache-0", "cache-1");
+
+        Assert.Empty(plan.Refusals);
+        Assert.Empty(_inspections);
+    }
+
+    [Fact]
+    public async Task Plan_KeptVolume_IsReadByAPodWithOnlyTheAgent_WhichIsDeletedAgain()
+    {
+        Keep("cache-1", "first");
+
+        var plan = await UpAsync("cache-0", "cache-1");
+
+        Assert.Equal("first", plan.Assignment.Installation);
+        var pod = Assert.Single(_inspections);
+        Assert.Empty(pod["spec"]!["initContainers"]!.AsArray());
+        Assert.Equal("cache-1", (string?)Assert.Single(pod["spec"]!["containers"]!.AsArray())!["env"]![0]!["value"]);
+        Assert.Contains("data-cache-1", pod["spec"]!["volumes"]!.ToJsonString());
+        Assert.DoesNotContain("cache-folders", pod.ToJsonString());
+        Assert.NotEqual("cache", (string?)pod["metadata"]!["labels"]!["app.kubernetes.io/instance"]);
+        Assert.DoesNotContain(_cluster.Standing.Values, value => value.Kind() == "Pod");
+    }
+
+    [Fact]
+    public async Task Plan_ScaleOut_InspectsOnlyTheNewMember_AndRefusesAnEarlierInstallation()
+    {
+        Keep("cache-0", "second");
+        await UpAsync("cache-0");
+        _cluster.Add("StatefulSet", "cache")["spec"]!["replicas"] = 1;
+        Keep("cache-1", "first");
+        _inspections.Clear();
+
+        var plan = await UpAsync("cache-0", "cache-1");
+
+        Assert.Equal("cache-1-inspect", Assert.Single(_inspections).Name());
+        Assert.Matches("^RI4830 .* data of the installation ", $"{Assert.Single(plan.Refusals)}");
+    }
+
+    [Fact]
+    public async Task Plan_AgentOfAnExistingPodHoldsItsServerBack_SaysWhy()
+    {
+        await UpAsync("cache-0");
+        _cluster.Add("Pod", "cache-0")["spec"] = JsonNode.Parse(Template);
+        Keep("cache-0", "another");
+
+        var plan = await UpAsync("cache-0");
+
+        Assert.Empty(_inspections);
+        Assert.Matches("^RI4830 .* data of the installation ", $"{Assert.Single(plan.Refusals)}");
+    }
+
+    [Fact]
+    public async Task Plan_VolumeCannotBeRead_FailsAndAssignsNothing()
+    {
+        Keep("cache-0", "first");
+        _cluster.Refusal = new KubeException(System.Net.HttpStatusCode.Forbidden, "Forbidden", "exceeded quota");
+
+        var failure = await Assert.ThrowsAsync<DiagnosticException>(() => UpAsync("cache-0"));
+
+        Assert.Contains("RI4813", failure.Message);
+        Assert.DoesNotContain(_cluster.Standing.Values, value => value.Kind() == "Secret");
+    }
+
+    private void Keep(string member, string installation)
+    {
+        _cluster.Add("PersistentVolumeClaim", $"data-{member}")["spec"]!["volumeName"] = "volume";
+        _installations[member] = installation;
+    }
+
+    private AgentReply Describe(string pod, AgentCall call)
+    {
+        var member = pod.Replace("-inspect", "");
+        FolderReport folder = new(member, "/data")
+        {
+            Record = new(member, s_owner, member, _installations[member]),
+            DataFiles = "dump.rdb 100",
+        };
+        return AgentReply.Done with { Folders = [folder] };
+    }
+
+    private async Task<FolderPlan> UpAsync(params string[] members)
+    {
+        var labels = new JsonObject { ["app.kubernetes.io/instance"] = "cache" };
+        var pod = new DeclaredPod(labels, new JsonObject(), JsonNode.Parse(Template)!.AsObject());
+        var kubernetes = new KubernetesSettings("prod", null, null, null, true) { Deployment = "cache" };
+        var spec = new DataCheckSpec("redis:8.8", MemoryLimit: 0)
+        {
+            Subject = "cache",
+            Pods = "app.kubernetes.io/instance=cache",
+            Members = [.. members],
+            Volumes = [new("data")],
+            FoldersSecret = "cache-folders",
+        };
+        var inputs = new DeclaredChange(spec, kubernetes, pod);
+        var pods = new FakePods { Agent = Describe };
+        var environment = new ProviderEnvironment(
+            TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(pods), default);
+        var review = new FolderReview(environment, inputs, _cluster, pods);
+
+        var observation = await review.ObserveAsync(default);
+        var plan = await review.PlanAsync(observation, _ => { }, default);
+        if (plan.Refusals.Count == 0)
+            await review.SaveAsync(observation, plan.Assignment, default);
+        return plan;
+    }
+}
