@@ -35,8 +35,9 @@ public class NamespaceTests
         {
             before = uses.Count;
             // Who uses nothing, or isn't used, is in no cycle.
-            uses = [.. uses.IntersectBy(uses.Select(u => u.User), u => u.Used)];
-            uses = [.. uses.IntersectBy(uses.Select(u => u.Used), u => u.User)];
+            var users = uses.Select(use => use.User).ToHashSet();
+            var used = uses.Select(use => use.Used).ToHashSet();
+            uses.RemoveAll(use => !users.Contains(use.Used) || !used.Contains(use.User));
         }
 
         Findings.None(uses.Select(use => $"{use.User} uses {use.Used}: {use.Where}"));
