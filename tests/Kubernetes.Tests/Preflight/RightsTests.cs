@@ -3,7 +3,6 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Tests;
 
 namespace Kubernetes.Tests.Preflight;
 

@@ -1,12 +1,10 @@
 using System.Diagnostics;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Components;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Ring;
-using RedisInfra.Tests;
 
 namespace Redis.Tests.Backups;
 

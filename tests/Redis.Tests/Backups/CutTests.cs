@@ -1,6 +1,5 @@
 using Redis.Tests.Migration;
 using Redis.Tests.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Info;

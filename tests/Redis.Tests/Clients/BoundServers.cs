@@ -3,7 +3,6 @@ using System.Net.NetworkInformation;
 using System.Text.RegularExpressions;
 using Redis.Tests.Ring;
 using Redis.Tests.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Security;

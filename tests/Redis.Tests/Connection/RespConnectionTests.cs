@@ -1,6 +1,5 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Connection;

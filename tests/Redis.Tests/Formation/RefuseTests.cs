@@ -1,7 +1,6 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;

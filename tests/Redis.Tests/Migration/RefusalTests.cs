@@ -1,7 +1,6 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;

@@ -2,7 +2,6 @@ using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Components;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Ring;

@@ -1,5 +1,4 @@
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Bench;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Info;
 

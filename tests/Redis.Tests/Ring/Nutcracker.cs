@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using System.Text;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Resp;
 

@@ -1,6 +1,5 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Resp;

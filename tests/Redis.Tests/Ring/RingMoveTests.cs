@@ -1,7 +1,6 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
-using RedisInfra.Bench;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using RedisInfra.Bench;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Resp;
 using Xunit.Abstractions;

@@ -4,7 +4,6 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 

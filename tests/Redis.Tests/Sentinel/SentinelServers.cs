@@ -1,7 +1,6 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Redis.Resp;
 

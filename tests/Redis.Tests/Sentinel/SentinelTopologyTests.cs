@@ -4,7 +4,6 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Tests;
 
 namespace Redis.Tests.Sentinel;
 

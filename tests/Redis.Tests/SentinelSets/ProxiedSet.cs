@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using Redis.Tests.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Components;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Security;

@@ -1,5 +1,4 @@
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;

@@ -4,7 +4,6 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Redis.Resp;
 using StackExchange.Redis;
 

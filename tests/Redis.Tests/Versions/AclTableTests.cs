@@ -1,7 +1,6 @@
 using System.Text;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Components;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Resp;

@@ -1,5 +1,4 @@
 using Redis.Tests.Servers;
-using RedisInfra.Bench;
 using RedisInfra.Model.Servers;
 
 namespace Redis.Tests.Versions;
