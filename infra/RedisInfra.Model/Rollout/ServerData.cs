@@ -1,4 +1,3 @@
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Slots;
@@ -12,12 +11,9 @@ public abstract record ServerData
     {
     }
 
-    /// <summary>Reads the reply to <see cref="AgentCall.Describe"/>.</summary>
-    public static ServerData From(AgentReply reply)
+    /// <summary>Reads what an agent reports about its running server.</summary>
+    public static ServerData From(ServerReport report)
     {
-        if (reply.Server is not { } report)
-            return reply.Outcome == AgentOutcome.NoServer ? new Stopped() : new Unreachable(reply.Message);
-
         var info = InfoText.Parse(report.Info);
         var isMaster = info.Text("role") == "master";
         var self = ClusterNodesText.Find(report.ClusterNodes, "myself", node => node.IsMyself);

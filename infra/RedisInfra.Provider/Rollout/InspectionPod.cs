@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Pods;
-using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Provider.Rollout;
 

@@ -108,7 +108,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         var reply = await environment.AskAsync(
             Timeouts.Read, token => pods.CallAsync(agent, new AgentCall.Describe(), token),
             reason => Task.FromResult(why = reason), cancellationToken);
-        var server = reply is null ? new ServerData.Unreachable(why) : ServerData.From(reply);
+        var server = reply is null ? new ServerData.Unreachable(why) : reply.ToServerData();
         // A ready pod has a server, even if the usual port is closed.
         return server is ServerData.Stopped && PodDiagnosis.IsReady(pod)
             ? new ServerData.Unreachable("it refuses the connection") : server;

@@ -79,10 +79,10 @@ public sealed class AgentFaultTests : AgentTest
         await AskAsync("SET", "key", "1");
         Signals.KillGroup(Pod.Agent!);
 
-        var data = ServerData.From(await DescribeWithoutAgentAsync());
+        var data = (await DescribeWithoutAgentAsync()).ToServerData();
 
         Assert.True(data is ServerData.RedisServer { IsEmpty: false, IsSaved: true }, $"{data}");
-        Assert.IsType<ServerData.Unreachable>(ServerData.From(await DescribeWithoutAgentAsync("another password")));
+        Assert.IsType<ServerData.Unreachable>((await DescribeWithoutAgentAsync("another password")).ToServerData());
     }
 
     [Theory]

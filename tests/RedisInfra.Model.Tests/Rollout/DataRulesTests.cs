@@ -1,4 +1,3 @@
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -78,7 +77,7 @@ public sealed class DataRulesTests
     public void MustRewrite_OnlySnapshots_NamesASlowServerWithoutReplicas(int seconds, bool hasReplicas, bool must)
     {
         var info = $"role:master\r\ndb0:keys=1\r\nrdb_last_bgsave_status:ok\r\nrdb_last_bgsave_time_sec:{seconds}";
-        var server = With(ServerData.From(AgentReply.Done with { Server = new(info, "", SavesSnapshots: true, 16) }));
+        var server = With(ServerData.From(new ServerReport(info, "", SavesSnapshots: true, 16)));
         server = server with { Pod = server.Pod with { GracePeriod = TimeSpan.FromSeconds(120) } };
 
         Assert.Equal(must, DataRules.MustRewrite(s_same with { HasReplicas = hasReplicas }, [server]).Any());

@@ -1,4 +1,3 @@
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Slots;
 using static RedisInfra.Model.Rollout.ServerData;
@@ -124,7 +123,7 @@ public sealed class PodDeletionTests
     }
 
     private static RedisServer Reported(string fields, bool saves = false, string nodes = "") =>
-        Assert.IsType<RedisServer>(From(AgentReply.Done with { Server = new($"role:master\r\n{fields}", nodes, saves, 16) }));
+        Assert.IsType<RedisServer>(From(new($"role:master\r\n{fields}", nodes, saves, 16)));
 
     private static bool IsAllowed(PodData pod, params string[] others) =>
         PodDeletion.IsAllowed(Durability.Replicas, pod, [.. others.Select(name => s_servers[name])]);

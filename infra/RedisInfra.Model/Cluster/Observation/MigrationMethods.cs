@@ -16,4 +16,12 @@ public static class MigrationMethods
             return server.IsAtLeast(9) ? MigrationMethod.ValkeyMigrateSlots : MigrationMethod.Windows;
         return server.IsAtLeast(8, 4) ? MigrationMethod.RedisImport : MigrationMethod.Windows;
     }
+
+    /// <summary>The commands that a method uses.</summary>
+    public static string Describe(MigrationMethod method) => method switch
+    {
+        MigrationMethod.RedisImport => "CLUSTER MIGRATION",
+        MigrationMethod.ValkeyMigrateSlots => "CLUSTER MIGRATESLOTS",
+        _ => "SETSLOT and MIGRATE",
+    };
 }

@@ -1,5 +1,4 @@
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -46,7 +45,7 @@ internal static class MethodChecks
             yield break;
         yield return ServerErrors.ServerTooOld.At(
             draft.Input.Where,
-            $"The requested method for moving slots is {PlanFormatter.Method(draft.Method)}.",
+            $"The requested method for moving slots is {MigrationMethods.Describe(draft.Method)}.",
             cause: $"{other.Name} runs {other.View!.Version}, which doesn't support it.",
             remedy: "Don't set a method, or run the same version everywhere.");
     }

@@ -19,22 +19,14 @@ public static class PlanFormatter
     /// <summary>A plan on one line, with its time and method.</summary>
     public static string Summary(RebalancePlan plan, MoveSpeed speed) =>
         $"{Amount(plan.Slots, plan.Keys, plan.Bytes)}, in {Amounts.Count(plan.Moves.Length, "move")}, about "
-            + $"{Amounts.About(MoveEstimate.Duration(plan.Moves, speed))} ({Method(plan.Method)})";
-
-    /// <summary>The commands that a method uses.</summary>
-    public static string Method(MigrationMethod method) => method switch
-    {
-        MigrationMethod.RedisImport => "CLUSTER MIGRATION",
-        MigrationMethod.ValkeyMigrateSlots => "CLUSTER MIGRATESLOTS",
-        _ => "SETSLOT and MIGRATE",
-    };
+            + $"{Amounts.About(MoveEstimate.Duration(plan.Moves, speed))} ({MigrationMethods.Describe(plan.Method)})";
 
     /// <summary>The first ranges of a set, and the number of further ones.</summary>
-    public static string Ranges(SlotSet slots, int most) =>
-        Amounts.List(slots.Ranges.Select(range => range.ToString()), most);
+    public static string Ranges(SlotSet slots, int maxRanges) =>
+        Amounts.List(slots.Ranges.Select(range => range.ToString()), maxRanges);
 
     /// <summary>The steps for open slots; slots with the same step are listed together.</summary>
-    public static IReadOnlyList<(SlotSet Slots, string Words)> OpenSlots(IEnumerable<OpenSlotStep> steps) =>
+    public static IReadOnlyList<(SlotSet Slots, string Text)> OpenSlots(IEnumerable<OpenSlotStep> steps) =>
     [
         .. steps.GroupBy(Describe, StringComparer.Ordinal)
             .Select(group => (SlotSet.FromSlots(group.Select(step => step.Slot)), group.Key)),
