@@ -177,7 +177,8 @@ public static class ClusterErrors
         "RI3310",
         Text: "Some members would change their shards.",
         Cause: "A member must stay in its shard while it has data.",
-        Remedy: "Leave them in their shards, or set keepsShards, which assigns shards to new members only.");
+        Remedy: "Roll back the change. To group the members differently, declare a new cluster, and copy the keys "
+            + "into it with takeOver.");
 
     public static readonly DiagnosticDescriptor RemovedWhileUnreachable = new(
         "RI3314",
