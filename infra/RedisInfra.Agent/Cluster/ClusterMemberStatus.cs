@@ -49,7 +49,7 @@ internal sealed record ClusterMemberStatus
         {
             Nodes = nodes.Text,
             Info = $"{clusterInfo.Text}\n{info.Text}",
-            Declines = settings.Items.Any(value => value.Text is "yes" or ClusterSettings.RetiredTimeout),
+            Declines = settings.Items.Any(value => value.Text == "yes" || value.Text == ClusterSettings.RetiredTimeout),
             HasDiskError = ping.ErrorCode == "MISCONF",
         };
     }

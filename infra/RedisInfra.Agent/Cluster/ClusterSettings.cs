@@ -1,3 +1,5 @@
+using RedisInfra.Model.Cluster.Observation;
+
 namespace RedisInfra.Agent;
 
 /// <summary>The settings of Redis by which a member of a cluster tells others that it must not be promoted.</summary>
@@ -6,6 +8,6 @@ internal static class ClusterSettings
     public const string NodeTimeout = "cluster-node-timeout";
     public const string NoFailover = "cluster-replica-no-failover";
 
-    /// <summary>The <see cref="NodeTimeout"/> of a member that was removed from its cluster.</summary>
-    public const string RetiredTimeout = "1000000000";
+    /// <inheritdoc cref="NodeView.Live.RetiredTimeoutMs"/>
+    public static readonly string RetiredTimeout = $"{NodeView.Live.RetiredTimeoutMs}";
 }

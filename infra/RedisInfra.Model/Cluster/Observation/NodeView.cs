@@ -26,8 +26,12 @@ public abstract record NodeView(Member Member)
     {
         /// <summary>
         /// The cluster-node-timeout that marks a member that has left. With it, the member neither marks the others as
-        /// failed nor meets them again, as Valkey would. The agent knows this number, too.
+        /// failed nor meets them again, as Valkey would. It is about 11 days.
         /// </summary>
+        /// <remarks>
+        /// This value is a signal, and it deletes data: an agent whose server has it erases the data files when its pod
+        /// stops (ADR 0019). Only the drain may set it, after all other members have forgotten this one.
+        /// </remarks>
         public const int RetiredTimeoutMs = 1_000_000_000;
 
         /// <summary>What it holds. A member that is loading is <see cref="Unreachable"/>.</summary>
